@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.util.concurrent.Semaphore;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
@@ -26,6 +27,9 @@ public final class EncryptedStream implements Closeable {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
     private static final int PART_BYTES = 16 << 10;
+    /** Each worker has a sending thread. If hundreds encrypted a snapshot at once, they would starve the controller. */
+    private static final Semaphore LARGE_FRAMES =
+            new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
 
     private final Socket socket;
     private final DataInputStream in;
@@ -89,12 +93,21 @@ public final class EncryptedStream implements Closeable {
     }
 
     public void write(byte[] frame) throws IOException {
-        byte[] encrypted = sending.apply(Cipher.ENCRYPT_MODE, frame);
+        byte[] encrypted = frame.length > PART_BYTES ? encryptLarge(frame) : sending.apply(Cipher.ENCRYPT_MODE, frame);
         socket.getOutputStream()
                 .write(ByteBuffer.allocate(Integer.BYTES + encrypted.length)
                         .putInt(encrypted.length)
                         .put(encrypted)
                         .array());
+    }
+
+    private byte[] encryptLarge(byte[] frame) throws AuthenticationException {
+        LARGE_FRAMES.acquireUninterruptibly();
+        try {
+            return sending.apply(Cipher.ENCRYPT_MODE, frame);
+        } finally {
+            LARGE_FRAMES.release();
+        }
     }
 
     /** Is told how much of a frame has arrived. These bytes are not authenticated yet. */
