@@ -91,6 +91,7 @@ final class Endpoint implements AutoCloseable {
     }
 
     private void respond(HttpExchange exchange) throws IOException {
+        watch.clientAsks();
         String path = exchange.getRequestURI().getPath();
         if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
             exchange.getResponseHeaders().set("Allow", "GET, HEAD");

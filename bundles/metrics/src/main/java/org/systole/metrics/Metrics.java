@@ -27,7 +27,6 @@ import org.systole.support.DaemonThreads;
         immediate = true)
 public final class Metrics {
     private static final Logger log = LoggerFactory.getLogger(Metrics.class);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
     /** Before the port is open: a cluster that starts needs its processors for that. */
     private static final Duration FIRST_LOOKS = Duration.ofSeconds(1);
@@ -72,7 +71,7 @@ public final class Metrics {
         int tried = 0;
         try {
             for (int looks = 1; ; looks++) {
-                rest(endpoint == null ? FIRST_LOOKS : LOOK_EVERY);
+                rest(endpoint == null ? FIRST_LOOKS : watch.nextInterval());
                 if (tried == 0 && cluster.isStarting() && !patience.isOver(looks)) {
                     continue;
                 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -16,7 +17,7 @@ import org.systole.core.command.Measures;
 
 /**
  * Looks at the node's snapshot again and again, and keeps what follows from the newest. Whoever scrapes takes what is
- * there and waits for nothing. {@link #look} is for one thread, all else for any.
+ * there and never waits for the cluster. Thread-safe.
  */
 final class Watch {
     private static final Logger log = LoggerFactory.getLogger(Watch.class);
@@ -30,6 +31,11 @@ final class Watch {
     /** Without a look for so long something hangs. */
     private static final Duration HANGING = Duration.ofSeconds(10);
 
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Duration INTERVAL_WITHOUT_CLIENTS = Duration.ofSeconds(2);
+    private static final Duration CLIENT_REMEMBERED = Duration.ofMinutes(10);
+
+    private final ReentrantLock looking = new ReentrantLock();
     private final ClusterAccess cluster;
     private final Clock clock;
     private final LongSupplier nanoTime;
@@ -41,6 +47,8 @@ final class Watch {
     private volatile Optional<Newest> newest = Optional.empty();
     private volatile Supplier<List<MetricSnapshot>> ofPlugins = List::of;
     private volatile long looked;
+    private volatile long clientsUntil;
+    private volatile boolean withoutClients;
     private long restsUntil;
     private boolean failing;
 
@@ -55,14 +63,39 @@ final class Watch {
         this.nanoTime = nanoTime;
         this.looked = nanoTime.getAsLong();
         this.restsUntil = looked;
+        this.clientsUntil = looked;
         this.cluster = cluster;
         this.clock = clock;
         this.pauses = pauses;
         this.counts = new Counts(clock.instant().getEpochSecond());
     }
 
-    /** Looks once. */
+    /** The time until the next {@link #look}, which is longer while no client asks. */
+    Duration nextInterval() {
+        withoutClients = nanoTime.getAsLong() - clientsUntil >= 0;
+        return withoutClients ? INTERVAL_WITHOUT_CLIENTS : INTERVAL;
+    }
+
+    /** Call this before answering a client. During a long interval, it reads the state first. */
+    void clientAsks() {
+        clientsUntil = nanoTime.getAsLong() + CLIENT_REMEMBERED.toNanos();
+        if (withoutClients) {
+            look();
+        }
+    }
+
+    /** Looks once, unless another thread is doing so. */
     void look() {
+        if (looking.tryLock()) {
+            try {
+                lookUnlessResting();
+            } finally {
+                looking.unlock();
+            }
+        }
+    }
+
+    private void lookUnlessResting() {
         long begun = nanoTime.getAsLong();
         if (begun - restsUntil < 0) {
             return;

@@ -32,6 +32,20 @@ class WatchTest {
     }
 
     @Test
+    void theStateIsReadRarelyUntilAClientAsksAndThatClientGetsTheCurrentOne() {
+        watch.look();
+        assertThat(watch.nextInterval()).hasSeconds(2);
+        cluster.on("node2", "web-ip", "web-fs");
+
+        watch.clientAsks();
+
+        assertThat(Health.of(watch.reading().orElseThrow(), "web", "").status()).isEqualTo(503);
+        assertThat(watch.nextInterval()).hasMillis(250);
+        advance(600);
+        assertThat(watch.nextInterval()).hasSeconds(2);
+    }
+
+    @Test
     void aSlowReadPostponesTheNextByAtMostFiveSeconds() {
         slowRead(1);
 
