@@ -18,8 +18,8 @@ public final class Nearest {
         }
         String best = null;
         int bestDistance = Math.max(1, name.length() / 3) + 1;
+        String one = folded(name);
         for (String candidate : new TreeSet<>(names)) {
-            String one = folded(name);
             String other = folded(candidate);
             int atLeast = Math.abs(one.length() - other.length());
             int distance = atLeast < bestDistance ? distance(one, other) : atLeast;

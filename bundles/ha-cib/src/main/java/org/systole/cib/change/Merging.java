@@ -2,8 +2,10 @@ package org.systole.cib.change;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.systole.cib.Element;
@@ -35,8 +37,11 @@ final class Merging {
             out = out.with(name, counted(name, attribute.getValue(), into));
         }
         List<Element> children = new ArrayList<>(out.children());
+        Set<String> ids = new LinkedHashSet<>();
+        children.forEach(child -> ids.add(child.id()));
         for (Element child : payload.children()) {
-            int index = indexOf(children, child);
+            // Thousands of new objects need no search.
+            int index = ids.add(child.id()) && !child.id().isEmpty() ? -1 : indexOf(children, child);
             if (index < 0) {
                 children.add(merge(Element.of(child.name()), child));
             } else {

@@ -425,10 +425,11 @@ final class Coordinator {
     }
 
     private void begin(List<Intent> wanted) {
+        boolean holdsStarts =
+                !wanted.isEmpty() && (grace.holdsStarts() || workers.holdsStarts() || lastVoter.holdsStarts());
         List<Intent> due = planning.announced(wanted.stream()
                 .filter(i -> !outsiders.holds(i) && !UnrecordedActivity.isLeftToNode(known.state, i))
-                .filter(i -> !unfencing.holds(i) && !(i.activates() && (grace.holdsStarts() || workers.holdsStarts())))
-                .filter(i -> !(i.activates() && lastVoter.holdsStarts()))
+                .filter(i -> !unfencing.holds(i) && !(i.activates() && holdsStarts))
                 .toList());
         if (!due.isEmpty()) {
             propose(due);

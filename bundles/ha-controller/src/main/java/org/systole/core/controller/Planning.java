@@ -244,7 +244,18 @@ final class Planning {
         if (walk.intents().isEmpty() || isOvertaken()) {
             return List.of();
         }
-        return walk.intents().stream().filter(i -> unchanged(i.resource())).toList();
+        if (base == known.state) {
+            return walk.intents();
+        }
+        if (known.state.configuration() != base.configuration()) {
+            return List.of();
+        }
+        List<NodeRecord> changed = known.state.nodes().values().stream()
+                .filter(n -> base.node(n.node()) != n)
+                .toList();
+        return walk.intents().stream()
+                .filter(i -> changed.stream().allMatch(n -> same(base.node(n.node()), n, i.resource())))
+                .toList();
     }
 
     /** Such a plan begins nothing, so the next one knows all operations and can be used. */
@@ -290,12 +301,6 @@ final class Planning {
                 && Objects.equals(
                         base.node(node).attributes().get(attribute),
                         known.state.node(node).attributes().get(attribute));
-    }
-
-    private boolean unchanged(ResourceId resource) {
-        return base == known.state
-                || known.state.configuration() == base.configuration()
-                        && known.state.nodes().values().stream().allMatch(n -> same(base.node(n.node()), n, resource));
     }
 
     private static boolean same(NodeRecord before, NodeRecord now, ResourceId resource) {

@@ -2,9 +2,11 @@ package org.systole.core.transition;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -28,7 +30,9 @@ public final class UnderWay {
     private final ClusterState base;
     private final ClusterState now;
     private final SortedSet<Integer> done = new TreeSet<>();
+    private final Set<List<Object>> doneOn = new LinkedHashSet<>();
     private final boolean sameCluster;
+    private final List<NodeRecord> changedNodes;
 
     /** @param base the state the plan was made for */
     public UnderWay(Plan plan, ClusterState base, ClusterState now) {
@@ -36,6 +40,9 @@ public final class UnderWay {
         this.base = base;
         this.now = now;
         this.sameCluster = isSameCluster(base, now);
+        this.changedNodes = now.nodes().values().stream()
+                .filter(n -> base.node(n.node()).resources() != n.resources())
+                .toList();
         plan.steps().stream().filter(this::isDone).toList().forEach(this::done);
     }
 
@@ -54,6 +61,7 @@ public final class UnderWay {
                     && o.resource().equals(resource)
                     && moves(o.operation())) {
                 done.add(one.id());
+                doneOn.add(List.of(o.node(), resource));
             }
             one.after().stream().filter(seen::add).forEach(before::add);
         }
@@ -98,17 +106,14 @@ public final class UnderWay {
     /** Whether nothing but steps of this plan changed what is known of a resource, and no node is other than it was. */
     public boolean stands(ResourceId resource) {
         return sameCluster
-                && now.nodes().values().stream()
-                        .allMatch(n -> Objects.equals(record(base, n, resource), record(now, n, resource))
+                && changedNodes.stream()
+                        .allMatch(n -> Objects.equals(
+                                        record(base, n, resource), n.resources().get(resource))
                                 || byPlan(n, resource));
     }
 
     private boolean byPlan(NodeRecord node, ResourceId resource) {
-        return done.stream()
-                .map(plan.steps()::get)
-                .anyMatch(s -> s.action() instanceof Action.ResourceAction o
-                        && o.node().equals(node.node())
-                        && o.resource().equals(resource));
+        return doneOn.contains(List.of(node.node(), resource));
     }
 
     private boolean isDone(Plan.Step step) {

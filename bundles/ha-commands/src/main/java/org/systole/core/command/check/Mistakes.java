@@ -14,7 +14,11 @@ public final class Mistakes {
 
     /** The unknown names and missing parameters. Without a running cluster, no agent is known or checked. */
     public static List<Mistake> inNames(ProposedChange change, ClusterAccess cluster) {
-        ClusterAccess.Snapshot now = cluster.snapshot();
+        return inNames(change, cluster, cluster.snapshot());
+    }
+
+    /** The same for a caller that has a snapshot, because each new one renders the state again. */
+    public static List<Mistake> inNames(ProposedChange change, ClusterAccess cluster, ClusterAccess.Snapshot now) {
         List<Mistake> all = new ArrayList<>();
         if (change.touches("resources")) {
             SortedSet<String> offered = AgentNames.offered(now);

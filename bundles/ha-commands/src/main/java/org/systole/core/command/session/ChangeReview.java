@@ -64,7 +64,7 @@ public record ChangeReview(Session session, Policy policy) {
         return () -> {
             Element draft = Secrets.restored(now.cib(), CibChanges.draft(now.cib(), request));
             ProposedChange change = new ProposedChange(now.cib(), draft);
-            return warnings(Mistakes.inNames(change, session.cluster()), review.impact(now, change), true);
+            return warnings(Mistakes.inNames(change, session.cluster(), now), review.impact(now, change), true);
         };
     }
 
