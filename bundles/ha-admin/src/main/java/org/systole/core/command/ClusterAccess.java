@@ -26,6 +26,7 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.OutageHistory;
 import org.systole.core.status.AssumedCluster;
 import org.systole.core.status.StatusModel;
 import org.systole.policy.Plan;
@@ -262,6 +263,11 @@ public interface ClusterAccess {
         /** The newest fencing records, oldest first. */
         public List<FencingRecord> fencing() {
             return source.fencing();
+        }
+
+        /** The recorded outages of the services; costs nothing. */
+        public OutageHistory outages() {
+            return source.input().outages();
         }
 
         /** What the members have reported. {@link #status} has all problems. */

@@ -25,6 +25,7 @@ import org.systole.core.model.ClusterHealth;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
+import org.systole.core.state.OutageHistory;
 
 /** Nodes, services, problems and failover readiness at one moment. Immutable, apart from a cache of forecasts. */
 public final class StatusModel {
@@ -53,7 +54,19 @@ public final class StatusModel {
             Votes votes,
             List<Problem> reported,
             SortedMap<NodeId, SortedSet<String>> agents,
-            Optional<Supplier<FailoverReadiness>> readiness) {}
+            Optional<Supplier<FailoverReadiness>> readiness,
+            OutageHistory outages) {
+        /** Without recorded outages. */
+        public Input(
+                Element cib,
+                EvaluationTime time,
+                Votes votes,
+                List<Problem> reported,
+                SortedMap<NodeId, SortedSet<String>> agents,
+                Optional<Supplier<FailoverReadiness>> readiness) {
+            this(cib, time, votes, reported, agents, readiness, OutageHistory.NONE);
+        }
+    }
 
     /**
      * What would follow if a node failed now.
@@ -140,6 +153,10 @@ public final class StatusModel {
 
     public ClusterReport report() {
         return report;
+    }
+
+    public OutageHistory outages() {
+        return input.outages();
     }
 
     public List<Acknowledgement> acknowledgements() {
