@@ -13,6 +13,7 @@ import org.systole.cib.path.Place;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Secrets;
 import org.systole.cib.verify.Verifier;
+import org.systole.cib.view.Turns;
 
 /**
  * Evaluates requests against a document. Same document and request in, same outcome out, on every node.
@@ -235,6 +236,11 @@ public final class CibChanges {
                     Outcome.BAD_DATA,
                     "version " + CibVersion.of(after) + " leaves no room for later changes; set admin_epoch and epoch"
                             + " to at most " + MAX_VERSION_PART);
+        }
+        Optional<String> busy = Turns.of(before.childOrEmpty("configuration"))
+                .conflictWith(Turns.of(after.childOrEmpty("configuration")));
+        if (busy.isPresent()) {
+            return new Outcome.Refused(Turns.TAKEN, "drills and reboots take turns, and " + busy.get());
         }
         List<Finding> found = Verifier.addedBy(before, after);
         List<Finding> errors = found.stream().filter(Finding::isError).toList();
