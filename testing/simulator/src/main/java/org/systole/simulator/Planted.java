@@ -175,6 +175,7 @@ final class Planted {
                 s.plugins(),
                 s.newResources(),
                 fencing,
+                s.outages(),
                 s.graceEnds(),
                 s.calls(),
                 time,

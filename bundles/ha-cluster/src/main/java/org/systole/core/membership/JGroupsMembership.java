@@ -1,6 +1,7 @@
 package org.systole.core.membership;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -23,6 +24,7 @@ public final class JGroupsMembership implements Membership {
     private final List<Consumer<View>> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<SortedSet<NodeId>>> doubters = new CopyOnWriteArrayList<>();
     private final List<Consumer<NodeId>> exitListeners = new CopyOnWriteArrayList<>();
+    private final LastHeard lastHeard = new LastHeard();
     private View view;
     private volatile boolean left;
 
@@ -37,6 +39,7 @@ public final class JGroupsMembership implements Membership {
         install(new TreeMap<>(java.util.Map.of(self, incarnation)));
         left = false;
         channel.onDoubt(this::doubt);
+        channel.onHeard((member, nanos) -> lastHeard.heard(member.node(), member.incarnation(), nanos));
         channel.onExit(node -> exitListeners.forEach(listener -> listener.accept(node)));
         channel.onView(next -> {
             SortedMap<NodeId, Incarnation> members = new TreeMap<>();
@@ -64,6 +67,11 @@ public final class JGroupsMembership implements Membership {
     public void detached(Incarnation incarnation) {
         left = true;
         install(new TreeMap<>(java.util.Map.of(self, incarnation)));
+    }
+
+    @Override
+    public OptionalLong lastHeard(NodeId node, Incarnation incarnation) {
+        return lastHeard.of(node, incarnation);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package org.systole.core.membership;
 
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.systole.api.model.NodeId;
+import org.systole.core.model.Incarnation;
 import org.systole.core.model.View;
 
 /**
@@ -28,6 +30,11 @@ public interface Membership {
      * power cut. This is not authenticated. The listener must not block.
      */
     default void onExit(Consumer<NodeId> listener) {}
+
+    /** The {@link System#nanoTime} at which that incarnation of a node was last heard; empty if it never was. */
+    default OptionalLong lastHeard(NodeId node, Incarnation incarnation) {
+        return OptionalLong.empty();
+    }
 
     /** Whether the local node has left the view itself. The absence of the others then says nothing about them. */
     default boolean hasLeft() {

@@ -17,6 +17,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -284,6 +285,11 @@ public final class ClusterChannel implements AutoCloseable {
     /** Tells one listener of members that are silent, or that hold another view, as long as this one has them. */
     public void onDoubt(Consumer<SortedSet<NodeId>> listener) {
         design.onDoubt(members -> listener.accept(new TreeSet<>(names(members))));
+    }
+
+    /** Notifies one listener of each sign of life of a member, with its {@link System#nanoTime}; must not block. */
+    public void onHeard(ObjLongConsumer<MemberAddress> listener) {
+        design.onHeard(listener);
     }
 
     /** Notifies one listener of members whose process has probably exited, before the view loses them. */

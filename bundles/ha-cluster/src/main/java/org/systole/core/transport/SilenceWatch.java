@@ -1,11 +1,13 @@
 package org.systole.core.transport;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.ToLongFunction;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
@@ -44,6 +46,8 @@ final class SilenceWatch extends FD_ALL3 {
     private volatile List<Address> lookouts = List.of();
 
     private volatile Consumer<List<Address>> doubts = silent -> {};
+    private volatile Map<Address, MemberAddress> identities = Map.of();
+    private volatile ObjLongConsumer<MemberAddress> signsOfLife = (member, nanos) -> {};
     private volatile long deadtimeNanos;
 
     SilenceWatch(Timings timings) {
@@ -75,6 +79,17 @@ final class SilenceWatch extends FD_ALL3 {
     /** Tells with each keepalive who is silent, on every member and whatever becomes of the view. */
     void onDoubt(Consumer<List<Address>> listener) {
         doubts = listener;
+    }
+
+    void onHeard(ObjLongConsumer<MemberAddress> listener) {
+        signsOfLife = listener;
+    }
+
+    private void alive(Address sender, long nanos) {
+        MemberAddress member = sender == null ? null : identities.get(sender);
+        if (member != null && !departed.contains(sender)) {
+            signsOfLife.accept(member, nanos);
+        }
     }
 
     /** How much is left of the {@code deadtime} of a member that is suspected for its silence; otherwise 0. */
@@ -127,6 +142,9 @@ final class SilenceWatch extends FD_ALL3 {
     protected void handleViewChange(View view) {
         List<Address> first = Lookouts.of(view.getMembers());
         lookouts = first.contains(local_addr) ? List.of() : first;
+        Map<Address, MemberAddress> known = new HashMap<>();
+        view.getMembers().forEach(member -> MemberAddress.of(member).ifPresent(id -> known.put(member, id)));
+        identities = known;
         callers.keySet().retainAll(view.getMembers());
         heardAt.keySet().retainAll(view.getMembers());
         departed.onView(view).forEach(this::vouchedFor);
@@ -146,13 +164,18 @@ final class SilenceWatch extends FD_ALL3 {
     }
 
     private void heard(Address sender, boolean toAll) {
+        long now = System.nanoTime();
+        alive(sender, now);
         List<Address> relied = lookouts;
         if (sender == null || relied.isEmpty()) {
             return;
         }
         if (relied.contains(sender)) {
             sinceLookout.set(0);
-            timestamps.keySet().stream().filter(m -> !relied.contains(m)).forEach(this::vouchedFor);
+            timestamps.keySet().stream().filter(m -> !relied.contains(m)).forEach(member -> {
+                vouchedFor(member);
+                alive(member, now - deadtimeNanos); // or the lookout would have removed it
+            });
         } else if (toAll && timestamps.containsKey(sender)) {
             callers.put(sender, num_bits);
         }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jgroups.Address;
 import org.jgroups.protocols.FRAG4;
 import org.jgroups.protocols.MFC;
@@ -91,6 +92,10 @@ final class StackDesign {
     void nodes(int now) {
         merging.nodes(now);
         gms.nodes(now);
+    }
+
+    void onHeard(ObjLongConsumer<MemberAddress> listener) {
+        silence.onHeard(listener);
     }
 
     /** Who is told of members that are silent, or hold another view. */

@@ -4,15 +4,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.core.membership.LastHeard;
 import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.View;
@@ -20,11 +23,15 @@ import org.systole.core.state.ClusterState;
 
 /** A voter's view: the members of the JGroups view, and the workers that any of them hears. Thread-safe. */
 final class CombinedMembership implements Membership {
+    /** {@link WorkerLeases} holds back the expiry of many leases for half a minute. */
+    private static final long LONGEST_LEASE_DELAY = TimeUnit.SECONDS.toNanos(40);
+
     private final Membership members;
     private final Supplier<ClusterState> state;
     private final Map<NodeId, SortedMap<NodeId, Incarnation>> workersByVoter = new ConcurrentHashMap<>();
     private final List<Consumer<View>> listeners = new ArrayList<>();
     private final List<Consumer<NodeId>> exitListeners = new CopyOnWriteArrayList<>();
+    private final LastHeard workersHeard = new LastHeard();
     private View withoutWorkers;
     private volatile View view;
 
@@ -64,8 +71,22 @@ final class CombinedMembership implements Membership {
         all.putAll(withoutWorkers.members());
         View next = new View(withoutWorkers.number(), all);
         if (!next.equals(view)) {
+            view.members().forEach((node, incarnation) -> {
+                if (!all.containsKey(node) && state.get().isWorker(node)) {
+                    estimateLastHeard(node, incarnation);
+                }
+            });
             view = next;
             listeners.forEach(listener -> listener.accept(next));
+        }
+    }
+
+    /** If only other voters have heard the worker of late, they did so until about a lease before it left the view. */
+    private void estimateLastHeard(NodeId worker, Incarnation incarnation) {
+        long lease = state.get().node(worker).deadtime().toNanos();
+        long now = System.nanoTime();
+        if (workersHeard.of(worker, incarnation).stream().noneMatch(at -> now - at < lease + LONGEST_LEASE_DELAY)) {
+            workersHeard.heard(worker, incarnation, now - lease);
         }
     }
 
@@ -97,8 +118,18 @@ final class CombinedMembership implements Membership {
         exitListeners.add(listener);
     }
 
+    void workerHeard(NodeId worker, Incarnation incarnation) {
+        workersHeard.heard(worker, incarnation, System.nanoTime());
+    }
+
     void workerExited(NodeId worker) {
         exitListeners.forEach(listener -> listener.accept(worker));
+    }
+
+    @Override
+    public OptionalLong lastHeard(NodeId node, Incarnation incarnation) {
+        OptionalLong worker = workersHeard.of(node, incarnation);
+        return worker.isPresent() ? worker : members.lastHeard(node, incarnation);
     }
 
     @Override

@@ -359,6 +359,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                         "another process is connected as " + channel.peer() + "; give each machine its own host name");
             }
             channels.put(holder, channel);
+            membership.workerHeard(holder.node(), holder.incarnation());
             if (leases.renew(holder)) {
                 changed.set(true);
             }

@@ -40,6 +40,9 @@ final class ClusterClock {
     private long ahead = Long.MIN_VALUE / 4;
     private Optional<Agreement> agreement = Optional.empty();
 
+    private OptionalLong ownAhead = OptionalLong.empty();
+    private boolean hasAgreed;
+
     private record Reading(long ahead, long readMillis) {}
 
     /** What most clocks say. */
@@ -52,6 +55,7 @@ final class ClusterClock {
     /** A node's clock showed {@code wallMillis} when this node's monotonic one showed {@code readMillis}. */
     void read(NodeId node, long wallMillis, long readMillis) {
         readings.put(node, new Reading(wallMillis - readMillis, readMillis));
+        ownAhead = node.equals(self) ? OptionalLong.of(wallMillis - readMillis) : ownAhead;
     }
 
     /**
@@ -66,10 +70,14 @@ final class ClusterClock {
     void follow(long monotonicMillis, long wallSeconds, Set<NodeId> present, int all, long time) {
         nodes = all;
         nowMillis = monotonicMillis;
-        read(self, wallSeconds * 1000, monotonicMillis);
+        long coarse = wallSeconds * 1000 - monotonicMillis;
+        // A reading in milliseconds counts for as long as it lies within the second that the clock shows.
+        long fraction = ownAhead.orElse(coarse) - coarse;
+        readings.put(self, new Reading(fraction > -100 && fraction < 1100 ? coarse + fraction : coarse, monotonicMillis));
         readings.keySet().removeIf(n -> !n.equals(self) && !present.contains(n));
         readings.values().removeIf(r -> nowMillis - r.readMillis() > FRESH_MILLIS);
         agreement = agreed();
+        hasAgreed |= agreement.isPresent();
         long held = time * 1000 - nowMillis;
         boolean learnt = time < logged || logged == 0;
         logged = time;
@@ -85,6 +93,11 @@ final class ClusterClock {
     /** Cluster time in seconds since the epoch: never behind what the log holds. */
     long seconds() {
         return Math.max(logged, Math.floorDiv(ahead + nowMillis, 1000L));
+    }
+
+    /** By how much cluster time is ahead of the monotonic clock; empty until the clocks have agreed once. */
+    OptionalLong offset() {
+        return hasAgreed ? OptionalLong.of(ahead) : OptionalLong.empty();
     }
 
     /** The time that the log is to be set back to, because a wrong clock has driven it ahead; empty if it is right. */

@@ -3,6 +3,7 @@ package org.systole.core.controller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
@@ -272,6 +273,11 @@ public final class NodeController {
     /** Cluster time in seconds since the epoch. */
     public long time() {
         return known.at();
+    }
+
+    /** By how many milliseconds cluster time is ahead of the monotonic clock; empty until the clocks have agreed. */
+    public OptionalLong clockOffset() {
+        return known.clock.offset();
     }
 
     /** That the safety brake holds is told on every node: it is for a human to release. */

@@ -9,7 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -51,6 +53,8 @@ public final class SignsOfLife implements AutoCloseable {
     private final LongSupplier spent;
     private final Map<ResourceId, Signs> watched = new HashMap<>();
     private final Map<ResourceId, Long> told = new HashMap<>();
+    private final Map<ResourceId, Long> lastAlive = new HashMap<>();
+    private final Map<ResourceId, Long> lastAliveOfFailed = new ConcurrentHashMap<>();
     private final Set<ResourceId> toSearch = new HashSet<>();
     private long nextSearch;
     private long nextEvent;
@@ -133,6 +137,8 @@ public final class SignsOfLife implements AutoCloseable {
      * @param ofAgent what its agent can tell; empty for nothing
      */
     public synchronized void runs(ResourceId resource, Optional<BooleanSupplier> ofAgent) {
+        lastAlive.put(resource, ticker.nanos());
+        lastAliveOfFailed.remove(resource);
         Signs signs = watched.get(resource);
         if (signs == null) {
             signs = new Signs();
@@ -146,11 +152,31 @@ public final class SignsOfLife implements AutoCloseable {
         lookLater(LOOK);
     }
 
+    /** A recurring monitor did not find the resource running. */
+    public synchronized void failed(ResourceId resource) {
+        Long alive = lastAlive.getOrDefault(resource, lastAliveOfFailed.get(resource));
+        forget(resource);
+        if (alive != null) {
+            lastAliveOfFailed.put(resource, alive);
+        }
+    }
+
+    /**
+     * For a resource whose monitor has failed, the {@link System#nanoTime} at which its process or another sign
+     * disappeared, or else that of its last successful monitor.
+     */
+    public OptionalLong lastAliveOfFailed(ResourceId resource) {
+        Long alive = lastAliveOfFailed.get(resource);
+        return alive == null ? OptionalLong.empty() : OptionalLong.of(alive);
+    }
+
     /** It is stopped, or nobody monitors it any more. */
     public synchronized void forget(ResourceId resource) {
         watched.remove(resource);
         toSearch.remove(resource);
         told.remove(resource);
+        lastAlive.remove(resource);
+        lastAliveOfFailed.remove(resource);
     }
 
     private void lookLater(Duration pause) {
@@ -218,6 +244,7 @@ public final class SignsOfLife implements AutoCloseable {
             lost.forEach(resource -> {
                 toSearch.remove(resource);
                 told.put(resource, now);
+                lastAlive.put(resource, now);
             });
         }
         return lost;

@@ -54,6 +54,7 @@ final class ControllerRuntime {
     private final PlanFiles planFiles;
     private final SignsOfLife signs;
     private final LinkMonitor links;
+    private final EntryStamper stamper;
     private final NodeEdge edge;
     private final NodeLoop loop;
     private final StallWatchdog watchdog;
@@ -76,6 +77,7 @@ final class ControllerRuntime {
         this.services = services;
         services.onJoin(this::start);
         services.onClose(this::close);
+        services.repeat("systole-own-clock", Duration.ofSeconds(20), this::readOwnClock);
         NodeController controller = new NodeController(
                 ControllerSettings.of(settings.self(), settings.nodes(), settings.initdead()),
                 new PolicyBrain(),
@@ -87,6 +89,14 @@ final class ControllerRuntime {
                 services.add(new LocalFencing(settings, plugIns, this::now, dispatch, this::publishCapabilities));
         this.capabilities = new NodeCapabilities(settings, plugIns, driverTraits(), timings(), fencing);
         this.signs = new SignsOfLife(plugIns.ledger(), resource -> ControllerRuntime.this.edge.look(resource));
+        this.stamper = services.add(new EntryStamper(
+                settings.self(),
+                settings.base(),
+                link.membership(),
+                signs::lastAliveOfFailed,
+                System::nanoTime,
+                System::currentTimeMillis));
+        dispatch.stampWith(stamper);
         this.links = new LinkMonitor(
                 settings.self(), this::now, resource -> ControllerRuntime.this.edge.runMonitors(resource));
         ActivityFiles activity =
@@ -150,6 +160,7 @@ final class ControllerRuntime {
         plugIns.start(settings.base(), this::publishCapabilities);
         loop.start();
         repeat(Duration.ofMillis(500), watchdog::check);
+        readOwnClock();
         publishCapabilities();
         membership.listen(view -> {
             tell(new Event.ServiceNetwork(links.canServe()));
@@ -157,6 +168,11 @@ final class ControllerRuntime {
         });
         link.onOutsider(outsider -> tell(new Event.OutsiderHeard(outsider)));
         membership.onDoubt(members -> tell(new Event.OutOfTouch(members)));
+    }
+
+    /** The controller's steps have the wall time only in seconds. */
+    private void readOwnClock() {
+        tell(new Event.ClockRead(settings.self(), System.currentTimeMillis(), ClockRounds.monotonicMillis()));
     }
 
     /** Replays the Raft log and joins the cluster. All services must have started. */
@@ -186,6 +202,7 @@ final class ControllerRuntime {
 
     private void afterStep(NodeController controller) {
         now = NodeSnapshot.of(settings.self(), controller);
+        stamper.stepped(controller.clockOffset(), now.keepsResources());
         ownChanges.shows(controller.position().index(), controller.state().version());
         services.stepped();
     }

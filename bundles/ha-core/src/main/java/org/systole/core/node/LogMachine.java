@@ -12,6 +12,8 @@ import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
+import org.systole.core.state.EntryStamp;
+import org.systole.core.state.OutageRecorder;
 import org.systole.core.state.StateCodec;
 import org.systole.core.state.TwoNodeMode;
 import org.systole.core.state.Verdict;
@@ -63,7 +65,7 @@ public final class LogMachine implements StateMachine, ViewReceiver {
             Entry decoded = EntryCodec.decode(entry);
             time = decoded.at();
             Applier.Applied applied = Applier.apply(state, position, decoded);
-            state = applied.state();
+            state = withOutages(applied.state(), position, decoded, entry);
             verdict = applied.verdict();
         } catch (RuntimeException e) {
             // The same on every node, so the states stay equal; an entry that cannot be applied changes nothing.
@@ -74,6 +76,16 @@ public final class LogMachine implements StateMachine, ViewReceiver {
         steps.applied(position, time, before, state);
         feed.committed(position, Optional.of(entry), state);
         return verdict.encode();
+    }
+
+    /** No decision depends on the records, so a fault in them must not discard the entry. */
+    private ClusterState withOutages(ClusterState next, Position position, Entry entry, byte[] encoded) {
+        try {
+            return OutageRecorder.record(state, next, position, entry, EntryStamp.of(encoded, entry));
+        } catch (RuntimeException e) {
+            log.error("SY-2110 Cannot update the outage records for entry {}. The cluster is not affected.", position, e);
+            return next;
+        }
     }
 
     @Override

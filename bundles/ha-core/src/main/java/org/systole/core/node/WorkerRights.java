@@ -28,6 +28,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
+import org.systole.core.state.EntryStamp;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.LogLevel;
 import org.systole.core.worker.RateLimit;
@@ -66,7 +67,7 @@ final class WorkerRights implements RequestFilter {
         }
         return switch (kind) {
             case Dispatch.ENTRY -> entry(worker, state, EntryCodec.decode(body))
-                    .map(entry -> send.apply(EntryCodec.encode(entry)))
+                    .map(entry -> send.apply(EntryStamp.withSilence(EntryCodec.encode(entry), EntryStamp.silentMillis(body))))
                     .orElseGet(() -> CompletableFuture.completedFuture(
                             Dispatch.encode(new Submission(Submission.How.REFUSED, denied(worker)))));
             case Dispatch.VERB -> request(worker, state, VerbCodec.verb(body), send);

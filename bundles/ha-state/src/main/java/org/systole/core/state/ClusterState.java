@@ -41,6 +41,7 @@ import org.systole.core.plugin.ClusterPlugins;
  * @param users who comes in by a password
  * @param plugins what is installed cluster-wide, and what each node runs
  * @param fencing who is to be fenced, attempts under way and what came of earlier ones
+ * @param outages when each service did not run
  * @param graceEnds cluster time until which an isolated node may rely on the grace period of a replaced configuration
  * @param calls how many history lines were ever recorded
  * @param time cluster time in seconds since the epoch: the greatest that an entry carried since it was last set back
@@ -60,6 +61,7 @@ public record ClusterState(
         ClusterPlugins plugins,
         NewResources newResources,
         FencingRecords fencing,
+        OutageHistory outages,
         long graceEnds,
         long calls,
         long time,
@@ -101,6 +103,7 @@ public record ClusterState(
                 ClusterPlugins.NONE,
                 NewResources.NONE,
                 FencingRecords.none(),
+                OutageHistory.NONE,
                 0,
                 0,
                 0,
@@ -350,6 +353,11 @@ public record ClusterState(
         return changed(next -> next.fencing = now);
     }
 
+    @SuppressWarnings("ReferenceEquality") // most entries leave the history as it is
+    ClusterState withOutages(OutageHistory now) {
+        return now == outages ? this : changed(next -> next.outages = now);
+    }
+
     ClusterState withGraceEnds(long at) {
         return changed(next -> next.graceEnds = at);
     }
@@ -390,6 +398,7 @@ public record ClusterState(
         private ClusterPlugins plugins;
         private NewResources newResources;
         private FencingRecords fencing;
+        private OutageHistory outages;
         private long graceEnds;
         private long calls;
         private long time;
@@ -410,6 +419,7 @@ public record ClusterState(
             this.plugins = state.plugins;
             this.newResources = state.newResources;
             this.fencing = state.fencing;
+            this.outages = state.outages;
             this.graceEnds = state.graceEnds;
             this.calls = state.calls;
             this.time = state.time;
@@ -432,6 +442,7 @@ public record ClusterState(
                     plugins,
                     newResources,
                     fencing,
+                    outages,
                     graceEnds,
                     calls,
                     time,

@@ -202,6 +202,9 @@ public final class LogLevel {
     /** The patch of a configuration change has a tree digest of its result, instead of one over the whole text. */
     public static final int TREE_DIGESTS = 6;
 
+    /** Entries carry an {@link EntryStamp}, and the outages of services are recorded. */
+    public static final int OUTAGES = 6;
+
     /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
     public static final int NEWEST = 6;
 

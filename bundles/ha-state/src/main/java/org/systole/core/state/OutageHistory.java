@@ -1,34 +1,136 @@
 package org.systole.core.state;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
-/** The recorded outages of all services. Immutable. */
+/**
+ * The recorded outages of all services. Immutable. The services are spread over pages that successive states share, so
+ * a change copies only its own page.
+ */
 public final class OutageHistory {
-    public static final OutageHistory NONE = new OutageHistory();
+    /** The services share this many records, within the two limits for one service. */
+    static final int RECORDS = 5000;
 
-    private OutageHistory() {}
+    static final int MAX_PER_SERVICE = 100;
+    static final int MIN_PER_SERVICE = 2;
+    private static final int PAGES = 128;
+
+    public static final OutageHistory NONE =
+            new OutageHistory(Collections.nCopies(PAGES, Collections.emptySortedMap()), Optional.empty());
+
+    private final List<SortedMap<String, ServiceOutages>> pages;
+    private final Optional<OutageContext> context;
+
+    private OutageHistory(List<SortedMap<String, ServiceOutages>> pages, Optional<OutageContext> context) {
+        this.pages = pages;
+        this.context = context;
+    }
 
     /** Whether outages are being recorded. They are not while a node runs an earlier version. */
     public boolean isRecording() {
-        return false;
+        return context.isPresent();
+    }
+
+    /** The services that have been seen running, by name; deleted ones too. */
+    public List<ServiceOutages> services() {
+        return pages.stream()
+                .flatMap(page -> page.values().stream())
+                .sorted(Comparator.comparing(ServiceOutages::service))
+                .toList();
+    }
+
+    public Optional<ServiceOutages> service(String name) {
+        return Optional.ofNullable(pages.get(pageOf(name)).get(name));
+    }
+
+    /** Whether the service is recorded, but no longer configured. */
+    public boolean isDeleted(String name) {
+        return context.filter(known -> known.deleted().contains(name)).isPresent();
     }
 
     /** The outages of all services, ordered by their beginning. */
     public List<OutageRecord> all() {
-        return List.of();
+        return pages.stream()
+                .flatMap(page -> page.values().stream())
+                .flatMap(service -> service.outages().stream())
+                .sorted(Comparator.comparingLong(OutageRecord::began).thenComparing(OutageRecord::service))
+                .toList();
     }
 
     /** The outages of one service, oldest first. Only the last one can be open. */
     public List<OutageRecord> of(String service) {
-        return List.of();
+        return service(service).map(ServiceOutages::outages).orElse(List.of());
     }
 
-    /** The newest outage of the service after which it ran again. */
+    /** The newest outage of the service after which it ran again, however old it is. */
     public Optional<OutageRecord> lastRecovery(String service) {
-        return of(service).stream()
-                .filter(outage -> outage.outcome() == OutageRecord.Outcome.RECOVERED)
-                .filter(outage -> outage.cause() != OutageRecord.Cause.ENABLED)
-                .reduce((older, newer) -> newer);
+        return service(service).flatMap(ServiceOutages::lastRecovery);
+    }
+
+    /** The services that were added, changed or removed; costs what has changed if one history follows the other. */
+    @SuppressWarnings("ReferenceEquality") // an unchanged page is the same object
+    public SortedSet<String> changedSince(OutageHistory before) {
+        SortedSet<String> changed = new TreeSet<>();
+        for (int i = 0; i < PAGES && pages != before.pages; i++) {
+            SortedMap<String, ServiceOutages> now = pages.get(i);
+            SortedMap<String, ServiceOutages> was = before.pages.get(i);
+            if (now != was) {
+                now.keySet().stream().filter(name -> !now.get(name).equals(was.get(name))).forEach(changed::add);
+                was.keySet().stream().filter(name -> !now.containsKey(name)).forEach(changed::add);
+            }
+        }
+        return changed;
+    }
+
+    /** For a reader who may see only some services. */
+    public OutageHistory restrictedTo(Predicate<String> visible) {
+        SortedMap<String, Optional<ServiceOutages>> hidden = new TreeMap<>();
+        services().stream()
+                .map(ServiceOutages::service)
+                .filter(visible.negate())
+                .forEach(name -> hidden.put(name, Optional.empty()));
+        return with(hidden, context);
+    }
+
+    Optional<OutageContext> context() {
+        return context;
+    }
+
+    /** Only what readers need, which changes less often. */
+    OutageHistory withoutContext() {
+        return new OutageHistory(
+                pages, context.map(known -> new OutageContext(-1, 0, 0, 0, new TreeMap<>(), known.deleted())));
+    }
+
+    /** How many closed records one service keeps. */
+    int limit() {
+        int services = pages.stream().mapToInt(SortedMap::size).sum();
+        return Math.max(MIN_PER_SERVICE, Math.min(MAX_PER_SERVICE, RECORDS / Math.max(1, services)));
+    }
+
+    /** Replaces these services, and removes those that are empty. */
+    OutageHistory with(SortedMap<String, Optional<ServiceOutages>> changes, Optional<OutageContext> next) {
+        if (changes.isEmpty()) {
+            return next.equals(context) ? this : new OutageHistory(pages, next);
+        }
+        SortedMap<Integer, SortedMap<String, ServiceOutages>> copies = new TreeMap<>();
+        changes.forEach((name, service) -> copies.computeIfAbsent(pageOf(name), i -> new TreeMap<>(pages.get(i)))
+                .compute(name, (key, old) -> service.orElse(null)));
+        List<SortedMap<String, ServiceOutages>> all = new ArrayList<>(pages);
+        copies.forEach(all::set);
+        return new OutageHistory(all, next);
+    }
+
+    /** No result depends on the page that a service is in. */
+    private static int pageOf(String name) {
+        return Math.floorMod(name.hashCode(), PAGES);
     }
 }

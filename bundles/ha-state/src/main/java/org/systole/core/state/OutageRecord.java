@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * One period in which a service did not run. Times are cluster time in milliseconds since the epoch.
  *
  * @param service the id of a top-level primitive, group or clone
- * @param drill whether a request whose reason begins with the word {@link #DRILL} has caused it
+ * @param drill whether a drill has caused it
  * @param node where the service ran before; empty if it did not run
  * @param target where it ran afterwards; empty unless it has recovered
  * @param detail what has failed, or why the node was lost; may be empty
@@ -28,11 +28,8 @@ public record OutageRecord(
         SortedMap<Phase, Long> phases,
         Outcome outcome,
         long ended) {
-    /** As the first word of the reason of a configuration change or a fencing request, marks its outages as drills. */
-    public static final String DRILL = "drill";
-
-    /** As the first word of the reason of a configuration change, gives its outages the cause {@link Cause#REBOOT}. */
-    public static final String REBOOT = "reboot";
+    /** Begins the reason of a configuration change that disables a resource only in order to restart it. */
+    public static final String RESTART_REASON = "restart in progress";
 
     public OutageRecord {
         phases = Collections.unmodifiableSortedMap(new TreeMap<>(phases));
@@ -64,7 +61,7 @@ public record OutageRecord(
             this.planned = planned;
         }
 
-        /** The name in JSON and metrics, such as {@code node-lost}. */
+        /** The name in JSON, such as {@code node-lost}. */
         public String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -92,6 +89,8 @@ public record OutageRecord(
     public enum Outcome {
         OPEN,
         RECOVERED,
+        /** A long planned outage was followed by a failure, which has the next record. */
+        CONTINUED,
         DISABLED,
         /** The service was deleted or renamed, or has become a part of another one. */
         DELETED;
@@ -113,5 +112,66 @@ public record OutageRecord(
     /** Its length; until {@code now} if it is open. */
     public long millis(long now) {
         return Math.max(0, (isOpen() ? now : ended) - began);
+    }
+
+    /** Whether this is a period in which the service was not wanted. */
+    public boolean isDisabledPeriod() {
+        return cause == Cause.DISABLED;
+    }
+
+    /** Whether the service ran before it and after it. */
+    public boolean isRecovery() {
+        return outcome == Outcome.RECOVERED && cause != Cause.ENABLED && !isDisabledPeriod();
+    }
+
+    static OutageRecord open(String service, Cause cause, String node, String detail, long began) {
+        return new OutageRecord(service, cause, false, node, "", detail, began, new TreeMap<>(), Outcome.OPEN, 0);
+    }
+
+    OutageRecord asDrill(boolean now) {
+        return new OutageRecord(service, cause, now, node, target, detail, began, phases, outcome, ended);
+    }
+
+    OutageRecord from(String source) {
+        return new OutageRecord(service, cause, drill, source, target, detail, began, phases, outcome, ended);
+    }
+
+    OutageRecord withCause(Cause now, String because) {
+        return new OutageRecord(service, now, drill, node, target, because, began, phases, outcome, ended);
+    }
+
+    /** The service was still alive at that time, so the phases before it took no part of the outage. */
+    OutageRecord aliveUntil(long time) {
+        SortedMap<Phase, Long> later = new TreeMap<>(phases);
+        later.values().removeIf(at -> at < time);
+        return new OutageRecord(
+                service, cause, drill, node, target, detail, Math.max(began, time), later, outcome, ended);
+    }
+
+    OutageRecord withPhase(Phase phase, long time) {
+        SortedMap<Phase, Long> next = new TreeMap<>(phases);
+        next.put(phase, notBeforeLastPhase(time));
+        return new OutageRecord(service, cause, drill, node, target, detail, began, next, outcome, ended);
+    }
+
+    OutageRecord withPhaseOnce(Phase phase, long time) {
+        return phases.containsKey(phase) ? this : withPhase(phase, time);
+    }
+
+    OutageRecord closed(Outcome how, String on, long time) {
+        Cause known = cause == Cause.MOVE && on.equals(node) ? Cause.RESTART : cause;
+        return new OutageRecord(service, known, drill, node, on, detail, began, phases, how, notBeforeLastPhase(time));
+    }
+
+    /** The clock of a new leader can be behind that of the previous one. */
+    private long notBeforeLastPhase(long time) {
+        return phases.values().stream().reduce(Math.max(began, time), Math::max);
+    }
+
+    OutageRecord shifted(long millis) {
+        SortedMap<Phase, Long> moved = new TreeMap<>(phases);
+        moved.replaceAll((phase, at) -> at + millis);
+        return new OutageRecord(
+                service, cause, drill, node, target, detail, began + millis, moved, outcome, isOpen() ? 0 : ended + millis);
     }
 }

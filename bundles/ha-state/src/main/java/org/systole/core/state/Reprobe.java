@@ -29,7 +29,7 @@ public record Reprobe(NodeId node, Incarnation incarnation, long index) {
         return index < number(node.attributes().getOrDefault(APPLIED, ""));
     }
 
-    static boolean isRequest(ClusterState state, Entry.SetAttribute entry) {
+    public static boolean isRequest(ClusterState state, Entry.SetAttribute entry) {
         return entry.name().equals(REQUEST) && state.level() >= LogLevel.REPROBE;
     }
 

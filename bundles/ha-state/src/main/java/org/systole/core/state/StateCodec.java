@@ -73,7 +73,8 @@ public final class StateCodec {
                         s.users().write(),
                         PluginCodec.write(s.plugins()),
                         s.newResources().write(),
-                        fencings)
+                        fencings,
+                        OutageCodec.write(s.outages(), OutageHistory.NONE))
                 .flatMap(x -> x)
                 .toList());
     }
@@ -97,6 +98,7 @@ public final class StateCodec {
                 PluginCodec.state(e.childOrEmpty("plugins")),
                 NewResources.read(e),
                 FencingCodec.records(e),
+                OutageCodec.read(e, OutageHistory.NONE),
                 Long.parseLong(e.attribute("grace-ends", "0")),
                 number(e, "calls"),
                 number(e, "time"),

@@ -69,6 +69,11 @@ public final class WorkerViewCodec {
         if (changed(ClusterState::fencing)) {
             add("fencing", FencingCodec.write(state.fencing()).map(WorkerViewCodec::masked));
         }
+        OutageCodec.write(
+                        state.outages().withoutContext(),
+                        base.map(before -> before.state().outages().withoutContext())
+                                .orElse(OutageHistory.NONE))
+                .forEach(parts::add);
         state.nodes().values().forEach(this::writeNode);
         base.stream()
                 .flatMap(before -> before.state().nodes().keySet().stream())
@@ -178,6 +183,7 @@ public final class WorkerViewCodec {
                         .orElse(before.plugins()),
                 root.child("new-resources").map(NewResources::read).orElse(before.newResources()),
                 root.child("fencing").map(FencingCodec::records).orElse(before.fencing()),
+                OutageCodec.read(root, before.outages()),
                 Long.parseLong(root.attribute("grace-ends", "0")),
                 number(root, "calls"),
                 number(root, "time"),

@@ -53,7 +53,8 @@ final class Excerpt {
                         : new Votes(1, Math.max(1, AssumedCluster.members(left).size())),
                 List.of(omitted),
                 sayable ? whole.agents() : new TreeMap<>(),
-                Optional.empty());
+                Optional.empty(),
+                whole.outages().restrictedTo(service -> sayable && isFullyReadable(whole, service, hidden)));
         String refusal = "permission denied: " + caller
                 + " may read only a part of the cluster's state, so a status report would"
                 + " be incorrect; use systole config xml to print the readable part.";
@@ -69,6 +70,12 @@ final class Excerpt {
                 sayable
                         ? new LazyStatus(input, excerpt.fencing(whole))
                         : new LazyStatus(input, List.of(), left, Optional.of(refusal)));
+    }
+
+    /** The record of an outage can name any resource of the service. */
+    private static boolean isFullyReadable(Snapshot whole, String service, Set<String> hidden) {
+        return whole.cib().childOrEmpty("configuration").childOrEmpty("resources").children().stream()
+                .anyMatch(top -> top.id().equals(service) && !top.anyMatch(part -> hidden.contains(part.id())));
     }
 
     private List<FencingRecord> fencing(Snapshot whole) {

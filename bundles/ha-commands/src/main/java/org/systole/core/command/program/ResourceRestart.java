@@ -11,6 +11,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.state.OutageRecord;
 
 /**
  * {@code crm_resource --restart}: has the cluster stop the resource, with all that depends on it, and start it again.
@@ -56,20 +57,20 @@ final class ResourceRestart {
                 .toList();
         List<String> places = ResourceMoves.runningOn(session, id);
         long up = up();
-        ask(resource, "Stopped");
+        ask(resource, "Stopped", true);
         if (session.words().has("dry-run")) {
             return ExitCode.OK;
         }
         try {
             for (Element member : members) {
-                ask(member, "Stopped");
+                ask(member, "Stopped", true);
             }
             await("stopped", () -> ResourceMoves.runningOn(session, id).isEmpty());
         } finally {
             for (Element member : members) {
-                putBack(member);
+                putBack(member, true);
             }
-            putBack(resource);
+            putBack(resource, false);
         }
         await("running again", () -> up() >= up);
         session.println(id + " was restarted; it ran on " + String.join(" and ", places) + " and is on "
@@ -81,23 +82,34 @@ final class ResourceRestart {
         return new Pairs(resource, SET, resource.id() + "-" + SET);
     }
 
-    private void ask(Element resource, String role) throws Refusal {
+    private void ask(Element resource, String role, boolean inProgress) throws Refusal {
         Element payload = Element.of(resource.name(), "id", resource.id())
                 .and(role(resource).setting(ROLE, role));
-        session.change(Operation.MODIFY_OR_CREATE, payload);
+        change(Operation.MODIFY_OR_CREATE, payload, inProgress);
     }
 
-    private void putBack(Element original) throws Refusal {
+    /** All changes but the last are marked, so that the service counts as being restarted, not as disabled. */
+    private void change(Operation operation, Element payload, boolean inProgress) throws Refusal {
+        Optional<String> reason = session.words().value("reason");
+        session.change(
+                operation,
+                "",
+                Optional.of(payload),
+                inProgress
+                        ? OutageRecord.RESTART_REASON + reason.map(text -> ": " + text).orElse("")
+                        : reason.orElse(""));
+    }
+
+    private void putBack(Element original, boolean inProgress) throws Refusal {
         Optional<String> before = role(original).value(ROLE);
         Element resource = new ResourceTree(session.cib()).resource(original.id());
         if (before.isPresent()) {
-            ask(resource, before.get());
+            ask(resource, before.get(), inProgress);
             return;
         }
         Optional<Element> pair = role(resource).pair(ROLE);
         if (pair.isPresent()) {
-            session.change(
-                    Operation.DELETE, Element.of("nvpair", "id", pair.get().id()));
+            change(Operation.DELETE, Element.of("nvpair", "id", pair.get().id()), inProgress);
         }
     }
 

@@ -291,7 +291,12 @@ public final class Session {
 
     /** Asks for a configuration change. */
     public ExitCode change(Operation operation, String target, Optional<Element> payload) throws Refusal {
-        String reason = words.value("reason").orElse("");
+        return change(operation, target, payload, words.value("reason").orElse(""));
+    }
+
+    /** The same with another reason than the user's. */
+    public ExitCode change(Operation operation, String target, Optional<Element> payload, String reason)
+            throws Refusal {
         CibRequest request = new CibRequest(operation, target, payload, terminal.user(), program(), reason);
         return submit(new Verb.ChangeConfiguration(request, origin(), words.has("force"), secrets.values()));
     }

@@ -182,7 +182,7 @@ public final class LocalOperations {
         if (SignsOfLife.isRunning(outcome.result().status())) {
             signs.runs(resource, outcome.signOfLife());
         } else {
-            signs.forget(resource);
+            signs.failed(resource);
         }
     }
 

@@ -46,6 +46,20 @@ public final class Dispatch implements NodeServices.Service {
     private final NodeId self;
     private final ReplicatedLog log;
     private final Messenger messenger;
+    private volatile Stamper stamper = new Stamper() {};
+
+    /** Adds measured times to encoded entries. */
+    public interface Stamper {
+        /** Called on the node that makes the entry. */
+        default byte[] submitted(Entry entry, byte[] encoded) {
+            return encoded;
+        }
+
+        /** Called on the leader. */
+        default byte[] proposed(byte[] encoded) {
+            return encoded;
+        }
+    }
 
     public Dispatch(NodeId self, ReplicatedLog log, Messenger messenger) {
         this.self = self;
@@ -53,9 +67,13 @@ public final class Dispatch implements NodeServices.Service {
         this.messenger = messenger;
     }
 
+    public void stampWith(Stamper next) {
+        stamper = next;
+    }
+
     /** Proposes the entry here if this node leads, else asks the leader to; refuses an unreadable one. Never fails. */
     public CompletableFuture<Submission> submit(Entry entry) {
-        byte[] bytes = EntryCodec.encode(entry);
+        byte[] bytes = stamper.submitted(entry, EntryCodec.encode(entry));
         try {
             EntryCodec.decode(bytes);
         } catch (IllegalArgumentException e) {
@@ -78,7 +96,7 @@ public final class Dispatch implements NodeServices.Service {
 
     /** Puts an entry of this or another node into the log. Never fails. */
     public CompletableFuture<Submission> propose(byte[] entry) {
-        return log.propose(entry)
+        return log.propose(stamper.proposed(entry))
                 .thenApply(c -> {
                     Verdict verdict = Verdict.decode(c.answer());
                     return new Submission(verdict.accepted() ? How.ACCEPTED : How.REFUSED, verdict.text());

@@ -168,7 +168,8 @@ public record NodeSnapshot(
                 votes,
                 all,
                 agents,
-                Optional.of(() -> new FailoverReadiness(state, view, time)));
+                Optional.of(() -> new FailoverReadiness(state, view, time)),
+                state.outages());
         return new ClusterAccess.Snapshot(
                 self,
                 input.cib(),
