@@ -6,166 +6,110 @@ import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPoin
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import org.systole.cib.report.ClusterReport.NodeLine;
-import org.systole.metrics.Reading.Copy;
+import org.systole.core.state.Availability;
+import org.systole.core.state.NodeFailover;
+import org.systole.core.state.OutageHistory;
+import org.systole.core.state.OutageRecord;
+import org.systole.core.state.OutageRecord.Cause;
+import org.systole.core.state.ServiceOutages;
 
-/**
- * Times how services come back: after the loss of their node, from when it was noticed until it was confirmed off
- * ({@code fence}) and from then until all run again ({@code start}); after a failure of their own, as a whole. Every
- * node times what it sees, to the time between two looks. What was lost with quorum is timed
- * from when there is quorum again.
- */
+/** The recorded outages as metrics. The histogram has those that have ended since this process started. */
 final class Failovers {
     private static final double[] BOUNDS = {0.5, 1, 2, 3, 5, 10, 20, 30, 60, 120, 300, 600, Double.POSITIVE_INFINITY};
 
-    private final List<Timer> timers = List.of(
-            new Timer("fence", "node"),
-            new Timer("start", "node"),
-            new Timer("total", "node"),
-            new Timer("total", "resource"));
-    private final Map<String, Outage> lost = new HashMap<>();
-    private final Map<String, Duration> failed = new HashMap<>();
-    private Map<String, Set<String>> running = Map.of();
-
-    /** A lost node. */
-    private static final class Outage {
-        private final Duration since;
-        private final Set<String> missing;
-        private Duration confirmed = Duration.ZERO;
-
-        Outage(Duration since, Set<String> missing) {
-            this.since = since;
-            this.missing = missing;
-        }
-
-        boolean isConfirmed() {
-            return !confirmed.isZero();
-        }
-    }
+    private final Timer fence = new Timer("fence", "node");
+    private final Timer start = new Timer("start", "node");
+    private final Timer node = new Timer("total", "node");
+    private final Timer resource = new Timer("total", "resource");
+    private final long startedAt;
+    private OutageHistory seen = OutageHistory.NONE;
 
     /** One series. */
     private static final class Timer {
-        private final String phase;
-        private final String cause;
+        private final Labels labels;
         private final long[] counts = new long[BOUNDS.length];
         private double sum;
 
         Timer(String phase, String cause) {
-            this.phase = phase;
-            this.cause = cause;
+            this.labels = Labels.of("cause", cause, "phase", phase);
         }
 
-        void add(Duration took) {
-            double seconds = took.toMillis() / 1000.0;
-            int bucket = Arrays.binarySearch(BOUNDS, seconds);
+        void add(long millis) {
+            int bucket = Arrays.binarySearch(BOUNDS, millis / 1000.0);
             counts[bucket < 0 ? -bucket - 1 : bucket]++;
-            sum += seconds;
+            sum += millis / 1000.0;
+        }
+
+        HistogramDataPointSnapshot point() {
+            return new HistogramDataPointSnapshot(
+                    ClassicHistogramBuckets.of(BOUNDS, counts.clone()), sum, labels, null, 0);
         }
     }
 
-    private void time(String phase, String cause, Duration took) {
-        timers.stream()
-                .filter(t -> t.phase.equals(phase) && t.cause.equals(cause))
-                .forEach(t -> t.add(took));
+    /** @param startedAt in milliseconds since the epoch */
+    Failovers(long startedAt) {
+        this.startedAt = startedAt;
     }
 
-    /** @param now time that only grows */
-    synchronized void see(Reading reading, Duration now) {
-        if (!reading.snapshot().quorate()) {
-            return; // nobody decides anything, as for a moment after the coordinator's death
+    synchronized void see(OutageHistory history) {
+        Set<OutageRecord> ended = new HashSet<>();
+        for (String service : history.changedSince(seen)) {
+            List<OutageRecord> known = seen.of(service);
+            history.of(service).stream()
+                    .filter(outage -> !outage.isOpen() && outage.ended() >= startedAt && !known.contains(outage))
+                    .forEach(ended::add);
         }
-        Map<String, Copy> services = new HashMap<>();
-        for (Copy copy : reading.copies()) {
-            // A copy of a clone has no other place to go to, and a device serves nobody.
-            if (copy.copyOf().isEmpty() && !copy.instance().agent().startsWith("stonith:")) {
-                services.put(copy.instance().id(), copy);
-            }
+        seen = history;
+        ended.stream()
+                .filter(outage -> outage.cause() == Cause.FAILURE && outage.isRecovery())
+                .forEach(outage -> resource.add(outage.millis(0)));
+        if (ended.stream().anyMatch(outage -> outage.cause() == Cause.NODE_LOST || outage.cause() == Cause.FENCED)) {
+            NodeFailover.in(history).stream()
+                    .filter(failover -> failover.outages().stream().anyMatch(ended::contains))
+                    .forEach(failover -> failover.ended().ifPresent(end -> add(failover, end)));
         }
-        nodes(reading, services, now);
-        resources(services, now);
-        running = running(reading, services);
     }
 
-    /** By nodes that are online: each is lost once. */
-    private static Map<String, Set<String>> running(Reading reading, Map<String, Copy> services) {
-        Map<String, Set<String>> all = new HashMap<>();
-        reading.report().nodes().stream().filter(NodeLine::online).forEach(n -> all.put(n.name(), new HashSet<>()));
-        services.forEach((id, copy) -> copy.instance().places().stream()
-                .filter(p -> all.containsKey(p.node()))
-                .forEach(p -> all.get(p.node()).add(id)));
-        return all;
-    }
-
-    private void nodes(Reading reading, Map<String, Copy> services, Duration now) {
-        for (NodeLine node : reading.report().nodes()) {
-            Set<String> had = running.getOrDefault(node.name(), Set.of());
-            if (!node.online() && !had.isEmpty() && !lost.containsKey(node.name())) {
-                lost.put(node.name(), new Outage(now, new HashSet<>(had)));
-            }
-            Outage outage = lost.get(node.name());
-            if (outage != null && !node.unclean() && !outage.isConfirmed()) {
-                outage.confirmed = now;
-                time("fence", "node", now.minus(outage.since));
-            }
-        }
-        lost.values().removeIf(outage -> isOver(outage, services, now));
-    }
-
-    private boolean isOver(Outage outage, Map<String, Copy> services, Duration now) {
-        outage.missing.removeIf(id -> !services.containsKey(id) || isSettled(services.get(id)));
-        if (!outage.isConfirmed() || !outage.missing.isEmpty()) {
-            return false;
-        }
-        time("start", "node", now.minus(outage.confirmed));
-        time("total", "node", now.minus(outage.since));
-        return true;
-    }
-
-    /** Whether it runs as it should, or is not meant to. */
-    private static boolean isSettled(Copy copy) {
-        return copy.instance().disabled() || copy.instance().places().stream().anyMatch(p -> copy.runsOn(p.node()));
-    }
-
-    private void resources(Map<String, Copy> services, Duration now) {
-        services.forEach((id, copy) -> {
-            if (copy.instance().failed()) {
-                failed.putIfAbsent(id, now);
-            }
-        });
-        List<String> back = new ArrayList<>();
-        failed.forEach((id, since) -> {
-            if (!services.containsKey(id)) {
-                back.add(id);
-            } else if (isSettled(services.get(id))
-                    && !services.get(id).instance().failed()) {
-                back.add(id);
-                time("total", "resource", now.minus(since));
-            }
-        });
-        failed.keySet().removeAll(back);
+    private void add(NodeFailover failover, long end) {
+        long down = failover.reached(OutageRecord.Phase.FENCED)
+                .orElse(failover.reached(OutageRecord.Phase.DETECTED).orElse(failover.began()));
+        fence.add(down - failover.began());
+        start.add(end - down);
+        node.add(end - failover.began());
     }
 
     synchronized MetricSnapshot family() {
-        List<HistogramDataPointSnapshot> points = timers.stream()
-                .map(t -> new HistogramDataPointSnapshot(
-                        ClassicHistogramBuckets.of(BOUNDS, t.counts.clone()),
-                        t.sum,
-                        Labels.of("cause", t.cause, "phase", t.phase),
-                        null,
-                        0))
-                .toList();
         return new HistogramSnapshot(
                 new MetricMetadata(
                         "systole_failover_duration_seconds",
                         "Service downtime after the loss of a node or the failure of a resource"),
-                points);
+                List.of(fence.point(), start.point(), node.point(), resource.point()));
+    }
+
+    /** The counters leave out an open outage, because it can still be discarded or become unplanned. */
+    static List<MetricSnapshot> ofServices(OutageHistory history) {
+        Family count = new Family("systole_service_outages", "Outages that have ended", "service", "planned");
+        Family downtime = new Family(
+                "systole_service_downtime_seconds", "Duration of the outages that have ended", "service", "planned");
+        Family open = new Family(
+                "systole_service_down_since_seconds",
+                "When the open outage began, in seconds since the epoch; 0 without one",
+                "service");
+        for (ServiceOutages service : history.services()) {
+            String name = service.service();
+            if (!history.isDeleted(name)) {
+                Availability sum = service.completed();
+                count.with(sum.unplanned().count(), name, "false")
+                        .with(sum.planned().count(), name, "true");
+                downtime.with(sum.unplanned().millis() / 1000.0, name, "false")
+                        .with(sum.planned().millis() / 1000.0, name, "true");
+                open.with(service.openOutage().map(OutageRecord::began).orElse(0L) / 1000.0, name);
+            }
+        }
+        return List.of(count.counter(), downtime.counter(), open.gauge());
     }
 }

@@ -40,7 +40,7 @@ final class Watch {
     private final Clock clock;
     private final LongSupplier nanoTime;
     private final History history = new History();
-    private final Failovers failovers = new Failovers();
+    private final Failovers failovers;
     private final Ages ages = new Ages();
     private final Counts counts;
     private final Pauses pauses;
@@ -67,6 +67,7 @@ final class Watch {
         this.cluster = cluster;
         this.clock = clock;
         this.pauses = pauses;
+        this.failovers = new Failovers(clock.millis());
         this.counts = new Counts(clock.instant().getEpochSecond());
     }
 
@@ -103,7 +104,7 @@ final class Watch {
         try {
             Snapshot now = cluster.polledSnapshot();
             if (newest.filter(n -> n.snapshot() == now).isEmpty()) {
-                take(now, begun);
+                take(now);
             }
             failing = false;
             // The state is as old as the start of the read, also if the process was paused during it.
@@ -123,10 +124,10 @@ final class Watch {
         }
     }
 
-    private void take(Snapshot now, long nanos) {
+    private void take(Snapshot now) {
         Reading reading = newest.map(n -> n.reading().next(now)).orElseGet(() -> Reading.of(now));
         history.see(reading);
-        failovers.see(reading, Duration.ofNanos(nanos));
+        failovers.see(now.outages());
         ages.see(reading, clock.instant().getEpochSecond());
         counts.see(reading);
         newest = Optional.of(new Newest(now, reading, new Sheet(() -> families(reading))));
@@ -137,6 +138,7 @@ final class Watch {
         List<MetricSnapshot> families = new ArrayList<>(FamiliarNames.of(reading));
         families.addAll(history.families());
         families.addAll(OwnNames.of(reading));
+        families.addAll(Failovers.ofServices(reading.snapshot().outages()));
         families.addAll(PluginInventoryMetrics.of(reading.snapshot().plugins()));
         return families;
     }

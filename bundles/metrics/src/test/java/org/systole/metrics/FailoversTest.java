@@ -4,110 +4,110 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
-import java.time.Duration;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.systole.core.state.OutageHistory;
+import org.systole.core.state.OutageRecord;
+import org.systole.core.state.OutageRecord.Cause;
+import org.systole.core.state.OutageRecord.Outcome;
+import org.systole.core.state.OutageRecord.Phase;
+import org.systole.core.state.ServiceOutages;
 
 class FailoversTest {
-    private final FakeCluster cluster = new FakeCluster().group("web", "node2").group("mail", "node1");
-    private final Failovers failovers = new Failovers();
+    private final Failovers failovers = new Failovers(5000);
 
-    private void at(double seconds) {
-        failovers.see(Reading.of(cluster.snapshot()), Duration.ofMillis(Math.round(1000 * (100 + seconds))));
+    /** It began at 10 s, and its node was down at 13 s. It is open if it ended at 0. */
+    private static OutageRecord outage(String service, Cause cause, long ended) {
+        return new OutageRecord(
+                service,
+                cause,
+                false,
+                "node2",
+                "node1",
+                "",
+                10_000,
+                new TreeMap<>(Map.of(Phase.FENCED, 13_000L)),
+                ended == 0 ? Outcome.OPEN : Outcome.RECOVERED,
+                ended);
     }
 
-    /** By phase and cause: how many, and their seconds together. */
-    private Map<String, String> timed() {
+    static ServiceOutages service(String name, OutageRecord... records) {
+        Optional<ServiceOutages.Current> open = Stream.of(records)
+                .filter(OutageRecord::isOpen)
+                .map(record -> new ServiceOutages.Current(record, ServiceOutages.Status.CONFIRMED))
+                .findFirst();
+        List<OutageRecord> closed =
+                Stream.of(records).filter(record -> !record.isOpen()).toList();
+        return new ServiceOutages(name, 0, ServiceOutages.Dropped.NONE, closed, open);
+    }
+
+    private static OutageHistory history(OutageRecord... records) {
+        return OutageHistory.from(Stream.of(records)
+                .map(record -> service(record.service(), record))
+                .toList());
+    }
+
+    /** By cause and phase: how many, and their seconds together. */
+    private static Map<String, String> timed(Failovers of) {
         Map<String, String> all = new TreeMap<>();
-        for (HistogramDataPointSnapshot point : ((HistogramSnapshot) failovers.family()).getDataPoints()) {
-            all.put(
-                    point.getLabels().get("cause") + " " + point.getLabels().get("phase"),
-                    point.getCount() + " in " + point.getSum());
+        for (HistogramDataPointSnapshot point : ((HistogramSnapshot) of.family()).getDataPoints()) {
+            if (point.getCount() > 0) {
+                all.put(
+                        point.getLabels().get("cause") + " " + point.getLabels().get("phase"),
+                        point.getCount() + " in " + point.getSum());
+            }
         }
         return all;
     }
 
-    private static Map<String, String> times(String fence, String start, String node, String resource) {
-        return Map.of("node fence", fence, "node start", start, "node total", node, "resource total", resource);
+    @Test
+    void countsTheLossOfANodeOnceWhenAllItsServicesRun() {
+        OutageRecord web = outage("web", Cause.NODE_LOST, 14_000);
+        failovers.see(history(web, outage("mail", Cause.NODE_LOST, 0)));
+        assertThat(timed(failovers)).isEmpty();
+
+        failovers.see(history(web, outage("mail", Cause.NODE_LOST, 14_500)));
+        failovers.see(history(web, outage("mail", Cause.NODE_LOST, 14_500), outage("db", Cause.MOVE, 15_000)));
+
+        assertThat(timed(failovers))
+                .isEqualTo(Map.of("node fence", "1 in 3.0", "node start", "1 in 1.5", "node total", "1 in 4.5"));
     }
 
     @Test
-    void timesTheLossOfANodeByPhase() {
-        at(0);
-        cluster.node("node2", "unclean");
-        at(1);
-        assertThat(timed()).isEqualTo(times("0 in 0.0", "0 in 0.0", "0 in 0.0", "0 in 0.0"));
-        cluster.node("node2", "down");
-        at(3);
-        cluster.on("node3", "web-ip");
-        at(4);
-        cluster.on("node3", "web-fs");
-        at(4.5);
-        at(9);
+    void countsAFailureUnlessItEndedBeforeTheProcessStarted() {
+        Failovers restarted = new Failovers(20_000);
 
-        assertThat(timed()).isEqualTo(times("1 in 2.0", "1 in 1.5", "1 in 3.5", "0 in 0.0"));
+        failovers.see(history(outage("web", Cause.FAILURE, 14_000)));
+        restarted.see(history(outage("web", Cause.FAILURE, 14_000)));
+
+        assertThat(timed(failovers)).isEqualTo(Map.of("resource total", "1 in 4.0"));
+        assertThat(timed(restarted)).isEmpty();
     }
 
     @Test
-    void timesAFailureUntilItIsMended() {
-        at(0);
-        cluster.failed("web-fs", true);
-        at(1);
-        at(2);
-        cluster.failed("web-fs", false);
-        at(2.5);
+    void reportsTheEndedOutagesOfEachServiceAndTheOpenOne() {
+        FakeCluster cluster = new FakeCluster()
+                .group("web", "node1")
+                .recorded(OutageHistory.from(List.of(service(
+                        "web",
+                        outage("web", Cause.FAILURE, 14_000),
+                        outage("web", Cause.MOVE, 13_500),
+                        outage("web", Cause.NODE_LOST, 0)))));
+        Watch watch = new Watch(cluster, Clock.systemUTC(), new Pauses());
+        watch.look();
 
-        assertThat(timed()).isEqualTo(times("0 in 0.0", "0 in 0.0", "0 in 0.0", "1 in 1.5"));
-    }
+        String text = new String(watch.scrape(Sheet.Format.PROMETHEUS, false), StandardCharsets.UTF_8);
 
-    @Test
-    void theDeathOfTheCoordinatorIsTimedThoughNobodyLeadsForAMoment() {
-        at(0);
-        cluster.quorate(false);
-        at(1);
-        cluster.node("node2", "unclean").quorate(true);
-        at(2);
-        cluster.node("node2", "down").on("node3", "web-ip", "web-fs");
-        at(3);
-
-        assertThat(timed()).isEqualTo(times("1 in 1.0", "1 in 0.0", "1 in 1.0", "0 in 0.0"));
-    }
-
-    @Test
-    void aNodeIsLostOnce() {
-        at(0);
-        cluster.node("node2", "unclean").on("node3", "web-ip", "web-fs");
-        at(1);
-        cluster.node("node2", "down");
-        at(2);
-        at(3);
-        cluster.on("node2", "web-fs").node("node2", "down");
-        at(4);
-        at(5);
-
-        assertThat(timed()).isEqualTo(times("1 in 1.0", "1 in 0.0", "1 in 1.0", "0 in 0.0"));
-    }
-
-    @Test
-    void aNodeThatRanNothingIsNoFailover() {
-        at(0);
-        cluster.node("node3", "unclean");
-        at(1);
-        cluster.node("node3", "down");
-        at(2);
-
-        assertThat(timed()).isEqualTo(times("0 in 0.0", "0 in 0.0", "0 in 0.0", "0 in 0.0"));
-    }
-
-    @Test
-    void aNodeThatIsBackWithQuorumWasNotLost() {
-        at(0);
-        cluster.quorate(false).node("node2", "unclean");
-        at(1);
-        cluster.quorate(true).node("node2", "online");
-        at(60);
-
-        assertThat(timed()).isEqualTo(times("0 in 0.0", "0 in 0.0", "0 in 0.0", "0 in 0.0"));
+        assertThat(new Scraped(200, "", text).series())
+                .containsEntry("systole_service_outages_total{planned=\"false\",service=\"web\"}", 1.0)
+                .containsEntry("systole_service_downtime_seconds_total{planned=\"false\",service=\"web\"}", 4.0)
+                .containsEntry("systole_service_downtime_seconds_total{planned=\"true\",service=\"web\"}", 3.5)
+                .containsEntry("systole_service_down_since_seconds{service=\"web\"}", 10.0);
     }
 }

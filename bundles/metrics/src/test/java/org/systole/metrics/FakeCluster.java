@@ -15,10 +15,13 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.command.ClusterAccess;
+import org.systole.core.command.LazyStatus;
 import org.systole.core.command.Measures;
 import org.systole.core.model.Leadership;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
+import org.systole.core.state.OutageHistory;
+import org.systole.core.status.StatusModel;
 
 /** Three nodes and what runs on them, as tests change it. It answers as node1. */
 final class FakeCluster implements ClusterAccess {
@@ -29,6 +32,7 @@ final class FakeCluster implements ClusterAccess {
     private final List<String> options = new ArrayList<>();
     private String resources = "";
     private boolean quorate = true;
+    private OutageHistory outages = OutageHistory.NONE;
     private long term = 7;
     private volatile Optional<Snapshot> shown = Optional.empty();
     private volatile Measures measures = Measures.NONE;
@@ -146,6 +150,11 @@ final class FakeCluster implements ClusterAccess {
         return changed();
     }
 
+    FakeCluster recorded(OutageHistory history) {
+        outages = history;
+        return changed();
+    }
+
     FakeCluster measuring(Measures other) {
         measures = other;
         return this;
@@ -220,7 +229,7 @@ final class FakeCluster implements ClusterAccess {
         });
         Leadership leadership =
                 new Leadership(term, quorate ? Optional.of(new NodeId("node1")) : Optional.empty(), quorate);
-        return new Snapshot(
+        Snapshot plain = new Snapshot(
                 new NodeId("node1"),
                 cib(),
                 leadership,
@@ -230,6 +239,18 @@ final class FakeCluster implements ClusterAccess {
                 new TreeMap<>(),
                 List.copyOf(fencing),
                 List.of());
+        StatusModel.Input input = new StatusModel.Input(
+                plain.cib(), plain.evaluationTime(), plain.votes(), List.of(), plain.agents(), Optional.empty(), outages);
+        return new Snapshot(
+                plain.self(),
+                plain.cib(),
+                leadership,
+                quorate,
+                present,
+                Optional.empty(),
+                plain.plugins(),
+                quorate,
+                new LazyStatus(input, plain.fencing()));
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.core.state.OutageHistory;
 
 /** The alert rules and the board that are shipped, held against Prometheus' own tool and what a node tells. */
 class ShippedRulesTest {
@@ -74,7 +75,9 @@ class ShippedRulesTest {
 
     @Test
     void everyMetricTheyNameIsThereFromTheBeginning() throws IOException {
-        FakeCluster cluster = new FakeCluster().group("web", "node1");
+        FakeCluster cluster = new FakeCluster()
+                .group("web", "node1")
+                .recorded(OutageHistory.from(List.of(FailoversTest.service("web"))));
         Watch watch = new Watch(cluster, Clock.systemUTC(), new Pauses());
         watch.look();
         Set<String> told = new Scraped(200, "", new String(watch.scrape(Sheet.Format.PROMETHEUS, false)))

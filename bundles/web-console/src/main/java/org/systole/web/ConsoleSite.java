@@ -25,6 +25,7 @@ import org.systole.web.http.Response;
 import org.systole.web.http.WebServer;
 import org.systole.web.login.Entrance;
 import org.systole.web.show.Live;
+import org.systole.web.show.OutagesJson;
 import org.systole.web.show.Stories;
 
 /** Every address of the console, and who may ask for it. */
@@ -59,7 +60,7 @@ final class ConsoleSite implements WebServer.Site {
         this.live = live;
         this.events = events;
         this.settings = settings;
-        this.screens = new Screens(insight, events);
+        this.screens = new Screens(insight);
         this.entrance = new Entrance(logins, this::isOwnName, Clock.systemUTC());
     }
 
@@ -129,6 +130,7 @@ final class ConsoleSite implements WebServer.Site {
         return switch (path) {
             case "/api/resource" -> Response.json(OK, Stories.of(insight.story(request.query("id"))));
             case "/api/report" -> report(Screens.archive(request.query("name")));
+            case "/api/outages" -> Response.json(OK, OutagesJson.timeline(insight.outages(), request.query("hours")));
             case "/api/log" -> Response.json(OK, Json.HTML_SAFE.write(LogTail.of(logFile)));
             case "/api/events" -> Response.json(OK, Stories.of(events.since(since(request))));
             case "/api/events.csv" -> Response.of(

@@ -12,14 +12,13 @@ import org.systole.core.console.Console.Reply;
 import org.systole.core.console.Insight;
 import org.systole.core.console.Order;
 import org.systole.core.model.Role;
-import org.systole.management.event.EventLog;
 import org.systole.support.Json;
 import org.systole.web.show.Configurations;
-import org.systole.web.show.Failover;
+import org.systole.web.show.OutagesJson;
 import org.systole.web.show.PluginsJson;
 
 /**
- * What the screens behind the first one ask for: the configuration, what if, fencing and the last failover. Whatever
+ * What the screens behind the first one ask for: the configuration, what if, fencing and the outages. Whatever
  * changes something, or makes a plan, is a command that a person could type.
  */
 final class Screens {
@@ -44,16 +43,14 @@ final class Screens {
                     + " Other users can run 'systole config export' to see the part that they may read.";
 
     private final Insight insight;
-    private final EventLog events;
 
     /** Runs a command in the name of whoever asks. */
     interface Runner {
         Reply run(List<String> words, String input);
     }
 
-    Screens(Insight insight, EventLog events) {
+    Screens(Insight insight) {
         this.insight = insight;
-        this.events = events;
     }
 
     /** Whether the user may see what is at this path. */
@@ -69,17 +66,11 @@ final class Screens {
             case "/api/fencing" -> Optional.of(Configurations.of(
                     insight.fencing(), insight.overview().view().fencing()));
             case "/api/plugins" -> Optional.of(PluginsJson.of(insight.plugins()));
-            case "/api/failovers" -> Optional.of(Json.HTML_SAFE.write(
-                    Failover.recent(events.since(0), insight.overview().view()).stream()
-                            .map(failover -> new Json.Raw(failover.json()))
-                            .toList()));
+            case "/api/failovers" -> Optional.of(OutagesJson.failovers(insight.outages()));
             case "/api/nodes" -> Optional.of(Json.HTML_SAFE.write(insight.overview().view().nodes().stream()
                     .map(Screens::node)
                     .toList()));
-            case "/api/failover" -> Optional.of(
-                    Failover.last(events.since(0), insight.overview().view())
-                            .map(Failover::json)
-                            .orElse("{}"));
+            case "/api/failover" -> Optional.of(OutagesJson.lastFailover(insight.outages()));
             default -> Optional.empty();
         };
     }

@@ -66,7 +66,7 @@ class ConsoleIT {
                 theOtherScreensToo();
                 thePageOutlivesItsNode();
                 screens.theFailoverIsToldServiceByService("node1");
-                everybodyCanUseIt("console-failover", false);
+                everybodyCanUseIt("console-outages", false);
                 screens.eachButtonDoesWhatItsCommandDoes();
                 screens.eventsAreFilteredAndExportedAndAServiceTellsItsStory();
                 everybodyCanUseIt("console-service", false);

@@ -158,14 +158,15 @@ final class OtherScreens {
 
     /** On the node that took the page over, which has a password of its own. */
     void theFailoverIsToldServiceByService(String lost) throws IOException, InterruptedException {
-        show("last-failover");
+        show("outages");
         browser.ask("document.querySelector('#screen button.main').click(); return 0");
         giveThePasswordOf(browser.ask("return location.hostname"));
-        awaitShown.accept("document.getElementById('screen').textContent.includes('" + lost + " stopped responding')");
-        awaitShown.accept("document.getElementById('screen').textContent.includes('all its services were recovered')");
-        assertThat(browser.ask("return document.querySelector('.services').textContent"))
-                .contains("recovered")
-                .doesNotContain("is not running");
+        awaitShown.accept("document.getElementById('screen').textContent.includes('" + lost + " is no longer in view')");
+        awaitShown.accept("document.getElementById('screen').textContent.includes('running on')");
+        assertThat(browser.ask("return document.querySelector('.availability').textContent"))
+                .contains("longest", "%");
+        assertThat(browser.ask("return document.querySelectorAll('.track .unplanned').length"))
+                .isNotEqualTo("0");
     }
 
     private void press(String button, String plan) throws InterruptedException {

@@ -89,6 +89,8 @@ final class AvailabilitySimulation {
     }
 
     Simulation.Outcome run(int incidents) {
+        OutageCheck outages = new OutageCheck(simulation);
+        simulation.log.onCommit = outages::committed;
         check.beginIncident();
         simulation.names().forEach(simulation::boot);
         replicate();
@@ -100,6 +102,7 @@ final class AvailabilitySimulation {
                 played.add(incident);
                 simulation.tale("---- " + incident + " " + node);
                 check.beginIncident();
+                outages.beginIncident(check.active());
                 play(incident, node);
                 check.expectServices();
                 if (FIRST_OF_TWO.contains(incident) && choices.containsAll(SECOND_OF_TWO)) {
@@ -107,6 +110,7 @@ final class AvailabilitySimulation {
                 }
                 operator.repair();
                 check.endIncident();
+                outages.endIncident(check.active());
             }
         }
         return simulation.outcome();

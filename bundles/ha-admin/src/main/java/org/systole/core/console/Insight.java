@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.osgi.annotation.versioning.ProviderType;
 import org.systole.core.controller.FencingReport;
+import org.systole.core.state.OutageHistory;
 
 /**
  * What people ask of the cluster that a {@link ClusterView} does not tell: what to do, since when, why here, where
@@ -49,6 +50,14 @@ public interface Insight {
 
     /** Which devices can fence each node, and whether that was proved. */
     FencingReport fencing();
+
+    /** The recorded outages. */
+    default Outages outages() {
+        return new Outages(OutageHistory.NONE, 0);
+    }
+
+    /** The outages, and the cluster time in milliseconds at which they were read. */
+    record Outages(OutageHistory history, long now) {}
 
     /** The plug-ins of all nodes. */
     default PluginView plugins() {

@@ -250,6 +250,14 @@ final class ClusterBean implements ClusterMXBean {
     }
 
     @Override
+    public String availability(String since, String format) {
+        String output = "--output-as=" + (format == null || format.isBlank() ? "text" : format);
+        return since == null || since.isBlank()
+                ? operator.run("systole", "availability", output)
+                : operator.run("systole", "availability", "--since=" + since, output);
+    }
+
+    @Override
     public String collect() {
         return operator.run("systole", "report");
     }

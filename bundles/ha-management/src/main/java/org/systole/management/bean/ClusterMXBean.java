@@ -125,6 +125,11 @@ public interface ClusterMXBean {
     @Description("Recent audit log records of all nodes: who requested which change, and the result")
     String audit();
 
+    @Description("Availability, outages and longest recovery of each service; the JSON has the phases of each outage")
+    String availability(
+            @Description("such as 30d or 2030-1-31; empty for all time") String since,
+            @Description("text or json") String format);
+
     @Description("Creates an archive of all nodes' logs, states and plans, without secrets, and returns its path")
     String collect();
 

@@ -71,8 +71,7 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
     }
 
     private Cause ofStop(NodeRecord node) {
-        if (TURNS.of(state.configuration()).ofNode(node.node().value()).isPresent()
-                && (node.draining() || isStandby(node))) {
+        if (TURNS.of(state.configuration()).ofNode(node.node().value()).isPresent()) {
             return Cause.REBOOT;
         }
         if (node.draining()) {

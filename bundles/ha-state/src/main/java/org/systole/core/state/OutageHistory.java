@@ -34,6 +34,13 @@ public final class OutageHistory {
         this.context = context;
     }
 
+    /** A history of these services. */
+    public static OutageHistory from(List<ServiceOutages> services) {
+        SortedMap<String, Optional<ServiceOutages>> all = new TreeMap<>();
+        services.forEach(service -> all.put(service.service(), Optional.of(service)));
+        return NONE.with(all, Optional.of(OutageContext.INITIAL));
+    }
+
     /** Whether outages are being recorded. They are not while a node runs an earlier version. */
     public boolean isRecording() {
         return context.isPresent();
@@ -54,6 +61,17 @@ public final class OutageHistory {
     /** Whether the service is recorded, but no longer configured. */
     public boolean isDeleted(String name) {
         return context.filter(known -> known.deleted().contains(name)).isPresent();
+    }
+
+    /** One of {@code running}, {@code down}, {@code disabled} and {@code deleted}. */
+    public String stateOf(ServiceOutages service) {
+        if (isDeleted(service.service())) {
+            return "deleted";
+        }
+        if (service.openOutage().isPresent()) {
+            return "down";
+        }
+        return service.current().filter(open -> open.outage().isDisabledPeriod()).isPresent() ? "disabled" : "running";
     }
 
     /** The outages of all services, ordered by their beginning. */

@@ -1,7 +1,9 @@
 package org.systole.core.state;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -112,6 +114,11 @@ public record OutageRecord(
     /** Its length; until {@code now} if it is open. */
     public long millis(long now) {
         return Math.max(0, (isOpen() ? now : ended) - began);
+    }
+
+    /** The phases in the order in which they were reached. */
+    public List<Map.Entry<Phase, Long>> phasesInOrder() {
+        return phases.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
     }
 
     /** Whether this is a period in which the service was not wanted. */

@@ -27,7 +27,7 @@ public final class OutageRecorder {
 
     /** A change of these attributes is a request, or the cluster's own bookkeeping. */
     private static final Pattern PLANNED_ATTRIBUTES = Pattern.compile(
-            "standby|maintenance|shutdown|#(?!health).*|(fail-count-|last-failure-|" + NodeRecord.PRIVATE + ").*");
+            "standby|maintenance|shutdown|#(?!health).*|(fail-count-|last-failure-|" + NodeRecord.PRIVATE + "(?!dead-links)).*");
 
     private final ClusterState before;
     private final ClusterState after;

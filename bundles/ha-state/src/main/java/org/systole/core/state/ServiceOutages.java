@@ -46,7 +46,7 @@ public record ServiceOutages(
             OutageTotals planned,
             long disabledMillis,
             Optional<OutageRecord> lastRecovery) {
-        static final Dropped NONE = new Dropped(0, OutageTotals.NONE, OutageTotals.NONE, 0, Optional.empty());
+        public static final Dropped NONE = new Dropped(0, OutageTotals.NONE, OutageTotals.NONE, 0, Optional.empty());
 
         private Dropped plus(OutageRecord record, long counted, long whole) {
             boolean outage = !record.isDisabledPeriod();
@@ -89,6 +89,15 @@ public record ServiceOutages(
                 .filter(OutageRecord::isRecovery)
                 .reduce((older, newer) -> newer)
                 .or(dropped::lastRecovery);
+    }
+
+    public Optional<OutageRecord> openOutage() {
+        return current.filter(Current::isShown).map(Current::outage).filter(open -> !open.isDisabledPeriod());
+    }
+
+    /** The sums of all outages that have ended. They never decrease. */
+    public Availability completed() {
+        return withoutCurrent().availability(since, lastEnd());
     }
 
     /** For the period from that time until now. */

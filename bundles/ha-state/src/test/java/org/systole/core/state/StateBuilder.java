@@ -15,6 +15,12 @@ final class StateBuilder {
     static final long TERM = 3;
     private ClusterState state = ClusterState.empty();
     long index;
+    /** The leader's cluster time and monotonic clock, with which {@link #recordingOutages} stamps the entries. */
+    long millis = 1_000_000;
+
+    long monotonicMillis;
+    private long silentMillis;
+    private boolean recording;
     private Verdict last = Verdict.DONE;
 
     static StateBuilder cluster(String... nodes) {
@@ -61,8 +67,38 @@ final class StateBuilder {
     StateBuilder apply(long term, Entry entry) {
         Applier.Applied applied =
                 Applier.apply(state, new Position(term, ++index), EntryCodec.decode(EntryCodec.encode(entry)));
-        state = applied.state();
+        byte[] stamped = EntryStamp.withTime(
+                EntryStamp.withSilence(EntryCodec.encode(entry), silentMillis), millis, monotonicMillis);
+        silentMillis = 0;
+        state = recording
+                ? OutageRecorder.record(
+                        state, applied.state(), new Position(term, index), entry, EntryStamp.of(stamped, entry))
+                : applied.state();
         last = applied.verdict();
+        return this;
+    }
+
+    StateBuilder recordingOutages() {
+        recording = true;
+        return this;
+    }
+
+    /** Lets time pass. */
+    StateBuilder after(long passed) {
+        millis += passed;
+        monotonicMillis += passed;
+        return this;
+    }
+
+    /** The subject of the next entry has shown no sign of life for so long. */
+    StateBuilder silent(long passed) {
+        silentMillis = passed;
+        return this;
+    }
+
+    /** Continues from a snapshot. */
+    StateBuilder restored() {
+        state = StateCodec.decode(StateCodec.encode(state));
         return this;
     }
 

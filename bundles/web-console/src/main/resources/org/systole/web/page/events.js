@@ -1,8 +1,8 @@
 // What happened, newest first; for administrators, as events hold the words of devices and people.
 
 import { byId, el, fill } from "./dom.js";
-import { timeline } from "./failover.js";
 import { part, whoAmI } from "./live.js";
+import { failover } from "./outages.js";
 import { read } from "./read.js";
 
 const SHOWN = 100;
@@ -18,7 +18,7 @@ function look(type) {
 async function drawFailover() {
   const told = await read("api/failover");
   byId("failover").hidden = !told.node;
-  if (told.node) byId("failover").querySelector("div").replaceChildren(...timeline(told, false));
+  if (told.node) byId("failover").querySelector("div").replaceChildren(failover(told));
 }
 
 function draw() {

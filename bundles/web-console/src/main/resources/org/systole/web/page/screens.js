@@ -3,11 +3,11 @@
 import * as configuration from "./configuration.js";
 import * as create from "./create.js";
 import { byId, el } from "./dom.js";
-import * as failover from "./failover.js";
 import * as fencing from "./fencing.js";
 import { whoAmI } from "./live.js";
 import * as logs from "./logs.js";
 import { logIn } from "./orders.js";
+import * as outages from "./outages.js";
 import * as plugins from "./plugins.js";
 import { permits } from "./roles.js";
 import * as settings from "./settings.js";
@@ -15,7 +15,7 @@ import * as users from "./users.js";
 import * as whatif from "./whatif.js";
 
 const SCREENS = new Map([["what-if", whatif], ["configuration", configuration], ["fencing", fencing], ["plugins", plugins],
-  ["last-failover", failover], ["create", create], ["settings", settings], ["logs", logs], ["users", users]]);
+  ["outages", outages], ["last-failover", outages], ["create", create], ["settings", settings], ["logs", logs], ["users", users]]);
 let shown = "";
 
 const named = () => (SCREENS.has(location.hash.slice(1)) ? location.hash.slice(1) : "");

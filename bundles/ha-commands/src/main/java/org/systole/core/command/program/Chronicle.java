@@ -10,6 +10,8 @@ import org.systole.cib.report.OperationLine;
 import org.systole.cib.report.Show;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Session;
+import org.systole.core.state.OutageData;
+import org.systole.core.state.OutageRecord;
 
 /**
  * What happened lately, as far as the status remembers: the last operations of every resource on every node, and the
@@ -17,6 +19,7 @@ import org.systole.core.command.session.Session;
  */
 final class Chronicle {
     private static final int SHOWN = 60;
+    private static final int OUTAGES_SHOWN = 10;
 
     private Chronicle() {}
 
@@ -61,7 +64,25 @@ final class Chronicle {
         if (sorted.isEmpty()) {
             session.println("No history has been recorded yet.");
         }
+        printOutages(session, show);
         return ExitCode.OK;
+    }
+
+    private static void printOutages(Session session, Show show) {
+        List<OutageRecord> all = session.snapshot().outages().all();
+        List<OutageRecord> shown = all.subList(Math.max(0, all.size() - OUTAGES_SHOWN), all.size());
+        session.data(
+                "outages",
+                shown.stream()
+                        .map(outage -> OutageData.of(outage, show.now().toEpochMilli()))
+                        .toList());
+        if (!shown.isEmpty()) {
+            session.println(
+                    shown.size() == all.size()
+                            ? "\nOutages:"
+                            : "\nThe last " + shown.size() + " outages (systole availability SERVICE lists all):");
+            shown.forEach(outage -> OutageText.lines(outage, show).forEach(session::println));
+        }
     }
 
     private static String operation(OperationLine o, String resource, String node) {

@@ -8,13 +8,11 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import org.systole.api.model.NodeId;
-import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.Show;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.NodeReports.PackedFile;
 import org.systole.core.command.NodeReports.Part;
 import org.systole.core.command.NodeReports.Wanted;
-import org.systole.core.command.PlanRecords.Made;
 import org.systole.core.command.session.Session;
 import org.systole.core.model.Problem;
 
@@ -28,17 +26,15 @@ final class ReportStory {
 
     private final Session session;
     private final Wanted wanted;
-    private final List<Made> plans;
     private final StringBuilder page = new StringBuilder();
 
-    private ReportStory(Session session, Wanted wanted, List<Made> plans) {
+    private ReportStory(Session session, Wanted wanted) {
         this.session = session;
         this.wanted = wanted;
-        this.plans = plans;
     }
 
-    static String of(Session session, Wanted wanted, SortedMap<NodeId, Part> parts, List<Made> plans) {
-        ReportStory story = new ReportStory(session, wanted, plans);
+    static String of(Session session, Wanted wanted, SortedMap<NodeId, Part> parts) {
+        ReportStory story = new ReportStory(session, wanted);
         Show show = FencingHistory.show(session);
         story.page
                 .append("Cluster report from ")
@@ -90,7 +86,6 @@ final class ReportStory {
 
     private void cluster(Show show) {
         Snapshot snapshot = session.snapshot();
-        ClusterReport report = snapshot.report();
         head("CURRENT STATUS");
         page.append(Status.text(session));
         List<Problem> problems = snapshot.status().healthWithForecasts().problems();
@@ -99,7 +94,15 @@ final class ReportStory {
             problems.forEach(problem -> page.append("  ! " + problem.cause() + "\n      " + problem.remedy() + "\n"));
         }
         head("FENCING AND RECOVERY");
-        List<String> times = FailoverTimes.of(report, plans, snapshot.fencing(), wanted.from(), wanted.to(), show);
+        List<String> times = new ArrayList<>();
+        snapshot.fencing().stream()
+                .filter(f -> f.started() >= wanted.from().getEpochSecond()
+                        && f.started() <= wanted.to().getEpochSecond())
+                .forEach(f -> times.add(show.time(f.started()) + "  fencing  " + FencingHistory.line(f, show)));
+        snapshot.outages().all().stream()
+                .filter(outage -> outage.began() <= wanted.to().toEpochMilli()
+                        && (outage.isOpen() || outage.ended() >= wanted.from().toEpochMilli()))
+                .forEach(outage -> times.addAll(OutageText.lines(outage, show)));
         page.append(times.isEmpty() ? "  none in this period\n" : "");
         times.forEach(line -> page.append("  ").append(line).append('\n'));
     }

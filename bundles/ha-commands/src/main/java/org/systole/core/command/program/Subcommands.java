@@ -111,7 +111,19 @@ final class Subcommands {
                         Option.flag(' ', "scores", "also list the score of every rule on every node")),
                 Why::run);
         add(query("diagnose", "list problems and how to fix them", VIEWER), Diagnosis::print);
-        add(query("history", "show recent operations and fencing", VIEWER), Chronicle::print);
+        add(
+                query(
+                                "availability [SERVICE]",
+                                "show each service's availability and outages",
+                                VIEWER,
+                                Option.value(
+                                        ' ', "since", "TIME", "such as 30d, 12h or \"2030-1-31 12:00\"; default: all time"))
+                        .withDetails(
+                                """
+    Only unplanned outages lower the availability. With SERVICE, it also lists the outages and their phases.
+    """),
+                s -> new AvailabilityCommand(s).run());
+        add(query("history", "show recent operations, fencing and outages", VIEWER), Chronicle::print);
         add(query("history plans", "list the scheduler's plans", VIEWER, EVERYTHING), PlanHistory::list);
         add(
                 query("history plan PLAN", "print the input of a plan, for systole simulate", ADMINISTRATOR),

@@ -163,7 +163,7 @@ final class SupportReport {
             Archive archive = new Archive(session.clock().instant().getEpochSecond(), packed);
             SupportReport report = new SupportReport(session, wanted, name, archive);
             archive.folder(name);
-            report.text("report.txt", readable(ReportStory.of(session, wanted, parts, report.plans)));
+            report.text("report.txt", readable(ReportStory.of(session, wanted, parts)));
             if (!session.snapshot().present().isEmpty()) {
                 report.cluster();
             }

@@ -95,6 +95,11 @@ public final class NodeInsight implements Insight {
     }
 
     @Override
+    public Outages outages() {
+        return new Outages(cluster.snapshot().outages(), cluster.clock().millis());
+    }
+
+    @Override
     public PluginView plugins() {
         return cluster.snapshot().plugins();
     }
