@@ -240,7 +240,13 @@ final class FakeCluster implements ClusterAccess {
                 List.copyOf(fencing),
                 List.of());
         StatusModel.Input input = new StatusModel.Input(
-                plain.cib(), plain.evaluationTime(), plain.votes(), List.of(), plain.agents(), Optional.empty(), outages);
+                plain.cib(),
+                plain.evaluationTime(),
+                plain.votes(),
+                List.of(),
+                plain.agents(),
+                Optional.empty(),
+                outages);
         return new Snapshot(
                 plain.self(),
                 plain.cib(),

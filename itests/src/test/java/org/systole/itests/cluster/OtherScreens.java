@@ -161,7 +161,8 @@ final class OtherScreens {
         show("outages");
         browser.ask("document.querySelector('#screen button.main').click(); return 0");
         giveThePasswordOf(browser.ask("return location.hostname"));
-        awaitShown.accept("document.getElementById('screen').textContent.includes('" + lost + " is no longer in view')");
+        awaitShown.accept(
+                "document.getElementById('screen').textContent.includes('" + lost + " is no longer in view')");
         awaitShown.accept("document.getElementById('screen').textContent.includes('running on')");
         assertThat(browser.ask("return document.querySelector('.availability').textContent"))
                 .contains("longest", "%");

@@ -55,7 +55,8 @@ class OutageRecordsIT {
             for (String node : cluster.members()) {
                 assertThat(outages(node)).as(node).containsExactly(powerCut, failback, blackout);
             }
-            assertThat(cluster.require("node3", "systole history")).contains("service was down for", "node confirmed down");
+            assertThat(cluster.require("node3", "systole history"))
+                    .contains("service was down for", "node confirmed down");
             String report = cluster.require("node3", "systole availability service --since 1h");
             System.out.println(report);
             assertThat(report).containsPattern("service +running +\\d\\d?\\.\\d{3}% +2 ");
@@ -129,7 +130,8 @@ class OutageRecordsIT {
     }
 
     private List<String> outages(String node) {
-        return OUTAGE.matcher(cluster.run(node, "systole availability --output-as=json").output())
+        return OUTAGE.matcher(cluster.run(node, "systole availability --output-as=json")
+                        .output())
                 .results()
                 .map(MatchResult::group)
                 .toList();

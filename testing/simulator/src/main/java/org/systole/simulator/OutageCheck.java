@@ -53,7 +53,11 @@ final class OutageCheck {
             simulation.world.violation("A5 the group runs, but its outage is open: " + added);
         }
         boolean moved = nodeBefore.isPresent() && !nodeBefore.equals(active);
-        if (moved && (added.isEmpty() || !added.get(added.size() - 1).target().equals(active.get().value()))) {
+        if (moved
+                && (added.isEmpty()
+                        || !added.get(added.size() - 1)
+                                .target()
+                                .equals(active.get().value()))) {
             simulation.world.violation("A5 the group has moved to " + active.get() + ", but the records are " + added);
         }
     }

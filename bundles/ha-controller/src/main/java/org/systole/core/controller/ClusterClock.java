@@ -73,7 +73,8 @@ final class ClusterClock {
         long coarse = wallSeconds * 1000 - monotonicMillis;
         // A reading in milliseconds counts for as long as it lies within the second that the clock shows.
         long fraction = ownAhead.orElse(coarse) - coarse;
-        readings.put(self, new Reading(fraction > -100 && fraction < 1100 ? coarse + fraction : coarse, monotonicMillis));
+        readings.put(
+                self, new Reading(fraction > -100 && fraction < 1100 ? coarse + fraction : coarse, monotonicMillis));
         readings.keySet().removeIf(n -> !n.equals(self) && !present.contains(n));
         readings.values().removeIf(r -> nowMillis - r.readMillis() > FRESH_MILLIS);
         agreement = agreed();

@@ -77,7 +77,6 @@ final class ControllerRuntime {
         this.services = services;
         services.onJoin(this::start);
         services.onClose(this::close);
-        services.repeat("systole-own-clock", Duration.ofSeconds(20), this::readOwnClock);
         NodeController controller = new NodeController(
                 ControllerSettings.of(settings.self(), settings.nodes(), settings.initdead()),
                 new PolicyBrain(),
@@ -89,14 +88,7 @@ final class ControllerRuntime {
                 services.add(new LocalFencing(settings, plugIns, this::now, dispatch, this::publishCapabilities));
         this.capabilities = new NodeCapabilities(settings, plugIns, driverTraits(), timings(), fencing);
         this.signs = new SignsOfLife(plugIns.ledger(), resource -> ControllerRuntime.this.edge.look(resource));
-        this.stamper = services.add(new EntryStamper(
-                settings.self(),
-                settings.base(),
-                link.membership(),
-                signs::lastAliveOfFailed,
-                System::nanoTime,
-                System::currentTimeMillis));
-        dispatch.stampWith(stamper);
+        this.stamper = stamper(dispatch);
         this.links = new LinkMonitor(
                 settings.self(), this::now, resource -> ControllerRuntime.this.edge.runMonitors(resource));
         ActivityFiles activity =
@@ -134,6 +126,24 @@ final class ControllerRuntime {
                 () -> inBackground(this::newIncarnation),
                 () -> inBackground(seedSearch::begin),
                 exit::leave);
+    }
+
+    private EntryStamper stamper(Dispatch dispatch) {
+        EntryStamper made = services.add(new EntryStamper(
+                settings.self(),
+                settings.base(),
+                link.membership(),
+                signs::lastAliveOfFailed,
+                System::nanoTime,
+                System::currentTimeMillis));
+        dispatch.stampWith(made);
+        if (!settings.isWorker()) {
+            services.repeat("systole-last-active", EntryStamper.SAVE_INTERVAL, () -> {
+                readOwnClock();
+                made.save();
+            });
+        }
+        return made;
     }
 
     private DriverTraits driverTraits() {

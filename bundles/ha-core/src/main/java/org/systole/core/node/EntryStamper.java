@@ -30,10 +30,9 @@ import org.systole.core.state.Reprobe;
  * {@code var/last-active} records when this node was last part of a working cluster.
  */
 final class EntryStamper implements Dispatch.Stamper, NodeServices.Service {
-    static final String FILE = "var/last-active";
+    static final Duration SAVE_INTERVAL = Duration.ofSeconds(5);
 
     private static final Logger log = LoggerFactory.getLogger(EntryStamper.class);
-    private static final Duration SAVE_INTERVAL = Duration.ofSeconds(5);
 
     private final NodeId self;
     private final Path file;
@@ -48,6 +47,8 @@ final class EntryStamper implements Dispatch.Stamper, NodeServices.Service {
 
     /** The wall time at which the cluster is last known to have worked before this process started; 0 for never. */
     private volatile long activeBeforeStart;
+
+    private volatile boolean hasSubmitted;
 
     /**
      * Whether this node may run resources, and the monotonic times of its latest period without that right.
@@ -67,7 +68,7 @@ final class EntryStamper implements Dispatch.Stamper, NodeServices.Service {
             LongSupplier nanoTime,
             LongSupplier wallMillis) {
         this.self = self;
-        this.file = base.resolve(FILE);
+        this.file = base.resolve("var/last-active");
         this.membership = membership;
         this.lastAlive = lastAlive;
         this.nanoTime = nanoTime;
@@ -83,13 +84,12 @@ final class EntryStamper implements Dispatch.Stamper, NodeServices.Service {
     @Override
     public void register(NodeServices services) {
         services.onState(this::applied);
-        services.repeat("systole-last-active", SAVE_INTERVAL, this::save);
     }
 
     void applied(ClusterState next) {
         state = next;
-        // Until the first Barrier of this run, the log shows how long the others went on without this node.
-        if ((next.time() + 1) * 1000 < startedAt) {
+        // The entries of earlier runs show how long the others went on without this node.
+        if (!hasSubmitted && (next.time() + 1) * 1000 < startedAt) {
             activeBeforeStart = Math.max(activeBeforeStart, next.time() * 1000);
         }
     }
@@ -128,6 +128,7 @@ final class EntryStamper implements Dispatch.Stamper, NodeServices.Service {
 
     @Override
     public byte[] submitted(Entry entry, byte[] encoded) {
+        hasSubmitted = true;
         return state.level() < LogLevel.OUTAGES ? encoded : EntryStamp.withSilence(encoded, silentMillis(entry));
     }
 

@@ -83,7 +83,8 @@ public final class LogMachine implements StateMachine, ViewReceiver {
         try {
             return OutageRecorder.record(state, next, position, entry, EntryStamp.of(encoded, entry));
         } catch (RuntimeException e) {
-            log.error("SY-2110 Cannot update the outage records for entry {}. The cluster is not affected.", position, e);
+            log.error(
+                    "SY-2110 Cannot update the outage records for entry {}. The cluster is not affected.", position, e);
             return next;
         }
     }

@@ -67,7 +67,8 @@ final class WorkerRights implements RequestFilter {
         }
         return switch (kind) {
             case Dispatch.ENTRY -> entry(worker, state, EntryCodec.decode(body))
-                    .map(entry -> send.apply(EntryStamp.withSilence(EntryCodec.encode(entry), EntryStamp.silentMillis(body))))
+                    .map(entry ->
+                            send.apply(EntryStamp.withSilence(EntryCodec.encode(entry), EntryStamp.silentMillis(body))))
                     .orElseGet(() -> CompletableFuture.completedFuture(
                             Dispatch.encode(new Submission(Submission.How.REFUSED, denied(worker)))));
             case Dispatch.VERB -> request(worker, state, VerbCodec.verb(body), send);

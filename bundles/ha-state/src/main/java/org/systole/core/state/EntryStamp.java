@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  */
 public record EntryStamp(long millis, OptionalLong monotonicMillis, long silentMillis) {
     private static final int MAX_HEAD_BYTES = 128;
-    private static final Pattern HEAD = Pattern.compile(
-            "<[a-z-]+(?: ms=\"(\\d{1,18})\" mono=\"(-?\\d{1,18})\")?(?: silent=\"(\\d{1,18})\")?");
+    private static final Pattern HEAD =
+            Pattern.compile("<[a-z-]+(?: ms=\"(\\d{1,18})\" mono=\"(-?\\d{1,18})\")?(?: silent=\"(\\d{1,18})\")?");
 
     /** Reads the stamp of an encoded entry. An entry without one has only its time in seconds. */
     public static EntryStamp of(byte[] encoded, Entry entry) {

@@ -76,12 +76,14 @@ final class OutageCodec {
             Element sum = of("dropped", "until", dropped.until(), "disabled", dropped.disabledMillis())
                     .and(write("unplanned", dropped.unplanned()))
                     .and(write("planned", dropped.planned()));
-            children.add(dropped.lastRecovery().map(last -> sum.and(write("outage", last))).orElse(sum));
+            children.add(dropped.lastRecovery()
+                    .map(last -> sum.and(write("outage", last)))
+                    .orElse(sum));
         }
         service.closed().forEach(record -> children.add(write("outage", record)));
         service.current()
-                .ifPresent(open -> children.add(
-                        write("open", open.outage()).with("status", open.status().name())));
+                .ifPresent(open -> children.add(write("open", open.outage())
+                        .with("status", open.status().name())));
         return of("service", "id", service.service(), "since", service.since()).withChildren(children);
     }
 
@@ -99,8 +101,8 @@ final class OutageCodec {
                         .orElse(Dropped.NONE),
                 e.children("outage").map(closed -> record(e.id(), closed)).toList(),
                 e.child("open")
-                        .map(open ->
-                                new Current(record(e.id(), open), ServiceOutages.Status.valueOf(need(open, "status")))));
+                        .map(open -> new Current(
+                                record(e.id(), open), ServiceOutages.Status.valueOf(need(open, "status")))));
     }
 
     private static Element write(String name, OutageTotals totals) {

@@ -71,7 +71,11 @@ public final class OutageHistory {
         if (service.openOutage().isPresent()) {
             return "down";
         }
-        return service.current().filter(open -> open.outage().isDisabledPeriod()).isPresent() ? "disabled" : "running";
+        return service.current()
+                        .filter(open -> open.outage().isDisabledPeriod())
+                        .isPresent()
+                ? "disabled"
+                : "running";
     }
 
     /** The outages of all services, ordered by their beginning. */
@@ -101,7 +105,9 @@ public final class OutageHistory {
             SortedMap<String, ServiceOutages> now = pages.get(i);
             SortedMap<String, ServiceOutages> was = before.pages.get(i);
             if (now != was) {
-                now.keySet().stream().filter(name -> !now.get(name).equals(was.get(name))).forEach(changed::add);
+                now.keySet().stream()
+                        .filter(name -> !now.get(name).equals(was.get(name)))
+                        .forEach(changed::add);
                 was.keySet().stream().filter(name -> !now.containsKey(name)).forEach(changed::add);
             }
         }

@@ -179,6 +179,15 @@ public record OutageRecord(
         SortedMap<Phase, Long> moved = new TreeMap<>(phases);
         moved.replaceAll((phase, at) -> at + millis);
         return new OutageRecord(
-                service, cause, drill, node, target, detail, began + millis, moved, outcome, isOpen() ? 0 : ended + millis);
+                service,
+                cause,
+                drill,
+                node,
+                target,
+                detail,
+                began + millis,
+                moved,
+                outcome,
+                isOpen() ? 0 : ended + millis);
     }
 }

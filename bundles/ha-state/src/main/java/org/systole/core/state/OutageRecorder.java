@@ -26,8 +26,9 @@ public final class OutageRecorder {
     private static final long MIN_CLOCK_STEP_MILLIS = 250;
 
     /** A change of these attributes is a request, or the cluster's own bookkeeping. */
-    private static final Pattern PLANNED_ATTRIBUTES = Pattern.compile(
-            "standby|maintenance|shutdown|#(?!health).*|(fail-count-|last-failure-|" + NodeRecord.PRIVATE + "(?!dead-links)).*");
+    private static final Pattern PLANNED_ATTRIBUTES =
+            Pattern.compile("standby|maintenance|shutdown|#(?!health).*|(fail-count-|last-failure-|"
+                    + NodeRecord.PRIVATE + "(?!dead-links)).*");
 
     private final ClusterState before;
     private final ClusterState after;
@@ -154,8 +155,8 @@ public final class OutageRecorder {
 
     private void add(Change change) {
         ServiceDefinition.serviceOf(after.view(), change.resource())
-                .ifPresent(service ->
-                        affected.computeIfAbsent(service, name -> new ArrayList<>()).add(change));
+                .ifPresent(service -> affected.computeIfAbsent(service, name -> new ArrayList<>())
+                        .add(change));
     }
 
     /** Remembers what can explain the next stops. */
@@ -180,7 +181,8 @@ public final class OutageRecorder {
 
     private void noteAttribute(Entry.SetAttribute set) {
         NodeId node = set.node();
-        boolean changed = !before.node(node).attributes().equals(after.node(node).attributes());
+        boolean changed =
+                !before.node(node).attributes().equals(after.node(node).attributes());
         if (changed && !PLANNED_ATTRIBUTES.matcher(set.name()).matches()) {
             context = context.withDisturbance(node, stamp.millis());
         }
@@ -198,7 +200,8 @@ public final class OutageRecorder {
         } else if (definition.isPresent()) {
             now = Optional.of(rules.next(was.get(), definition.get(), records, reconfigured.contains(name)));
         } else {
-            now = Optional.of(rules.deleted(was.get())).filter(kept -> !kept.closed().isEmpty());
+            now = Optional.of(rules.deleted(was.get()))
+                    .filter(kept -> !kept.closed().isEmpty());
         }
         if (!now.equals(was)) {
             changes.put(name, now);

@@ -53,8 +53,9 @@ final class OutageRules {
         if (!definition.isWanted()) {
             return disabled(service, Outcome.DISABLED);
         }
-        List<Change> changes =
-                all.stream().filter(change -> definition.needs(change.resource())).toList();
+        List<Change> changes = all.stream()
+                .filter(change -> definition.needs(change.resource()))
+                .toList();
         Optional<NodeId> node = definition.runningOn(state);
         if (service.current().isEmpty()) {
             return node.isPresent() ? service : opened(service, definition, changes);
@@ -84,14 +85,18 @@ final class OutageRules {
         }
         Optional<Current> shown = service.current().filter(Current::isShown);
         if (shown.isPresent()) {
-            return shown.get().outage().isDisabledPeriod() ? service : service.with(shown.get().outage(), Status.HELD);
+            return shown.get().outage().isDisabledPeriod()
+                    ? service
+                    : service.with(shown.get().outage(), Status.HELD);
         }
         // The definition no longer lists what is being stopped, so the node is taken from the first stop.
         return open(service, Cause.RESTART, Status.HELD);
     }
 
     private ServiceOutages disabled(ServiceOutages service, Outcome outcome) {
-        return service.current().filter(open -> open.outage().isDisabledPeriod()).isPresent()
+        return service.current()
+                        .filter(open -> open.outage().isDisabledPeriod())
+                        .isPresent()
                 ? service
                 : open(closed(service, outcome, ""), Cause.DISABLED, Status.CONFIRMED);
     }

@@ -48,8 +48,8 @@ record ServiceDefinition(List<List<ResourceId>> members, boolean cloned, boolean
         Optional<CloneSet> clone = top instanceof CloneSet set ? Optional.of(set) : Optional.empty();
         int instances = clone.map(set -> set.max(state.nodes().size())).orElse(1);
         boolean ordered = clone.map(CloneSet::child).orElse(top) instanceof Group group && group.ordered();
-        boolean promoted = clone.filter(set -> set.promotable() && set.promotedMax() > 0)
-                .isPresent();
+        boolean promoted =
+                clone.filter(set -> set.promotable() && set.promotedMax() > 0).isPresent();
         List<List<ResourceId>> members = new ArrayList<>();
         for (Primitive member : top.primitives().toList()) {
             if (member.targetRole() == TargetRole.STOPPED && ordered) {
@@ -99,7 +99,9 @@ record ServiceDefinition(List<List<ResourceId>> members, boolean cloned, boolean
     boolean isUncertain(ClusterState state) {
         return members.stream()
                 .anyMatch(ids -> has(
-                        state, ids, found -> found == InstanceActivity.UNKNOWN || found == InstanceActivity.UNREACHABLE));
+                        state,
+                        ids,
+                        found -> found == InstanceActivity.UNKNOWN || found == InstanceActivity.UNREACHABLE));
     }
 
     private static boolean has(ClusterState state, List<ResourceId> ids, Predicate<InstanceActivity> wanted) {

@@ -64,7 +64,11 @@ public record ServiceOutages(
             OutageTotals down = unplanned.limitedTo(span);
             OutageTotals stopped = planned.limitedTo(span - down.millis());
             return new Dropped(
-                    until, down, stopped, Math.min(disabledMillis, span - down.millis() - stopped.millis()), lastRecovery);
+                    until,
+                    down,
+                    stopped,
+                    Math.min(disabledMillis, span - down.millis() - stopped.millis()),
+                    lastRecovery);
         }
     }
 

@@ -199,9 +199,12 @@ class OutageRecorderTest {
             cluster.apply(new Entry.SetAttribute(new NodeId("n3"), NodeRecord.SHUTDOWN, Optional.of("100"), 100));
             story.run("stop", "web", "n3", 1).run("start", "web", "n1", 1);
             story.drill().run("stop", "web", "n1", 1).run("start", "web", "n1", 1);
-            story.change("nodes", "", nodes -> nodes.and(Element.of("node", "id", "n1", "uname", "n1")
-                    .and(Element.of("instance_attributes", "id", "a")
-                            .and(Element.of("nvpair", "id", "b", "name", RebootTurn.ATTRIBUTE, "value", "")))));
+            story.change(
+                    "nodes",
+                    "",
+                    nodes -> nodes.and(Element.of("node", "id", "n1", "uname", "n1")
+                            .and(Element.of("instance_attributes", "id", "a")
+                                    .and(Element.of("nvpair", "id", "b", "name", RebootTurn.ATTRIBUTE, "value", "")))));
             assertThat(Turns.of(cluster.state().configuration()).ofNode("n1")).isPresent();
             story.run("stop", "web", "n1", 1);
 
@@ -272,7 +275,9 @@ class OutageRecorderTest {
                     "",
                     all -> all.mapChildren(top -> top.id().equals("app") ? top.with("id", "shop") : top));
 
-            assertThat(story.history().services()).map(ServiceOutages::service).containsExactly("all", "dbs", "shop", "web");
+            assertThat(story.history().services())
+                    .map(ServiceOutages::service)
+                    .containsExactly("all", "dbs", "shop", "web");
             assertThat(story.history().all()).isEmpty();
         }
     }
@@ -347,7 +352,8 @@ class OutageRecorderTest {
                 story.change("resources", "", all -> all.and(OutageStory.primitive(id)));
                 cluster.absent(id, "n1", "n2", "n3").started(id, "n3");
                 story.run("stop", id, "n3", 1);
-                story.change("resources", "", all -> all.mapChildren(top -> top.id().equals(id) ? null : top));
+                story.change(
+                        "resources", "", all -> all.mapChildren(top -> top.id().equals(id) ? null : top));
             }
 
             assertThat(story.history().all()).hasSize(OutageRecorder.MAX_DELETED_SERVICES);
@@ -365,13 +371,17 @@ class OutageRecorderTest {
 
         cluster.knowing(LogLevel.OUTAGES);
 
-        assertThat(story.history().services()).map(ServiceOutages::since).hasSize(4).containsOnly(cluster.millis);
+        assertThat(story.history().services())
+                .map(ServiceOutages::since)
+                .hasSize(4)
+                .containsOnly(cluster.millis);
     }
 
     @Test
     void aWorkerReceivesOnlyTheChangedServices() {
         WorkerView first = new WorkerView(cluster.state(), N1, Optional.empty());
-        ClusterState copy = WorkerViewCodec.apply(ClusterState.empty(), WorkerViewCodec.encode(first, Optional.empty()));
+        ClusterState copy =
+                WorkerViewCodec.apply(ClusterState.empty(), WorkerViewCodec.encode(first, Optional.empty()));
         story.run("stop", "web", "n2", 100);
 
         byte[] changes =

@@ -26,8 +26,11 @@ final class OutageStory {
             .knowing(LogLevel.OUTAGES);
 
     OutageStory() {
-        change("resources", "", all -> all.and(
-                Element.of("group", "id", "app").and(primitive("ip")).and(primitive("srv"))));
+        change(
+                "resources",
+                "",
+                all -> all.and(
+                        Element.of("group", "id", "app").and(primitive("ip")).and(primitive("srv"))));
         List.of("ip", "srv", "web", "every", "db").forEach(id -> cluster.absent(id, "n1", "n2", "n3"));
         cluster.started("ip", "n1").started("srv", "n1").started("web", "n2");
         List.of("n1", "n2").forEach(node -> cluster.started("every", node).started("db", node));
@@ -57,7 +60,16 @@ final class OutageStory {
         ResourceId id = new ResourceId(resource);
         NodeRecord record = cluster.node(node);
         Entry.Result result = new Entry.Result(
-                id, "monitor", 10_000, record.resources().get(id).last(), false, OperationRecord.Ended.DONE, rc, "", "", 5);
+                id,
+                "monitor",
+                10_000,
+                record.resources().get(id).last(),
+                false,
+                OperationRecord.Ended.DONE,
+                rc,
+                "",
+                "",
+                5);
         cluster.apply(new Entry.Results(record.node(), record.incarnation().orElseThrow(), List.of(result), 100));
         return this;
     }
@@ -67,7 +79,8 @@ final class OutageStory {
         Element configuration = base.childOrEmpty("configuration");
         Element changed = base.with(
                         "epoch", String.valueOf(cluster.state().version().epoch() + 1))
-                .replacing(configuration.mapChildren(child -> child.name().equals(section) ? edit.apply(child) : child));
+                .replacing(
+                        configuration.mapChildren(child -> child.name().equals(section) ? edit.apply(child) : child));
         cluster.apply(new Entry.Configure(CibPatch.between(base, changed), "ana", "systole", reason, 100));
         assertThat(cluster.last().accepted()).as(cluster.last().text()).isTrue();
         return this;
@@ -85,8 +98,11 @@ final class OutageStory {
     }
 
     OutageStory drill() {
-        return change("constraints", "", all -> all.and(Element.of(
-                "rsc_location", "id", Turns.DRILL_PREFIX + "app", "rsc", "app", "node", "n2", "score", "1")));
+        return change(
+                "constraints",
+                "",
+                all -> all.and(Element.of(
+                        "rsc_location", "id", Turns.DRILL_PREFIX + "app", "rsc", "app", "node", "n2", "score", "1")));
     }
 
     OutageHistory history() {
@@ -99,7 +115,8 @@ final class OutageStory {
 
     /** Also checks that a snapshot has the same. */
     List<String> outages(String service) {
-        OutageHistory stored = StateCodec.decode(StateCodec.encode(cluster.state())).outages();
+        OutageHistory stored =
+                StateCodec.decode(StateCodec.encode(cluster.state())).outages();
         assertThat(stored.services()).isEqualTo(history().services());
         assertThat(stored.context()).isEqualTo(history().context());
         return history().of(service).stream().map(OutageStory::describe).toList();

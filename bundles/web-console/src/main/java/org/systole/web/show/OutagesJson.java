@@ -29,7 +29,8 @@ public final class OutagesJson {
         long from = hours == 0 ? 0 : now - hours * 3_600_000;
         List<Map<String, Object>> services = new ArrayList<>();
         for (ServiceOutages service : history.services()) {
-            if (!history.isDeleted(service.service()) || service.availability(from, now).wantedMillis() > 0) {
+            if (!history.isDeleted(service.service())
+                    || service.availability(from, now).wantedMillis() > 0) {
                 Map<String, Object> data = OutageData.of(history, service, from, now);
                 data.put("dropped_until_ms", service.dropped().until());
                 data.put(
@@ -41,7 +42,8 @@ public final class OutagesJson {
                 services.add(data);
             }
         }
-        return Json.HTML_SAFE.write(Json.object("recording", history.isRecording(), "now_ms", now, "services", services));
+        return Json.HTML_SAFE.write(
+                Json.object("recording", history.isRecording(), "now_ms", now, "services", services));
     }
 
     /** The newest loss of a node that interrupted services; an empty object if there is none. */
@@ -75,6 +77,7 @@ public final class OutagesJson {
                 .filter(outage -> outage.isOpen() || outage.isRecovery())
                 .map(outage -> Json.object("id", outage.service(), "at", outage.ended()))
                 .toList();
-        return Json.object("node", failover.node(), "noticed", failover.began(), "phases", phases, "services", services);
+        return Json.object(
+                "node", failover.node(), "noticed", failover.began(), "phases", phases, "services", services);
     }
 }

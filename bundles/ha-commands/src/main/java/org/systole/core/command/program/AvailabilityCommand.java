@@ -106,10 +106,11 @@ final class AvailabilityCommand {
 
     /** Accepts a member for its group or clone. */
     private ServiceOutages service(String name) throws Refusal {
-        Optional<String> owner = session.cib().childOrEmpty("configuration").childOrEmpty("resources").children().stream()
-                .filter(top -> top.anyMatch(part -> part.id().equals(name)))
-                .map(Element::id)
-                .findFirst();
+        Optional<String> owner =
+                session.cib().childOrEmpty("configuration").childOrEmpty("resources").children().stream()
+                        .filter(top -> top.anyMatch(part -> part.id().equals(name)))
+                        .map(Element::id)
+                        .findFirst();
         Optional<ServiceOutages> found = owner.flatMap(history::service).or(() -> history.service(name));
         if (found.isPresent()) {
             return found.get();
@@ -127,7 +128,8 @@ final class AvailabilityCommand {
             return;
         }
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("SERVICE", "STATE", "AVAILABLE", "OUTAGES", "DOWN", "LONGEST", "PLANNED", "DOWN", "LONGEST", "SINCE"));
+        rows.add(List.of(
+                "SERVICE", "STATE", "AVAILABLE", "OUTAGES", "DOWN", "LONGEST", "PLANNED", "DOWN", "LONGEST", "SINCE"));
         boolean exact = true;
         for (ServiceOutages service : services) {
             Availability availability = service.availability(from, now);

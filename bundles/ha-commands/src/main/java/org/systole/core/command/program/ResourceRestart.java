@@ -96,7 +96,8 @@ final class ResourceRestart {
                 "",
                 Optional.of(payload),
                 inProgress
-                        ? OutageRecord.RESTART_REASON + reason.map(text -> ": " + text).orElse("")
+                        ? OutageRecord.RESTART_REASON
+                                + reason.map(text -> ": " + text).orElse("")
                         : reason.orElse(""));
     }
 

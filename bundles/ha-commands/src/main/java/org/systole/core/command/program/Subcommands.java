@@ -117,7 +117,10 @@ final class Subcommands {
                                 "show each service's availability and outages",
                                 VIEWER,
                                 Option.value(
-                                        ' ', "since", "TIME", "such as 30d, 12h or \"2030-1-31 12:00\"; default: all time"))
+                                        ' ',
+                                        "since",
+                                        "TIME",
+                                        "such as 30d, 12h or \"2030-1-31 12:00\"; default: all time"))
                         .withDetails(
                                 """
     Only unplanned outages lower the availability. With SERVICE, it also lists the outages and their phases.

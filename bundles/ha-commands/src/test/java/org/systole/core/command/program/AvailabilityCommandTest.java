@@ -104,7 +104,10 @@ class AvailabilityCommandTest {
             assertThat(run("systole", "availability", "--since", since, "--output-as=json"))
                     .isEqualTo(ExitCode.OK);
             assertThat(terminal.out())
-                    .contains("\"wanted_ms\":7200000,\"availability\":1.0,", "\"availability\":0.5,", "\"cause\":\"move\"")
+                    .contains(
+                            "\"wanted_ms\":7200000,\"availability\":1.0,",
+                            "\"availability\":0.5,",
+                            "\"cause\":\"move\"")
                     .doesNotContain("\"duration_ms\":7200,");
         }
     }
