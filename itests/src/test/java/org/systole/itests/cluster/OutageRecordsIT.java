@@ -28,7 +28,8 @@ class OutageRecordsIT {
 
     @Test
     void aPowerCutIsRecordedOnceAndSurvivesAFailbackAndARestartOfAllNodes() throws IOException {
-        try (TestCluster started = TestCluster.start("outage-records", ClusterSpec.of(Layout.THREE_VOTERS))) {
+        ClusterSpec spec = ClusterSpec.of(Layout.THREE_VOTERS).withSecondChoice("node1");
+        try (TestCluster started = TestCluster.start("outage-records", spec)) {
             cluster = started;
             String powerCut = cutPowerOf("node2", "node1");
 

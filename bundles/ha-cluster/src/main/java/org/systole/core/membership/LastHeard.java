@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 
-/** When each node was last heard, in its two newest incarnations: a node can return before it is missed. Thread-safe. */
+/** When each node was last heard in its two newest incarnations, as it can return before it is missed. Thread-safe. */
 public final class LastHeard {
     private final Map<NodeId, Heard> nodes = new ConcurrentHashMap<>();
 

@@ -12,7 +12,7 @@ import org.systole.core.state.ServiceOutages.Status;
 
 /** Opens, advances and closes the outage of one service for one entry. */
 final class OutageRules {
-    /** A failure makes a shorter planned outage unplanned as a whole. After a longer one, it has a record of its own. */
+    /** A failure makes a shorter planned outage unplanned as a whole. After a longer one, it gets a new record. */
     static final long MAX_RECLASSIFIED_MILLIS = 300_000;
 
     private final OutageCauses causes;
