@@ -29,6 +29,7 @@ final class DescribedBean<T> extends StandardEmitterMBean {
             "verify",
             "eventsSince",
             "audit",
+            "availability",
             "collect",
             "check",
             "inspect",

@@ -133,18 +133,6 @@ final class Subcommands {
                 PlanHistory::show);
         add(query("history audit", "show who requested which change", VIEWER, EVERYTHING), AuditHistory::list);
         add(
-                query(
-                        "report",
-                        "create a support archive with data from all nodes",
-                        ADMINISTRATOR,
-                        Option.value(
-                                ' ', "from", "TIME", "12:00 or \"2030-1-31 12:00\"; default: 3 hours before the end"),
-                        Option.value(' ', "to", "TIME", "the end; default: now"),
-                        Option.value(' ', "nodes", "NODES", "only these nodes, separated by spaces"),
-                        Option.value(' ', "output", "FILE", "the archive; - for standard output"),
-                        Common.DRY_RUN),
-                SupportReport::run);
-        add(
                 change(
                         "acknowledge [PROBLEM [for=TIME]]",
                         "accept an intended problem, or list the accepted ones",
@@ -372,6 +360,18 @@ final class Subcommands {
         add(change("user remove NAME", "remove a user", ADMINISTRATOR), UserAccounts::run);
         DelegatingSubcommands.declareSecrets(this::add);
         local(LocalSubcommands.BACKUP, LocalSubcommands.RESTORE);
+        add(
+                query(
+                        "report",
+                        "create a support archive with data from all nodes",
+                        ADMINISTRATOR,
+                        Option.value(
+                                ' ', "from", "TIME", "12:00 or \"2030-1-31 12:00\"; default: 3 hours before the end"),
+                        Option.value(' ', "to", "TIME", "the end; default: now"),
+                        Option.value(' ', "nodes", "NODES", "only these nodes, separated by spaces"),
+                        Option.value(' ', "output", "FILE", "the archive; - for standard output"),
+                        Common.DRY_RUN),
+                SupportReport::run);
         add(query("version", "show the node's version", VIEWER), NodeSubcommands::version);
         add(query("help [SUBCOMMAND...]", "list the subcommands, or explain one", VIEWER), SystoleHelp::print);
     }

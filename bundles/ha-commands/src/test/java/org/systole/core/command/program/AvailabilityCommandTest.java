@@ -61,19 +61,22 @@ class AvailabilityCommandTest {
                         List.of(),
                         Optional.of(new ServiceOutages.Current(
                                 outage("server1", Cause.NODE_LOST, HOUR, 0), ServiceOutages.Status.CONFIRMED)))));
-        Snapshot was = cluster.snapshot();
+        cluster.with(withOutages(cluster.snapshot(), history));
+    }
+
+    static Snapshot withOutages(Snapshot was, OutageHistory history) {
         StatusModel.Input input = new StatusModel.Input(
-                was.cib(), was.evaluationTime(), was.votes(), List.of(), was.agents(), Optional.empty(), history);
-        cluster.with(new Snapshot(
+                was.cib(), was.evaluationTime(), was.votes(), was.problems(), was.agents(), Optional.empty(), history);
+        return new Snapshot(
                 was.self(),
                 was.cib(),
                 was.leadership(),
-                true,
+                was.quorate(),
                 was.present(),
                 was.plan(),
                 was.plugins(),
-                true,
-                new LazyStatus(input, List.of())));
+                was.keepsResources(),
+                new LazyStatus(input, was.fencing()));
     }
 
     private ExitCode run(String... line) {

@@ -54,6 +54,7 @@ import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.OutageHistory;
 import org.systole.core.status.PlacementForecast;
 import org.yaml.snakeyaml.Yaml;
 
@@ -77,6 +78,7 @@ class SubcommandsTest {
     private static final String SAMPLES =
             """
     fence (history|forget)|maintenance .*|attribute list = node2
+    availability = --since 30d
     fence confirm = node5 --is-off
     fence release = --reason repaired
     fence( .*)? = node2
@@ -175,7 +177,7 @@ class SubcommandsTest {
         @Override
         public Snapshot snapshot() {
             Snapshot now = cluster.snapshot();
-            return new Snapshot(
+            Snapshot shown = new Snapshot(
                     now.self(),
                     failed ? withFailure(now.cib()) : now.cib(),
                     now.leadership(),
@@ -191,6 +193,7 @@ class SubcommandsTest {
                                     "ocf:external:PVFS2")))),
                     now.fencing(),
                     List.of());
+            return AvailabilityCommandTest.withOutages(shown, OutageHistory.from(List.of()));
         }
 
         @Override
