@@ -84,7 +84,8 @@ public final class Authorship {
         if (constraint.id().startsWith("drbd-fence-by-handler-")) {
             return Kind.RECORD;
         }
-        return Stream.of("cli-prefer-", "cli-ban-", "cli-standby-").anyMatch(constraint.id()::startsWith)
+        return Stream.of("cli-prefer-", "cli-ban-", "cli-standby-", "cli-drill-")
+                        .anyMatch(constraint.id()::startsWith)
                 ? Kind.TEMPORARY
                 : Kind.USER;
     }

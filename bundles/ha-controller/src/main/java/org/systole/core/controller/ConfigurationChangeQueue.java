@@ -15,6 +15,7 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LogLevel;
@@ -99,10 +100,7 @@ final class ConfigurationChangeQueue {
     private void submit(Change change, Brain.Edited edited) {
         Element base = known.state.configurationDocument();
         CibRequest request = change.verb().request();
-        Element next = changed(base, edited.cib());
-        Element patch = known.state.level() >= LogLevel.TREE_DIGESTS
-                ? CibPatch.withTreeDigest(base, next)
-                : CibPatch.between(base, next);
+        Element patch = patch(known.state, edited.cib());
         long term = known.leadership.term();
         busyTerm = term;
         KeptSecrets secrets = change.verb().secrets();
@@ -121,6 +119,15 @@ final class ConfigurationChangeQueue {
                 known.effect(new Effect.Reply(change.ticket(), Requests.answer(s, sentence)));
             }
         });
+    }
+
+    /** The patch from the state's configuration to that of the edited CIB. */
+    static Element patch(ClusterState state, Element edited) {
+        Element base = state.configurationDocument();
+        Element next = changed(base, edited);
+        return state.level() >= LogLevel.TREE_DIGESTS
+                ? CibPatch.withTreeDigest(base, next)
+                : CibPatch.between(base, next);
     }
 
     /** The stored document after the edit: with the next version, or with a higher one that the edit has set. */

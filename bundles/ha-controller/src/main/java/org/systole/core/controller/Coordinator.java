@@ -67,6 +67,7 @@ final class Coordinator {
     private final MissingAgentProbes missingAgents;
     private final FirstProbeRetries probeRetries;
     private final LockLimit lockLimit;
+    private final AbandonedDrills drills;
     private final DateRuleTimer dateRules;
     private final SortedSet<NodeId> membershipUnderWay = new TreeSet<>();
     private boolean barrierUnderWay;
@@ -107,6 +108,7 @@ final class Coordinator {
         this.missingAgents = new MissingAgentProbes(known);
         this.probeRetries = new FirstProbeRetries(known);
         this.lockLimit = new LockLimit(known);
+        this.drills = new AbandonedDrills(known);
         this.dateRules = new DateRuleTimer(known);
     }
 
@@ -164,6 +166,7 @@ final class Coordinator {
         shutdowns.forget();
         blocked.forget();
         lockLimit.forget();
+        drills.forget();
         dateRules.forget();
         Optional<NodeId> leader = known.leadership.leader();
         String term = "leader of term " + known.leadership.term() + ": ";
@@ -404,6 +407,7 @@ final class Coordinator {
         recovery.decide();
         probeRetries.decide();
         lockLimit.decide();
+        drills.decide();
         unfencing.decide();
         fencing.decide(fences());
     }

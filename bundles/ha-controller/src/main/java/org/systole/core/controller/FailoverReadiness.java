@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.cib.view.FenceAgentClass;
 import org.systole.core.controller.FencingReadiness.Coverage;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
@@ -59,6 +60,29 @@ public final class FailoverReadiness {
 
     public boolean needsFencing(NodeId lost) {
         return state.fencingEnabled() && !state.node(lost).harmless();
+    }
+
+    /** A device of the node's first fencing level after which the node stays off or cut off. */
+    public Optional<String> deviceWithoutReboot(NodeId node) {
+        UnfencingDevices traits = new UnfencingDevices(without(node));
+        return fencing.levels(node).levels().stream()
+                .filter(level ->
+                        level.devices().stream().anyMatch(device -> device.agentClass() != FenceAgentClass.EVIDENCE))
+                .limit(1)
+                .flatMap(level -> level.devices().stream())
+                .filter(device -> device.staysOff(traits.traits(device)))
+                .map(device -> device.id())
+                .findFirst();
+    }
+
+    /** Empty unless the node is a member. */
+    public Optional<Incarnation> incarnation(NodeId node) {
+        return state.node(node).incarnation().filter(any -> state.node(node).online());
+    }
+
+    /** The feature level that all nodes support. */
+    public int level() {
+        return state.level();
     }
 
     public List<Problem> blockedResources() {

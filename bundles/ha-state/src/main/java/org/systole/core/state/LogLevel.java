@@ -187,6 +187,9 @@ public final class LogLevel {
     /** A node publishes the address resources for which it has no working link. */
     public static final int DEAD_LINKS = 6;
 
+    /** The coordinator deletes the constraint of an abandoned drill. No entry depends on it. */
+    public static final int DRILLS = 6;
+
     /** Nodes report their calls into site plug-ins, and suspend those during which a node has crashed. */
     public static final int PLUGIN_CRASHES = 6;
 

@@ -1,0 +1,87 @@
+package org.systole.core.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.systole.cib.Element;
+import org.systole.core.model.Incarnation;
+import org.systole.core.state.DrillConstraint;
+import org.systole.core.state.Entry;
+
+/** The command runs on node1, and its deadline is at second 700. */
+class AbandonedDrillsTest {
+    private static final Element CONSTRAINT =
+            new DrillConstraint("web", Members.NODE1, 1, 42, Instant.ofEpochSecond(700)).preferring("node2", List.of());
+
+    private Members members = with(CONSTRAINT.toString());
+
+    private static Members with(String constraint) {
+        return new Members("<resources><primitive id='web' class='ocf' provider='x' type='Y'/></resources><constraints>"
+                + "<rsc_location id='cli-ban-web-on-node3' rsc='web' node='node3' score='-INFINITY'/>" + constraint
+                + "</constraints>");
+    }
+
+    private void advanceTo(long second) {
+        members.known.followClocks();
+        members.known.nowMillis += (second - members.known.wallSeconds) * 1000;
+        members.known.wallSeconds = second;
+    }
+
+    private List<String> constraintsAfterDeciding() {
+        new AbandonedDrills(members.known).decide();
+        members.effects();
+        return members.known.state.configuration().childOrEmpty("constraints").children().stream()
+                .map(Element::id)
+                .toList();
+    }
+
+    @Test
+    void aDrillSurvivesTheLossOfAnotherNodeUntilItsDeadline() {
+        members.lost(Members.NODE2);
+        advanceTo(699);
+
+        assertThat(constraintsAfterDeciding()).contains(DrillConstraint.ID);
+    }
+
+    @Test
+    void endsAtItsDeadlineAndLeavesAnOperatorsBan() {
+        advanceTo(700);
+
+        assertThat(constraintsAfterDeciding()).containsExactly("cli-ban-web-on-node3");
+    }
+
+    @Test
+    void endsWhenItsNodeIsLost() {
+        members.lost(Members.NODE1);
+
+        assertThat(constraintsAfterDeciding()).containsExactly("cli-ban-web-on-node3");
+    }
+
+    @Test
+    void endsWhenItsNodeHasRestartedWithoutBeingLost() {
+        members.apply(new Entry.Joined(1, Members.NODE1, new Incarnation("uuid-node1", "boot", 2), 100));
+
+        assertThat(members.known.state.node(Members.NODE1).online()).isTrue();
+        assertThat(constraintsAfterDeciding()).containsExactly("cli-ban-web-on-node3");
+    }
+
+    @Test
+    void aConstraintWithoutOwnerWouldHoldTheTurnForeverAndIsDeleted() {
+        members = with("<rsc_location id='cli-drill-x' rsc='web' node='node2' score='5'/>");
+
+        assertThat(constraintsAfterDeciding()).containsExactly("cli-ban-web-on-node3");
+    }
+
+    @Test
+    void proposesOnceAtATime() {
+        members.lost(Members.NODE1);
+        AbandonedDrills drills = new AbandonedDrills(members.known);
+
+        drills.decide();
+        drills.decide();
+
+        assertThat(members.submitted()).hasSize(1);
+    }
+}
