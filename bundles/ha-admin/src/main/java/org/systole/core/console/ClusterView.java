@@ -2,6 +2,7 @@ package org.systole.core.console;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -170,6 +171,7 @@ public record ClusterView(
      * @param note why it is not running, in a few words; may be empty
      * @param failCount failures counted on all nodes
      * @param members ids of what is in it
+     * @param lastRecovery of the service that it is or belongs to
      */
     public record ResourceView(
             String id,
@@ -184,7 +186,8 @@ public record ClusterView(
             boolean blocked,
             String note,
             long failCount,
-            List<String> members) {
+            List<String> members,
+            Optional<RecoveryView> lastRecovery) {
         /** The role, without quorum or in maintenance mode, if the nodes where it was last active are lost. */
         public static final String UNKNOWN = "Unknown";
 
@@ -192,7 +195,48 @@ public record ClusterView(
             nodes = List.copyOf(nodes);
             members = List.copyOf(members);
         }
+
+        /** Without a recorded recovery. */
+        public ResourceView(
+                String id,
+                String kind,
+                String parent,
+                String agent,
+                String role,
+                List<String> nodes,
+                boolean managed,
+                boolean disabled,
+                boolean failed,
+                boolean blocked,
+                String note,
+                long failCount,
+                List<String> members) {
+            this(
+                    id,
+                    kind,
+                    parent,
+                    agent,
+                    role,
+                    nodes,
+                    managed,
+                    disabled,
+                    failed,
+                    blocked,
+                    note,
+                    failCount,
+                    members,
+                    Optional.empty());
+        }
     }
+
+    /**
+     * The newest outage after which a service ran again.
+     *
+     * @param millis how long it lasted
+     * @param ended in milliseconds since the epoch
+     * @param cause such as {@code node-lost} or {@code move}
+     */
+    public record RecoveryView(long millis, long ended, String cause, boolean drill) {}
 
     /**
      * One fencing.

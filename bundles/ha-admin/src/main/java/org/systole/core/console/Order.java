@@ -3,6 +3,7 @@ package org.systole.core.console;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What an operator can order with one word, and the command line that does it: beans and pages offer the same, by the
@@ -19,7 +20,19 @@ public record Order(Kind kind, String object, String verb, String node) {
         CLUSTER("maintain", "resume", "drill"),
         NODE("standby", "online", "drain", "fence", "reboot", "confirmDown", "maintain", "resume"),
         RESOURCE(
-                "start", "stop", "move", "clear", "cleanup", "manage", "unmanage", "ban", "refresh", "fail", "restart");
+                "start",
+                "stop",
+                "move",
+                "clear",
+                "cleanup",
+                "manage",
+                "unmanage",
+                "ban",
+                "refresh",
+                "fail",
+                "restart",
+                "failoverDrill",
+                "fenceDrill");
 
         private final List<String> verbs;
 
@@ -99,6 +112,8 @@ public record Order(Kind kind, String object, String verb, String node) {
             case "start" -> List.of("systole", "resource", "enable", object);
             case "stop" -> List.of("systole", "resource", "disable", object);
             case "move" -> List.of("systole", "move", object, node);
+            case "failoverDrill" -> List.of("systole", "drill", object);
+            case "fenceDrill" -> List.of("systole", "drill", object, "--fence");
             case "ban", "fail" -> List.of("systole", "resource", verb, object, node);
             default -> List.of("systole", "resource", verb, object);
         };
@@ -114,6 +129,8 @@ public record Order(Kind kind, String object, String verb, String node) {
             case "stop" -> option("target-role", "Stopped");
             case "manage" -> option("is-managed", "true");
             case "unmanage" -> option("is-managed", "false");
+            case "failoverDrill", "fenceDrill" -> Stream.concat(words().stream(), Stream.of("--yes"))
+                    .toList();
             default -> words();
         };
     }

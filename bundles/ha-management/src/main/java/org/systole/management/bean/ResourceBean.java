@@ -3,6 +3,7 @@ package org.systole.management.bean;
 import java.util.List;
 import java.util.function.Supplier;
 import org.systole.core.console.ClusterView;
+import org.systole.core.console.ClusterView.RecoveryView;
 import org.systole.core.console.ClusterView.ResourceView;
 import org.systole.core.console.Order;
 
@@ -113,6 +114,29 @@ final class ResourceBean implements ResourceMXBean {
         return resource().members();
     }
 
+    @Override
+    public long getLastRecoveryMillis() {
+        return resource().lastRecovery().map(RecoveryView::millis).orElse(-1L);
+    }
+
+    @Override
+    public long getLastRecoveryAge() {
+        return resource()
+                .lastRecovery()
+                .map(recovery -> Math.max(0, view.get().taken() - recovery.ended()) / 1000)
+                .orElse(-1L);
+    }
+
+    @Override
+    public String getLastRecoveryCause() {
+        return resource().lastRecovery().map(RecoveryView::cause).orElse("");
+    }
+
+    @Override
+    public boolean isLastRecoveryDrill() {
+        return resource().lastRecovery().filter(RecoveryView::drill).isPresent();
+    }
+
     private List<String> words(String verb, String node) {
         return Order.resource(id, verb, node).mbeanArguments();
     }
@@ -165,6 +189,16 @@ final class ResourceBean implements ResourceMXBean {
     @Override
     public String fail(String node) {
         return operator.run(words("fail", node));
+    }
+
+    @Override
+    public String failoverDrill() {
+        return operator.run(words("failoverDrill", ""));
+    }
+
+    @Override
+    public String fenceDrill() {
+        return operator.run(words("fenceDrill", ""));
     }
 
     @Override

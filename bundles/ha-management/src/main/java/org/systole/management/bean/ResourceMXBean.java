@@ -47,6 +47,18 @@ public interface ResourceMXBean {
     @Description("Ids of the member resources")
     List<String> getMembers();
 
+    @Description("Length of the service's last outage after which it ran again, in milliseconds; -1 for none")
+    long getLastRecoveryMillis();
+
+    @Description("Seconds since that outage ended; -1 for none")
+    long getLastRecoveryAge();
+
+    @Description("Cause of that outage, such as node-lost or move; empty for none")
+    String getLastRecoveryCause();
+
+    @Description("Whether a drill caused that outage")
+    boolean isLastRecoveryDrill();
+
     @Description("Enables the resource so that the cluster starts it")
     String start();
 
@@ -77,6 +89,12 @@ public interface ResourceMXBean {
     @Description("Marks the resource as failed on a node so that the cluster recovers it")
     String fail(@Description("name of the node") String node);
 
+    @Description("Moves the service to its failover target and back, which interrupts it; returns the measured phases")
+    String failoverDrill();
+
+    @Description("Fences the service's node, and moves the service back once that node has rejoined")
+    String fenceDrill();
+
     @Description("Explains where the resource runs, or why it is not running")
     String why();
 
@@ -85,6 +103,8 @@ public interface ResourceMXBean {
 
     @Description("Shows the effect of an operation of this MBean without executing it")
     String dryRun(
-            @Description("start, stop, move, clear, cleanup, manage, unmanage, ban, refresh or fail") String verb,
+            @Description(
+                            "start, stop, move, clear, cleanup, manage, unmanage, ban, refresh, fail, failoverDrill or fenceDrill")
+                    String verb,
             @Description("name of the node for move, ban and fail; otherwise empty") String node);
 }

@@ -215,6 +215,18 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
                 "failures", r.failCount(),
                 "note", r.note(),
                 "places", where);
+        r.lastRecovery()
+                .ifPresent(last -> out.put(
+                        "recovery",
+                        Json.object(
+                                "millis",
+                                last.millis(),
+                                "ended",
+                                last.ended() / 1000,
+                                "cause",
+                                last.cause(),
+                                "drill",
+                                last.drill())));
         if (places.size() == 1) {
             String node = places.firstKey();
             known.cause(r.id(), node).ifPresent(c -> out.put("why", cause(c)));

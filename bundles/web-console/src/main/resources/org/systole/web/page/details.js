@@ -12,11 +12,23 @@ import { ago, clock, plural, span, state } from "./words.js";
 
 const wish = (kind, object, verb, node = "") => ({ kind, object, verb, node });
 
+function canDrill({ parent, kind, agent, places }) {
+  const roles = Object.values(places).map((place) => place.role);
+  return !parent && !agent.startsWith("stonith:") && (kind === "clone" ? roles.includes("Promoted") : roles.length === 1);
+}
+
+function lastRecovery({ recovery }) {
+  if (!recovery) return "";
+  const cause = `${recovery.drill ? "drill, " : ""}${recovery.cause}`;
+  return el("p", { title: clock(recovery.ended) }, `Last recovery: ${(recovery.millis / 1000).toFixed(1)} s, ${ago(recovery.ended)} ago (${cause})`);
+}
+
 function orders(service) {
   const verbs = [service.disabled ? "start" : "stop", "cleanup", service.managed ? "unmanage" : "manage"];
   const here = Object.keys(service.places);
   if (here.length) verbs.splice(1, 0, "restart");
   if (!service.parent) verbs.push("clear");
+  if (canDrill(service)) verbs.push("failoverDrill", "fenceDrill");
   const others = (part("nodes") ?? []).filter((n) => n.online && !here.includes(n.name));
   const to = el("select", { "aria-label": "Move to" }, others.map((n) => el("option", {}, n.name)));
   const move = el("span", { class: "together" }, to);
@@ -53,7 +65,7 @@ function liveSummary(id) {
     const failures = known.failures < 1e6 ? plural(known.failures, "time") : "too often to be retried";
     content.replaceChildren(
       el("p", {}, el("span", { class: `chip ${look}` }, word), ` ${known.agent || known.kind}`, known.failures ? `, failed ${failures}` : ""),
-      orders(known));
+      lastRecovery(known), orders(known));
     updates.addEventListener(`resource ${id}`, () => content.isConnected && draw(), { once: true });
   };
   draw();

@@ -8,9 +8,9 @@ const LABELS = {
   start: "Start", stop: "Stop", move: "Move", clear: "Clear move or ban", cleanup: "Clean up", manage: "Manage",
   unmanage: "Unmanage", standby: "Standby", online: "Bring online", drain: "Drain", fence: "Fence", reboot: "Fence and reboot",
   confirmDown: "Confirm node is down", maintain: "Start maintenance", resume: "End maintenance", drill: "Check all devices",
-  restart: "Restart", ban: "Ban",
+  restart: "Restart", ban: "Ban", failoverDrill: "Drill", fenceDrill: "Drill with fencing",
 };
-const GRAVE = new Set(["fence", "reboot", "confirmDown"]);
+const GRAVE = new Set(["fence", "reboot", "confirmDown", "fenceDrill"]);
 
 export const label = (verb) => LABELS[verb] ?? verb;
 const dialog = () => byId("dialog");

@@ -18,6 +18,7 @@ import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.state.DrillConstraint;
 
 /** Moves by location constraints whose ids say where they come from, so that they can be found and removed. */
 final class ResourceMoves {
@@ -224,7 +225,7 @@ final class ResourceMoves {
                 .childOrEmpty("constraints")
                 .children("rsc_location")
                 .filter(c -> id.isEmpty() || c.attribute("rsc", "").equals(id.get()))
-                .filter(c -> c.id().startsWith(PREFER) || c.id().startsWith(BAN))
+                .filter(c -> c.id().startsWith(PREFER) || c.id().startsWith(BAN) || c.id().equals(DrillConstraint.ID))
                 .filter(c -> node.isEmpty()
                         || c.descendants().anyMatch(e -> e.attributes().values().contains(node.get())));
     }

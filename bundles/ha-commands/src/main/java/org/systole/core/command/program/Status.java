@@ -13,6 +13,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibVersion;
 import org.systole.cib.report.ClusterReport;
@@ -28,6 +30,7 @@ import org.systole.core.model.ClusterHealth;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.state.Capabilities;
+import org.systole.core.state.DrillConstraint;
 import org.systole.core.state.LogLevel;
 import org.systole.core.status.StatusModel.Forecast;
 import org.systole.policy.Plan;
@@ -122,6 +125,19 @@ final class Status {
                         f.getValue().survived(),
                         f.getValue().summary(),
                         f.getValue().destinations()));
+        session.data(
+                "recoveries",
+                report.resources().stream()
+                        .flatMap(item -> snapshot.outages().lastRecovery(item.id()).stream())
+                        .toList(),
+                "service duration_ms ended_ms age_ms cause drill",
+                r -> List.of(
+                        r.service(),
+                        r.millis(0),
+                        r.ended(),
+                        Math.max(0, session.clock().millis() - r.ended()),
+                        r.cause().label(),
+                        r.drill()));
         session.data("plan", doing());
         session.data(
                 "failures",
@@ -164,6 +180,9 @@ final class Status {
         doing().stream()
                 .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
                 .forEach(l -> text.append("DOING  ").append(l).append('\n'));
+        DrillConstraint.in(snapshot.cib().childOrEmpty("configuration"))
+                .ifPresent(drill -> text.append("NOTE   a drill of " + drill.service() + " is in progress on "
+                        + drill.owner() + "; to end it, run: systole resource clear " + drill.service() + "\n"));
         text.append(failureNotes());
         snapshot.present().forEach(node -> text.append(restartNote(node)));
         snapshot.plugins().notes().forEach(note -> text.append("NOTE   " + note + "\n"));
@@ -267,7 +286,7 @@ final class Status {
             return "No resources are configured.\n";
         }
         if (!folded) {
-            return Columns.of(rows);
+            return Columns.of(withRecoveries(rows));
         }
         String counts = grouped(rows.subList(1, rows.size()), row -> row.get(1)).entrySet().stream()
                 .map(state -> state.getValue().size() + " " + state.getKey())
@@ -275,6 +294,24 @@ final class Status {
         rows.removeIf(row -> row.get(1).equals("running"));
         return (rows.size() == 1 ? "" : Columns.of(rows.subList(0, Math.min(rows.size(), 1 + MAX_FOLDED_LINES))))
                 + "RESOURCES  " + counts + "\n";
+    }
+
+    /** Adds a column once a service has recovered. */
+    private List<List<String>> withRecoveries(List<List<String>> rows) {
+        List<String> column = new ArrayList<>(List.of("LAST-RECOVERY"));
+        report.resources()
+                .forEach(item -> column.add(snapshot.outages()
+                        .lastRecovery(item.id())
+                        .map(r -> OutageText.duration(r.millis(0)) + ", " + age(Instant.ofEpochMilli(r.ended()))
+                                + " ago (" + (r.drill() ? "drill, " : "")
+                                + r.cause().label() + ")")
+                        .orElse("-")));
+        return column.stream().skip(1).allMatch("-"::equals)
+                ? rows
+                : IntStream.range(0, rows.size())
+                        .mapToObj(i -> Stream.concat(rows.get(i).stream(), Stream.of(column.get(i)))
+                                .toList())
+                        .toList();
     }
 
     private List<String> row(Item item) {

@@ -78,6 +78,7 @@ final class Subcommands {
         FenceSubcommands.declare(this::add);
         recovery();
         topic = "Test";
+        add(DrillCommand.DECLARATION, s -> new DrillCommand(s).run());
         DelegatingSubcommands.declareChecks(this::add);
         add(query("fencing drivers", "list the installed fencing drivers", VIEWER), s -> new FencingQueries(s)
                 .installed());

@@ -25,6 +25,7 @@ import org.systole.core.console.ClusterView;
 import org.systole.core.console.ClusterView.FencingView;
 import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.ClusterView.PlanView;
+import org.systole.core.console.ClusterView.RecoveryView;
 import org.systole.core.console.ClusterView.ResourceView;
 import org.systole.core.state.CibRendering;
 
@@ -37,7 +38,14 @@ public final class Views {
 
     private final Map<String, Set<String>> running = new TreeMap<>();
 
+    /** By instance, the last recovery of its service. */
+    private final Map<String, RecoveryView> recoveries = new TreeMap<>();
+
     private Views(Snapshot snapshot, ClusterReport report) {
+        report.resources().forEach(item -> snapshot.outages()
+                .lastRecovery(item.id())
+                .map(r -> new RecoveryView(r.millis(0), r.ended(), r.cause().label(), r.drill()))
+                .ifPresent(view -> item.instances().forEach(i -> recoveries.put(i.id(), view))));
         report.instances()
                 .forEach(i -> i.places().forEach(p -> running.computeIfAbsent(p.node(), node -> new LinkedHashSet<>())
                         .add(i.id())));
@@ -172,7 +180,8 @@ public final class Views {
                         .distinct()
                         .mapToLong(this::failCount)
                         .sum(),
-                members);
+                members,
+                all.stream().findFirst().map(instance -> recoveries.get(instance.id())));
     }
 
     private long failCount(String id) {

@@ -1,6 +1,7 @@
 package org.systole.core.command.session;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,6 +118,16 @@ public final class Printout implements Terminal {
     @Override
     public byte[] read(String path) throws IOException {
         return terminal.read(path);
+    }
+
+    @Override
+    public byte[] read(String path, Duration limit) throws IOException {
+        return terminal.read(path, limit);
+    }
+
+    @Override
+    public boolean isConnected() {
+        return terminal.isConnected();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.systole.core.command.session;
 
 import java.io.IOException;
+import java.time.Duration;
 import org.systole.core.request.Caller;
 
 /**
@@ -16,6 +17,12 @@ public interface Terminal {
 
     /** The name for which {@link #read} returns something only if the standard error is a terminal. */
     String SCREEN = "-/terminal";
+
+    /**
+     * Followed by a time limit in seconds, the name for which the caller's process runs its own {@code --check}.
+     * {@link #read} returns how that failed, or nothing. With 0, it only fails unless there is such a command.
+     */
+    String CHECK = "-/check/";
 
     /** Who calls, as the way in has made sure of it. */
     Caller caller();
@@ -50,6 +57,16 @@ public interface Terminal {
      * @throws IOException when there is none, it may not be read, or is larger than 16 MiB; the message is a sentence
      */
     byte[] read(String path) throws IOException;
+
+    /** The same, but disconnects a caller that does not respond within the limit. */
+    default byte[] read(String path, Duration limit) throws IOException {
+        return read(path);
+    }
+
+    /** False once the caller is known to be gone. Never blocks. */
+    default boolean isConnected() {
+        return true;
+    }
 
     /** Writes a file of the caller. */
     void write(String path, byte[] content) throws IOException;

@@ -6,9 +6,12 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.systole.support.DiskSpace;
 import org.systole.support.OverflowDirectory;
 
@@ -18,10 +21,12 @@ public final class Conversation {
 
     private static final String SOCKET = "run/control.sock";
 
+    private final SocketChannel channel;
     private final DataInputStream in;
     private final DataOutputStream out;
 
     public Conversation(SocketChannel channel) {
+        this.channel = channel;
         in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(channel), BUFFER));
         out = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER));
     }
@@ -47,5 +52,20 @@ public final class Conversation {
 
     public Frame receive() throws IOException {
         return Frame.receive(in);
+    }
+
+    /** Whether the peer has sent something or has disconnected, within the limit. */
+    boolean awaitInput(Duration limit) throws IOException {
+        channel.configureBlocking(false);
+        try (Selector selector = Selector.open()) {
+            channel.register(selector, SelectionKey.OP_READ);
+            return (limit.isZero() ? selector.selectNow() : selector.select(limit.toMillis())) > 0;
+        } finally {
+            channel.configureBlocking(true);
+        }
+    }
+
+    void close() throws IOException {
+        channel.close();
     }
 }

@@ -3,6 +3,7 @@ package org.systole.core.command.socket;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.request.Caller;
@@ -59,6 +60,26 @@ final class RemoteTerminal implements Terminal {
     public byte[] read(String path) throws IOException {
         conversation.send(Frame.of(Frame.Kind.READ, path));
         return answer();
+    }
+
+    @Override
+    public byte[] read(String path, Duration limit) throws IOException {
+        conversation.send(Frame.of(Frame.Kind.READ, path));
+        if (!conversation.awaitInput(limit)) {
+            conversation.close();
+            throw new IOException("The caller did not respond within " + limit.toSeconds() + " s.");
+        }
+        return answer();
+    }
+
+    /** A client sends nothing unless it is asked, so any input is the end of the stream. */
+    @Override
+    public boolean isConnected() {
+        try {
+            return !conversation.awaitInput(Duration.ZERO);
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     @Override

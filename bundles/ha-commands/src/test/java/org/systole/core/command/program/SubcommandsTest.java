@@ -105,6 +105,7 @@ class SubcommandsTest {
     resource delete|clone create = one
     (resource )?move|resource (ban|clear|cleanup|refresh) = server0 node2
     why = server0
+    drill = server0 --yes
     stonith level add = 2 node1 second
     stonith level delete = 1 node1
     .* list|stonith level|status|diagnose|version|history( plans| audit)?|report|config (export|history)|invite|rebalance|fencing .* =
@@ -150,6 +151,10 @@ class SubcommandsTest {
     user .* = vera
     """;
 
+    /** For subcommands that cannot use {@link #SETUP}. */
+    private static final Map<String, String> OTHER_SETUPS =
+            Map.of("user list", "user add vera viewer", "drill", "acknowledge node-offline:node5");
+
     /** What gives these subcommands something to show or to change. */
     private static final Map<String, String> PREPARATIONS = Map.of(
             "secret show", "secret set second community",
@@ -157,6 +162,7 @@ class SubcommandsTest {
             "attribute list", "attribute set node2 rack=7",
             "attribute delete", "attribute set node2 rack=7",
             "maintenance off", "maintenance on node2",
+            "drill", "resource disable strip",
             "ticket list", "constraint ticket site one",
             "fence history", "fence node2 --no-wait");
 
@@ -343,7 +349,7 @@ class SubcommandsTest {
                         .filter(sample -> name.matches(sample[0]))
                         .findFirst()
                         .orElseThrow()[1];
-        assertThat(run(name.equals("user list") ? "user add vera viewer" : "batch -f setup", Role.ADMINISTRATOR))
+        assertThat(run(OTHER_SETUPS.getOrDefault(name, "batch -f setup"), Role.ADMINISTRATOR))
                 .as(terminal.err())
                 .isEqualTo(ExitCode.OK);
         if (PREPARATIONS.containsKey(name)) {
