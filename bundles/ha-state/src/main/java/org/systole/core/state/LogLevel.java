@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import org.systole.cib.Element;
+import org.systole.cib.view.Turns;
 import org.systole.core.plugin.PluginFile;
 
 /**
@@ -199,6 +200,9 @@ public final class LogLevel {
     /** A configuration change brings secrets, also for alerts, which are deleted once nothing needs them. */
     public static final int SECRETS_WITH_CHANGES = 6;
 
+    /** A node's turn to reboot keeps it in standby, and the coordinator grants only turns that are free. */
+    public static final int REBOOT_TURNS = 6;
+
     /** Voters accept the workers' key. No entry depends on it. */
     public static final int WORKERS_KEY = 6;
 
@@ -257,6 +261,9 @@ public final class LogLevel {
         }
         if (state.nodes().values().stream().anyMatch(NodeRecord::hasLeftResources)) {
             uses.add(new Use(LEFT_RESOURCES, "unmanaged resources on a node that has shut down"));
+        }
+        if (!Turns.of(state.configuration()).reboots().isEmpty()) {
+            uses.add(new Use(REBOOT_TURNS, "a turn of systole reboot"));
         }
         if (TwoNodeMode.isActive(state)) {
             uses.add(new Use(TWO_NODES, "two-node mode"));
