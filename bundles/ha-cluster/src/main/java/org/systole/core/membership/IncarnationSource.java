@@ -16,6 +16,7 @@ import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.BootId;
 import org.systole.support.ReservedFile;
+import org.systole.support.SimulatedMachine;
 
 /**
  * Makes this node's incarnations. The uuid in {@code var/node-uuid} is minted once for each machine; the boot is the

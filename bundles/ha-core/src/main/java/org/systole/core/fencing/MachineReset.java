@@ -8,7 +8,7 @@ import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.fencing.MailboxDriver.Message;
-import org.systole.core.membership.SimulatedMachine;
+import org.systole.support.SimulatedMachine;
 
 /**
  * Resets this machine through the kernel ({@code b} in {@code /proc/sysrq-trigger}, Linux' admin-guide/sysrq): at once,

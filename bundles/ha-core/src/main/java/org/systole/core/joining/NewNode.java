@@ -9,10 +9,10 @@ import java.util.List;
 import org.systole.core.executor.ActivityFiles;
 import org.systole.core.joining.Join.Stop;
 import org.systole.core.membership.IncarnationSource;
-import org.systole.core.membership.SimulatedMachine;
 import org.systole.core.replication.Newcomer;
 import org.systole.core.settings.NodeDirectory;
 import org.systole.support.BootId;
+import org.systole.support.SimulatedMachine;
 
 /** The directory of a machine that becomes a node. */
 final class NewNode {

@@ -1,4 +1,4 @@
-package org.systole.core.membership;
+package org.systole.support;
 
 import java.nio.file.Path;
 
