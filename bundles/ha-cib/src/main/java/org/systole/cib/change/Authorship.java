@@ -7,6 +7,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
+import org.systole.cib.view.RebootTurn;
 
 /**
  * Tells who wrote an {@code nvpair} or a constraint. The answer depends only on its id and name, so it is the same for
@@ -72,6 +73,9 @@ public final class Authorship {
     }
 
     private Kind ofNodeAttribute(String name) {
+        if (name.equals(RebootTurn.ATTRIBUTE)) {
+            return Kind.RECORD;
+        }
         if (name.endsWith(DATA_STATUS) && resources.contains(name.substring(0, name.lastIndexOf(DATA_STATUS)))) {
             return Kind.RECORD;
         }

@@ -15,6 +15,7 @@ import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.ClusterReport.ResourceHistory;
 import org.systole.cib.verify.Secrets;
 import org.systole.cib.view.AttributeLookup;
+import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.WorkerDeclarations;
 
 /** Reads nodes, their states and their histories. */
@@ -170,7 +171,7 @@ final class NodeReader {
                         running.getOrDefault(n.name(), 0),
                         coordinator,
                         unclean.contains(n.name()),
-                        n.has("standby") || disabled.contains(n.name()),
+                        RebootTurn.isStandby(n.attributes()) || disabled.contains(n.name()),
                         n.online() && standbyOnFail.contains(n.name())))
                 .toList();
     }

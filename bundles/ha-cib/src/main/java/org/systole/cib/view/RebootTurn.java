@@ -67,8 +67,9 @@ public record RebootTurn(
                 + (note.isEmpty() ? "" : " " + note);
     }
 
-    public RebootTurn in(Phase next, Instant until) {
-        return new RebootTurn(node, next, domain, boot, caller, until, "");
+    /** Whether it has failed or is overdue. A command may take any time while its node is online. */
+    public boolean isHalted(Instant now, boolean online) {
+        return phase == Phase.FAILED || (!now.isBefore(deadline) && !(phase == Phase.COMMAND && online));
     }
 
     public RebootTurn failed(String why) {

@@ -77,7 +77,7 @@ public final class ClusterEvents {
         if (state.node(node).draining()) {
             return Optional.of("the node is being drained");
         }
-        if (NodeAttributes.isTrue(state, node, "standby")) {
+        if (NodeAttributes.isStandby(state, node)) {
             return Optional.of("the node is in standby");
         }
         return state.view()

@@ -2,11 +2,17 @@ package org.systole.core.controller;
 
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.Text;
+import org.systole.cib.view.Turns;
 import org.systole.core.state.ClusterState;
 
 /** Reads a node attribute as the scheduler does: a transient value overrides a permanent one. */
 final class NodeAttributes {
     private NodeAttributes() {}
+
+    static boolean isStandby(ClusterState state, NodeId node) {
+        return isTrue(state, node, "standby")
+                || Turns.of(state.configuration()).ofNode(node.value()).isPresent();
+    }
 
     static boolean isTrue(ClusterState state, NodeId node, String name) {
         String permanent = state.view().nodes().stream()

@@ -121,7 +121,7 @@ final class TakeoverDelay {
     }
 
     private boolean isInStandby(NodeRecord node) {
-        return NodeAttributes.isTrue(state, node.node(), "standby");
+        return NodeAttributes.isStandby(state, node.node());
     }
 
     /** A service that has failed on the node, and now runs only on its peer, may be banned from the node. */

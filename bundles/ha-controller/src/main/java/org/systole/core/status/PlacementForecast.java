@@ -104,6 +104,10 @@ public final class PlacementForecast {
         return !configuration.scopes().isEmpty() && configuration.options().fencingEnabled();
     }
 
+    synchronized RebootDomains rebootDomains() {
+        return new RebootDomains(parse(input).configuration());
+    }
+
     synchronized boolean areInOneDomain(String node, String other) {
         groups();
         return domains.ofNode(node).equals(domains.ofNode(other));

@@ -1,5 +1,6 @@
 package org.systole.core.status;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,8 @@ import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.OperationLine;
+import org.systole.cib.view.RebootTurn;
+import org.systole.cib.view.Turns;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -44,12 +47,17 @@ final class ReportProblems {
                                 .toList()));
     }
 
-    static List<Problem> of(ClusterReport report, Votes votes, Element configuration) {
+    static List<Problem> of(ClusterReport report, Votes votes, Element configuration, Instant now) {
         ReportProblems problems = new ReportProblems(report, votes);
         problems.cluster();
+        Turns turns = Turns.of(configuration);
+        turns.reboots().forEach(turn -> problems.reboot(turn, now));
         report.nodes().stream()
                 .filter(node -> !node.state().equals("online"))
-                .map(problems::node)
+                .map(node -> turns.ofNode(node.name())
+                        .filter(turn -> !node.unclean())
+                        .map(turn -> duringReboot(problems.node(node), turn, turn.isHalted(now, node.online())))
+                        .orElseGet(() -> problems.node(node)))
                 .forEach(problems.found::add);
         report.resources().forEach(problems::resource);
         configuration.childOrEmpty("constraints").children().stream()
@@ -70,6 +78,26 @@ final class ReportProblems {
         if (report.summary().maintenance()) {
             found.add(FailoverReadiness.maintenanceMode());
         }
+    }
+
+    private void reboot(RebootTurn turn, Instant now) {
+        boolean online = report.node(turn.node()).filter(NodeLine::online).isPresent();
+        if (turn.isHalted(now, online)) {
+            String overdue = online
+                    ? turn.describe() + ", and is overdue"
+                    : turn.node() + " has not returned from its reboot in time";
+            found.add(ProblemCode.REBOOT_HALTED.of(
+                    turn.node(), turn.phase() == RebootTurn.Phase.FAILED ? turn.describe() : overdue));
+        }
+    }
+
+    private static Problem duringReboot(Problem ofNode, RebootTurn turn, boolean halted) {
+        if (!halted) {
+            return ofNode.withCause(turn.describe()).withRemedy("It returns to service by itself after the reboot.");
+        }
+        return ofNode.code() == ProblemCode.NODE_STANDBY
+                ? ofNode.withRemedy("To end it: systole reboot release " + turn.node())
+                : ofNode;
     }
 
     private Problem node(NodeLine node) {

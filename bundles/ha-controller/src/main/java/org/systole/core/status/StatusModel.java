@@ -101,7 +101,8 @@ public final class StatusModel {
                 report.summary().options().getOrDefault(Acknowledgement.OPTION, ""),
                 input.time().instant());
         Element configuration = input.cib().childOrEmpty("configuration");
-        List<Problem> all = new ArrayList<>(ReportProblems.of(report, input.votes(), configuration));
+        List<Problem> all = new ArrayList<>(ReportProblems.of(
+                report, input.votes(), configuration, input.time().instant()));
         all.addAll(input.reported());
         live.ifPresent(readiness -> all.addAll(readiness.blockedResources()));
         if (outage(all, unclean -> !WorkerDeclarations.registered(input.cib()).contains(unclean))
@@ -200,6 +201,10 @@ public final class StatusModel {
     public boolean areForecastsCheap() {
         return report.nodes().size() <= MAX_INTERACTIVE_PLANS
                 || placement.groups().size() <= MAX_INTERACTIVE_PLANS;
+    }
+
+    public RebootDomains rebootDomains() {
+        return placement.rebootDomains();
     }
 
     public List<String> onlineNodes() {

@@ -11,6 +11,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.boot.NodePlugins;
 import org.systole.cib.Element;
+import org.systole.cib.change.RebootTurnChanges;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.ClusterAccess;
@@ -44,6 +45,7 @@ import org.systole.core.node.history.MergedPlans;
 import org.systole.core.node.history.VersionFiles;
 import org.systole.core.node.membership.Hosting;
 import org.systole.core.node.membership.Outliving;
+import org.systole.core.node.membership.RebootTurnMonitor;
 import org.systole.core.node.operation.AgentAttributes;
 import org.systole.core.node.operation.NodeAgents;
 import org.systole.core.node.plugin.PluginService;
@@ -75,6 +77,7 @@ import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.LogLevel;
+import org.systole.support.SimulatedMachine;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
 public final class RunningNode implements ClusterAccess, AutoCloseable {
@@ -147,6 +150,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         services.add(runtime.links().polling(requests::submit));
         this.hosting =
                 services.add(new Hosting(settings, this::now, requests::submit, link::voterAddresses, link::keys));
+        services.add(new RebootTurnMonitor(this::now, link::incarnation, requests::submit, SimulatedMachine.proc()));
         this.outliving = services.add(new Outliving(self, settings.nodes(), this::now, dispatch, link));
         this.reports =
                 services.add(new ReportRounds(self, dispatch, LiveFacts.folder(settings, this::now, this::snapshot)));
@@ -292,7 +296,10 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         return Optional.of(now().state())
                 .filter(ClusterState::seeded)
                 .map(state -> voterSettings.addTo(
-                        state.configurationDocument().and(BackupState.of(state)), state.fullMembers()));
+                        state.configurationDocument()
+                                .replacing(RebootTurnChanges.withoutTurns(state.configuration()))
+                                .and(BackupState.of(state)),
+                        state.fullMembers()));
     }
 
     @Override

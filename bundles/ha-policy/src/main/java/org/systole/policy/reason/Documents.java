@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.Turns;
 
 /** Documents with one thing less in their configuration. Where it is not there, the document itself. */
 final class Documents {
@@ -90,8 +91,10 @@ final class Documents {
         Element nodes = section(
                 cib,
                 Set.of("nodes"),
-                s -> s.mapChildren(
-                        n -> n.attribute("uname", "").equals(node) ? everywhere(n, e -> pair(e, name) ? null : e) : n));
+                s -> s.mapChildren(n -> n.attribute("uname", "").equals(node)
+                        ? everywhere(
+                                n, e -> pair(e, name) || (name.equals("standby") && Turns.isRebootTurn(e)) ? null : e)
+                        : n));
         Element all = rule.equals("STANDBY") ? nodes : option(nodes, "maintenance-mode");
         return Histories.node(
                 all,

@@ -15,6 +15,7 @@ import org.systole.cib.Derived;
 import org.systole.cib.Element;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Node;
+import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.Text;
 
 /**
@@ -290,7 +291,7 @@ public record NodeReport(
 
     /** Whether the operator keeps the node from running anything, for good or until it restarts. */
     boolean standby() {
-        return known && Text.truth(attributes.getOrDefault("standby", ""), false);
+        return known && RebootTurn.isStandby(attributes);
     }
 
     /** Whether the operator keeps the node to himself; of one that there is no state of nothing is to be said. */

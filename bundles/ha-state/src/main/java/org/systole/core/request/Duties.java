@@ -16,7 +16,7 @@ enum Duties {
     OPERATOR(
             Role.OPERATOR,
             "//meta_attributes/nvpair[@name='target-role' or @name='is-managed' or @name='maintenance']",
-            "/cib/configuration/nodes//nvpair[@name='standby' or @name='maintenance']",
+            "/cib/configuration/nodes//nvpair[@name='standby' or @name='maintenance' or @name='systole-reboot']",
             "/cib/configuration/crm_config//nvpair[@name='maintenance-mode' or @name='acknowledged-problems']",
             "/cib/configuration/constraints/rsc_location[starts-with(@id, 'cli-')]");
 

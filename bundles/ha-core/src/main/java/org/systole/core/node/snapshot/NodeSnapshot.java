@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.cib.view.Turns;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.FencingRecord;
 import org.systole.core.command.LazyStatus;
@@ -120,12 +121,15 @@ public record NodeSnapshot(
     }
 
     /**
-     * Counts what leaves the status by time alone: acknowledgements, failures, and the fencings that the circuit
-     * breaker and the limit for workers see.
+     * Counts what leaves the status by time alone: acknowledgements, reboots, failures, and the fencings that the
+     * circuit breaker and the limit for workers see.
      */
     public long expiring() {
         return Acknowledgement.parse(state.options().get(Acknowledgement.OPTION, ""), Instant.ofEpochSecond(time))
                         .size()
+                + Turns.of(state.configuration()).reboots().stream()
+                        .filter(turn -> turn.deadline().getEpochSecond() > time)
+                        .count()
                 + (FailoverReadiness.isAtWorkerLimit(state, time) ? 1 : 0)
                 + LastFailures.withoutExpired(displayed, time).nodes().values().stream()
                         .mapToLong(node -> node.failures().byResource().size())

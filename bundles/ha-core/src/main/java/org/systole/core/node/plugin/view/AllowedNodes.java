@@ -13,6 +13,7 @@ import org.systole.cib.view.Colocation;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Location;
 import org.systole.cib.view.Primitive;
+import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.Resource;
 import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.Rules;
@@ -47,8 +48,7 @@ public final class AllowedNodes {
     /** Whether the node is neither in standby nor in maintenance. */
     public boolean takesResources(NodeRecord node) {
         SortedMap<String, String> attributes = attributes(node);
-        return !Text.truth(attributes.getOrDefault("standby", ""), false)
-                && !Text.truth(attributes.getOrDefault("maintenance", ""), false);
+        return !RebootTurn.isStandby(attributes) && !Text.truth(attributes.getOrDefault("maintenance", ""), false);
     }
 
     /** Whether the configuration lets the resource run on the node. */
