@@ -7,6 +7,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.change.Increment;
+import org.systole.cib.view.Turns;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.CallerEnvironment;
 import org.systole.core.command.session.ChangeSubmitter;
@@ -50,7 +51,18 @@ final class NodeAttribute {
     static ExitCode online(Session session, String node) throws Refusal {
         NodeAttribute standby = new NodeAttribute(session, node, "standby");
         boolean untilReboot = standby.transientValue().isPresent();
-        if (standby.permanent().isEmpty() && !untilReboot) {
+        boolean isSet = standby.permanent().isPresent() || untilReboot;
+        if (Turns.of(session.cib().childOrEmpty("configuration"))
+                .ofNode(standby.uname())
+                .isPresent()) {
+            String kept = "its turn to reboot keeps " + standby.uname() + " in standby. To end the turn, run:"
+                    + " systole reboot release " + standby.uname();
+            if (!isSet) {
+                throw new Refusal(ExitCode.UNSAFE, "Nothing was changed: " + kept);
+            }
+            session.warn("Warning: " + kept);
+        }
+        if (!isSet) {
             session.remark("Node " + standby.uname() + " is not in standby; nothing to do.");
             return ExitCode.OK;
         }

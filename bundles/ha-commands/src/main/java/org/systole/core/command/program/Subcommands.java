@@ -100,6 +100,7 @@ final class Subcommands {
                 query("complete ARGUMENT...", "list what can follow, for the shell's completion", VIEWER),
                 ObjectCommand::complete);
         add(query("backup-state", "the node's part of a backup", ADMINISTRATOR), NodeSubcommands::backupState);
+        add(RebootCommand.step(), RebootStep::run);
     }
 
     private void monitoring() {
@@ -276,6 +277,7 @@ final class Subcommands {
                         OPERATOR,
                         Option.flag('a', "all", "all nodes: shut down the cluster")),
                 NodeSubcommands::drain);
+        RebootCommand.declare(this::add);
     }
 
     private void nodes() {

@@ -54,6 +54,7 @@ import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.status.PlacementForecast;
 import org.yaml.snakeyaml.Yaml;
@@ -135,7 +136,8 @@ class SubcommandsTest {
     batch = -f lines
     pvfs2 setup = /fs.conf virtual9=/dev/sdz,/srv --force
     pvfs2 apply = /etc/pvfs2/pvfs2-fs.conf --force
-    standby|online|drain = node2
+    standby|online|drain|reboot release = node2
+    reboot =
     (un)?acknowledge = clock
     remove|replace|witness = node5
     worker add = io[1-4]
@@ -161,6 +163,7 @@ class SubcommandsTest {
             "secret unstash", "secret set second community",
             "attribute list", "attribute set node2 rack=7",
             "attribute delete", "attribute set node2 rack=7",
+            "reboot release", "attribute set node2 systole-reboot=unreadable",
             "maintenance off", "maintenance on node2",
             "drill", "resource disable strip",
             "ticket list", "constraint ticket site one",
@@ -194,6 +197,7 @@ class SubcommandsTest {
                             now.self(),
                             new TreeSet<>(List.of(
                                     Capabilities.word(new NodesChange.Pace(500, 3000)),
+                                    LogLevel.WORD + LogLevel.NEWEST,
                                     "ocf:heartbeat:IPaddr2",
                                     "ocf:heartbeat:Filesystem",
                                     "ocf:external:PVFS2")))),
