@@ -16,14 +16,20 @@ HERE = Path(__file__).parent
 
 @contextmanager
 def cluster(
-    name: str, size: int, clients: int = 0, has_witness: bool = False, package: str = os.environ["PACKAGE"]
+    name: str,
+    size: int,
+    clients: int = 0,
+    has_witness: bool = False,
+    package: str = os.environ["PACKAGE"],
+    logs: str = "",
 ) -> Iterator[list[Machine]]:
-    """Uses guest/NAME.xml if it exists, and leaves logs in target/NAME. The clients come last, and run no node.
+    """Uses guest/NAME.xml if it exists, and leaves logs in target/NAME or target/LOGS.
 
+    The clients come last, and run no node.
     The shared disks are vdb (ext4) and vdc (SBD), and vde is a machine's own. The given package is installed,
     and /root/update.deb is the package under test.
     """
-    directory = HERE / "target" / name
+    directory = HERE / "target" / (logs or name)
     shutil.rmtree(directory, ignore_errors=True)
     directory.mkdir(parents=True)
     disks = create_disks(directory)

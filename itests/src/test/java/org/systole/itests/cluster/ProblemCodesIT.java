@@ -92,6 +92,8 @@ class ProblemCodesIT {
         repair("systole acknowledge node-standby:node3 for=15s");
         expect("node-standby");
         repair("systole online node3");
+        provoke("systole attribute set node3 systole-reboot=unreadable", "reboot-halted");
+        repair("systole reboot release node3");
         provoke(
                 "for n in 1 3; do crm_resource -B -r service -N node$n; done",
                 "leftover-constraint",
