@@ -171,6 +171,23 @@ class RebootIT {
         }
     }
 
+    @Test
+    void aWitnessTakesItsTurnLikeAnyVoter() throws IOException {
+        try (TestCluster started = TestCluster.start("reboot-witness", ClusterSpec.of(Layout.PAIR_WITH_WITNESS))) {
+            cluster = started;
+            start("node3", "");
+            awaitRequest(List.of("node3"));
+            start("node2", "");
+            shutDown("node3");
+            awaitLog("node2", "node3 is rebooting");
+
+            cluster.restorePower("node3");
+            awaitRequest(List.of("node2"));
+            cluster.awaitService("node1");
+            assertThat(cluster.fencings()).isEmpty();
+        }
+    }
+
     private void aVoterReturnsToServiceWhenAnotherFails() {
         start("node4", GATED);
         awaitLog("node4", "Running the command");
