@@ -147,6 +147,7 @@ class ConsoleIT {
         screens.itIsPlannedAppliedAndTakenBack();
         screens.fencingSaysWhatTheCheckSays();
         everybodyCanUseIt("console-fencing", false);
+        screens.theFailoverTargetsCanBeChecked();
         screens.thePlugInsOfAllNodesAreListed();
         everybodyCanUseIt("console-plugins", false);
         screens.show("overview");

@@ -149,6 +149,15 @@ final class OtherScreens {
         close();
     }
 
+    void theFailoverTargetsCanBeChecked() throws InterruptedException {
+        show("overview");
+        browser.ask("document.getElementById('check-failover').click(); return 0");
+        awaitShown.accept(PLAN + ".includes('would validate the resources')");
+        confirm();
+        awaitShown.accept(PLAN + ".includes('No check has failed')");
+        close();
+    }
+
     void thePlugInsOfAllNodesAreListed() throws InterruptedException {
         show("plugins");
         awaitShown.accept("document.getElementById('screen').textContent.includes('(shipped) on all nodes')");

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 public record Order(Kind kind, String object, String verb, String node) {
     /** What orders are about, with the verbs there are. */
     public enum Kind {
-        CLUSTER("maintain", "resume", "drill"),
+        CLUSTER("maintain", "resume", "drill", "checkFailover"),
         NODE("standby", "online", "drain", "fence", "reboot", "confirmDown", "maintain", "resume"),
         RESOURCE(
                 "start",
@@ -85,11 +85,17 @@ public record Order(Kind kind, String object, String verb, String node) {
     /** The command line, the program first. */
     public List<String> words() {
         return switch (kind) {
-            case CLUSTER -> verb.equals("drill")
-                    ? List.of("systole", "fencing", "drill")
-                    : List.of("systole", "maintenance", maintenance());
+            case CLUSTER -> ofCluster();
             case NODE -> ofNode();
             case RESOURCE -> ofResource();
+        };
+    }
+
+    private List<String> ofCluster() {
+        return switch (verb) {
+            case "drill" -> List.of("systole", "fencing", "drill");
+            case "checkFailover" -> List.of("systole", "failover", "check");
+            default -> List.of("systole", "maintenance", maintenance());
         };
     }
 

@@ -11,6 +11,7 @@ class OrderTest {
         assertThat(Order.resource("server1", "move", "node3").line()).isEqualTo("systole move server1 node3");
         assertThat(Order.node("node2", "fence").line()).isEqualTo("systole fence off node2 --no-wait");
         assertThat(Order.cluster("resume").line()).isEqualTo("systole maintenance off");
+        assertThat(Order.cluster("checkFailover").line()).isEqualTo("systole failover check");
         assertThat(Order.cluster("drill").line()).isEqualTo("systole fencing drill");
     }
 

@@ -19,6 +19,7 @@ final class ResourceSettingRows {
             multiple-active | {stop_start stop_only stop_unexpected block} | stop_start | scenarios/multiple-active-stop-only.txt | What the cluster does when the resource is found active on several nodes.
             allow-migrate | boolean | false | LiveOperationsIT#aServiceThatMigratesIsNotStoppedBeforeItHasArrived | Whether the resource moves by live migration.
             allow-unhealthy-nodes | boolean | false | scenarios/node-health-red.txt | Whether the resource may run on a node that is banned by its health score.
+            failover-check | boolean | true | TargetCheckerTest#leavesAloneWhatCannotFailOverToTheNode | Whether the nodes that may take the resource over validate it in advance.
             pvfs2-initialize | boolean | false | QuickstartPageIT#oneCommandSetsUpFourPvfs2Servers | Whether a PVFS2 server may create its storage on an empty disk.
             pvfs2-accept-cached-writes | boolean | false | Pvfs2PowerCutIT#acknowledgedFilesSurviveOnlyWithSynchronousWrites | Whether a PVFS2 server may cache the writes of file data without a warning.
             pvfs2-accept-lmdb | boolean | false | QuickstartPageIT#oneCommandSetsUpFourPvfs2Servers | Whether a PVFS2 server may use LMDB without a warning.

@@ -216,6 +216,11 @@ public final class Primitive implements Resource {
         return Text.truth(meta("allow-unhealthy-nodes", "false"), false);
     }
 
+    /** Whether the nodes that may take it over validate it in advance. */
+    public boolean checksFailover() {
+        return Text.truth(meta("failover-check", "true"), true);
+    }
+
     public boolean promotable() {
         return surroundings.promotable;
     }

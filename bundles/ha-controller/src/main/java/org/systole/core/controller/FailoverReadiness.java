@@ -18,6 +18,7 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.TargetChecks;
 import org.systole.core.state.TwoNodeMode;
 
 /**
@@ -87,6 +88,10 @@ public final class FailoverReadiness {
 
     public List<Problem> blockedResources() {
         return state.newResources().problems();
+    }
+
+    public TargetChecks targetChecks() {
+        return new TargetChecks(state);
     }
 
     public static Problem maintenanceMode() {

@@ -75,6 +75,11 @@ final class FeatureLevelGate implements Verb.Visitor<Optional<String>> {
     }
 
     @Override
+    public Optional<String> checkTargets(Verb.CheckTargets request) {
+        return require(LogLevel.ATTRIBUTES_TOGETHER, "failover checks");
+    }
+
+    @Override
     public Optional<String> changeTicket(Verb.ChangeTicket request) {
         return require(LogLevel.TICKETS, "tickets");
     }

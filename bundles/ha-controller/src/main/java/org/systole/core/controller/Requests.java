@@ -16,7 +16,7 @@ import org.systole.core.state.RenderedCib;
 /** What operators ask of the coordinator: evaluated against the newest state, then put through the log. */
 final class Requests {
     /** Exit codes of the field. */
-    private static final int NO_SUCH_OBJECT = 105;
+    static final int NO_SUCH_OBJECT = 105;
 
     static final int NOT_NOW = 102;
     private static final int EXISTS = 108;
@@ -27,6 +27,7 @@ final class Requests {
     private final AttributeChanges attributes;
     private final NodeChanges nodes;
     private final PluginRollouts plugins;
+    private final TargetCheckRequests targetChecks;
     private final RenderedCib rendered = new RenderedCib();
     private final ConfigurationChangeQueue configuration;
 
@@ -35,6 +36,7 @@ final class Requests {
         this.attributes = new AttributeChanges(known);
         this.nodes = new NodeChanges(known);
         this.plugins = new PluginRollouts(known);
+        this.targetChecks = new TargetCheckRequests(known);
         this.configuration = new ConfigurationChangeQueue(known, rendered);
     }
 
@@ -127,6 +129,11 @@ final class Requests {
         @Override
         public Runnable proveDevices(Verb.ProveDevices v) {
             return () -> put(ticket, new Entry.ProveDevices(known.at()), "all nodes are checking their fence devices");
+        }
+
+        @Override
+        public Runnable checkTargets(Verb.CheckTargets request) {
+            return () -> targetChecks.submit(ticket, request);
         }
 
         @Override

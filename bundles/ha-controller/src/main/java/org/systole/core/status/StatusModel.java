@@ -9,6 +9,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
@@ -26,12 +28,14 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
 import org.systole.core.state.OutageHistory;
+import org.systole.core.state.TargetChecks.Finding;
 
 /** Nodes, services, problems and failover readiness at one moment. Immutable, apart from a cache of forecasts. */
 public final class StatusModel {
     /** One cause, such as a standby node, can leave thousands of services without a target. */
     private static final int MAX_WITHOUT_TARGET = 10;
 
+    private static final int MAX_FAILED_CHECKS = 5;
     private static final int MAX_INTERACTIVE_PLANS = 32;
 
     private final Input input;
@@ -40,6 +44,8 @@ public final class StatusModel {
     private final Optional<FailoverReadiness> live;
     private final ClusterHealth health;
     private final PlacementForecast placement;
+    /** Computed when it is needed; threads may compute it twice. */
+    private volatile SortedMap<String, List<Finding>> failedByService;
 
     /**
      * What the status is computed from.
@@ -74,17 +80,24 @@ public final class StatusModel {
      * @param obstacle why nothing would be recovered
      * @param method how the failure is detected and the node is fenced, and how long that takes
      * @param destinations the affected resources with their nodes afterwards, or none
+     * @param failedChecks those of the affected resources on their destinations, where they would still be tried
      */
     public record Forecast(
             Optional<Problem> obstacle,
             String method,
             SortedMap<String, List<String>> destinations,
-            List<String> lostServices) {
+            List<String> lostServices,
+            List<Finding> failedChecks) {
         public boolean survived() {
-            return obstacle.isEmpty() && lostServices.isEmpty();
+            return obstacle.isEmpty() && lostServices.isEmpty() && failedChecks.isEmpty();
         }
 
         public String summary() {
+            if (lostServices.isEmpty() && !failedChecks.isEmpty()) {
+                Finding first = failedChecks.get(0);
+                return "at risk: " + first.resource() + " fails its check on " + first.node()
+                        + (failedChecks.size() > 1 ? ", and " + (failedChecks.size() - 1) + " more" : "");
+            }
             return obstacle.map(problem -> "not survived: " + problem.cause())
                     .orElseGet(() ->
                             survived() ? "survived: " + method : "not survived by " + String.join(", ", lostServices));
@@ -171,28 +184,49 @@ public final class StatusModel {
 
     /** The same with forecasts of this moment, which cost a plan for each node that is online. */
     public ClusterHealth healthWithForecasts() {
-        List<Problem> all = new ArrayList<>(health.all()
-                .filter(problem -> problem.code() != ProblemCode.FAILOVER_NO_TARGET)
-                .toList());
+        List<Problem> all = new ArrayList<>(
+                health.all().filter(problem -> !needsForecast(problem)).toList());
         if (live.isPresent()) {
             all.addAll(withoutTarget());
+            all.addAll(withFailedChecks());
         }
         return ClusterHealth.of(all, this::isAcknowledged);
     }
 
+    /** Whether only {@link #healthWithForecasts} finds such a problem. */
+    public static boolean needsForecast(Problem problem) {
+        return problem.code() == ProblemCode.FAILOVER_NO_TARGET || problem.code() == ProblemCode.FAILOVER_CHECK_FAILED;
+    }
+
     private List<Problem> withoutTarget() {
-        ClusterHealth found = ClusterHealth.of(
+        return limited(
+                onlineNodes().stream().flatMap(node -> ifLost(node).lostServices().stream()
+                        .map(id -> ProblemCode.FAILOVER_NO_TARGET.of(
+                                id, id + " would not be recovered if " + node + " failed"))),
+                MAX_WITHOUT_TARGET,
+                "further services without a failover target: ");
+    }
+
+    private List<Problem> withFailedChecks() {
+        return limited(
                 onlineNodes().stream()
-                        .flatMap(node -> ifLost(node).lostServices().stream()
-                                .map(id -> ProblemCode.FAILOVER_NO_TARGET.of(
-                                        id, id + " would not be recovered if " + node + " failed")))
-                        .toList(),
-                this::isAcknowledged);
+                        .flatMap(node -> ifLost(node).failedChecks().stream())
+                        .map(finding -> ProblemCode.FAILOVER_CHECK_FAILED.of(
+                                finding.service(),
+                                finding.resource() + " fails its check on its failover target " + finding.node()
+                                        + finding.detail())),
+                MAX_FAILED_CHECKS,
+                "further failed checks on failover targets: ");
+    }
+
+    /** Takes problems of one code. */
+    private List<Problem> limited(Stream<Problem> problems, int limit, String remainder) {
+        ClusterHealth found = ClusterHealth.of(problems.toList(), this::isAcknowledged);
         List<Problem> shown = new ArrayList<>(found.acknowledged());
-        found.problems().stream().limit(MAX_WITHOUT_TARGET).forEach(shown::add);
-        int more = found.problems().size() - MAX_WITHOUT_TARGET;
+        found.problems().stream().limit(limit).forEach(shown::add);
+        int more = found.problems().size() - limit;
         if (more > 0) {
-            shown.add(ProblemCode.FAILOVER_NO_TARGET.of("", "further services without a failover target: " + more));
+            shown.add(found.problems().get(0).code().of("", remainder + more));
         }
         return shown;
     }
@@ -248,7 +282,7 @@ public final class StatusModel {
             report.resources().stream()
                     .filter(item -> item.nodes().contains(node))
                     .forEach(item -> destinations.put(item.id(), List.of()));
-            return new Forecast(coverage.obstacle(), "", destinations, List.of());
+            return new Forecast(coverage.obstacle(), "", destinations, List.of(), List.of());
         }
         if (runsResources(node)) {
             destinations.putAll(placement.without(node, isFenced(node)));
@@ -264,6 +298,21 @@ public final class StatusModel {
                 .filter(item -> AgentElections.follow(item, Set.of(node)))
                 .map(item -> "; the agent of " + item.id() + " chooses the new primary")
                 .reduce(coverage.method(), String::concat);
-        return new Forecast(Optional.empty(), method, destinations, lost);
+        return new Forecast(Optional.empty(), method, destinations, lost, failedChecks(destinations));
+    }
+
+    private List<Finding> failedChecks(SortedMap<String, List<String>> destinations) {
+        if (failedByService == null) {
+            failedByService = live.stream()
+                    .flatMap(readiness -> readiness.targetChecks().findings().stream())
+                    .filter(Finding::failed)
+                    .collect(Collectors.groupingBy(
+                            finding -> finding.service().value(), TreeMap::new, Collectors.toList()));
+        }
+        return destinations.entrySet().stream()
+                .flatMap(service -> failedByService.getOrDefault(service.getKey(), List.of()).stream()
+                        .filter(finding ->
+                                service.getValue().contains(finding.node().value())))
+                .toList();
     }
 }

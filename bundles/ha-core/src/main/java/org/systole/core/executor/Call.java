@@ -56,6 +56,10 @@ final class Call {
         return request.operation() == Operation.MONITOR || request.operation() == Operation.VALIDATE;
     }
 
+    boolean validates() {
+        return request.operation() == Operation.VALIDATE;
+    }
+
     /** Such a monitor sets the scores of several nodes. Half of them would move the promoted role. */
     boolean setsPromotionScores() {
         return request.operation() == Operation.MONITOR && request.meta().containsKey("promotable");

@@ -46,6 +46,8 @@ final class Lines {
         private Optional<Call> hangingBefore(Call call) {
             return leftBehind.stream()
                     .filter(old -> !old.looksOnly() || call.looksOnly())
+                    // A failover check that hangs must not make the monitors of a healthy resource fail.
+                    .filter(old -> !old.validates() || call.validates())
                     .findFirst();
         }
     }

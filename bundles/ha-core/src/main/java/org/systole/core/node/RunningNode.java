@@ -68,6 +68,7 @@ import org.systole.core.node.validation.ChangeCheck;
 import org.systole.core.node.validation.DryRuns;
 import org.systole.core.node.validation.LocalCheck;
 import org.systole.core.node.validation.ReservedAddresses;
+import org.systole.core.node.validation.TargetChecker;
 import org.systole.core.request.Answer;
 import org.systole.core.request.NotAllowed;
 import org.systole.core.request.Verb;
@@ -141,8 +142,12 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.setAside = services.add(new SetAsideReview(self, settings.base(), this::now));
         this.versions = services.add(new VersionFiles(settings.base()));
         this.audit = services.add(new AuditRounds(new AuditFiles(settings.base(), self), dispatch));
-        this.changeCheck = changeCheck();
+        LocalCheck localCheck = localCheck();
+        this.changeCheck = new ChangeCheck(self, localCheck, dispatch)
+                .withNotifiers(plugIns.alerts().notifiers()::parameters);
         this.requests = leaderRequests();
+        services.add(new TargetChecker(
+                self, this::now, localCheck, requests::submit, System::nanoTime, TargetChecker.LIMIT));
         this.supervisor = services.add(new PluginSupervisor(
                 settings.base(), link, this::now, plugIns.registries(), () -> pluginFiles.get(), requests::submit));
         services.add(new PluginFaults(self, plugIns.registries(), () -> pluginFiles.get()));
@@ -166,14 +171,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.snapshots = statusServices();
     }
 
-    private ChangeCheck changeCheck() {
-        NodeId self = settings.self();
-        LocalCheck local =
-                services.add(new LocalCheck(self, plugIns.runner(), plugIns::isProgram, plugIns.fencing()::metadata)
+    private LocalCheck localCheck() {
+        return services.add(
+                new LocalCheck(settings.self(), plugIns.runner(), plugIns::isProgram, plugIns.fencing()::metadata)
                         .revealing(() -> now().state().secrets())
                         .reserving(() -> ReservedAddresses.of(settings)));
-        return new ChangeCheck(self, local, dispatch)
-                .withNotifiers(plugIns.alerts().notifiers()::parameters);
     }
 
     private LeaderRequests leaderRequests() {

@@ -31,7 +31,7 @@ record WorkerAttributes(ClusterState state, NodeId worker) {
 
     /** Prefixes of Systole's own private attributes, which a resource with a similar id must not make writable. */
     private static final List<String> RESERVED_PRIVATE =
-            List.of("by-hand-", "dead-links", "mailbox-lease", "shared-file:");
+            List.of("by-hand-", "dead-links", "failover-check", "mailbox-lease", "shared-file:");
 
     /** About a transient attribute. */
     boolean maySet(NodeId node, String name, Optional<String> value) {

@@ -185,7 +185,7 @@ final class ClusterBean implements ClusterMXBean {
     private static List<String> words(String verb) {
         return verb.equals("drainAll")
                 ? List.of("systole", "drain", "--all")
-                : Order.cluster(Verbs.known(verb, "maintain", "resume", "drainAll"))
+                : Order.cluster(Verbs.known(verb, "maintain", "resume", "drainAll", "checkFailover"))
                         .words();
     }
 
@@ -242,6 +242,11 @@ final class ClusterBean implements ClusterMXBean {
     @Override
     public String dryRun(String verb) {
         return operator.dryRun(words(verb));
+    }
+
+    @Override
+    public String checkFailover() {
+        return operator.tell(words("checkFailover").toArray(String[]::new));
     }
 
     @Override

@@ -96,6 +96,9 @@ public interface ClusterMXBean {
     @Description("Diagnostic summary for troubleshooting")
     String diagnose();
 
+    @Description("Validates all services on the nodes that may take them over, and lists what fails; starts nothing")
+    String checkFailover();
+
     @Description("Puts the cluster into maintenance mode; resources stay as they are until resume")
     String maintain();
 
@@ -120,7 +123,7 @@ public interface ClusterMXBean {
     String stopResource(@Description("id of the resource") String resource);
 
     @Description("Shows the effect of an operation without executing it; for others, add --dry-run in runCommand")
-    String dryRun(@Description("maintain, resume or drainAll") String verb);
+    String dryRun(@Description("maintain, resume, drainAll or checkFailover") String verb);
 
     @Description("Recent audit log records of all nodes: who requested which change, and the result")
     String audit();

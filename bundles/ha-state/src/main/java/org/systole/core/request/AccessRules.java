@@ -99,6 +99,13 @@ final class AccessRules implements Verb.Visitor<AccessRules.Rule> {
     }
 
     @Override
+    public Rule checkTargets(Verb.CheckTargets request) {
+        return Rule.aclWrite(first(configuration(), e -> e.name().equals("resources")))
+                .orMembers()
+                .orOperators();
+    }
+
+    @Override
     public Rule changeTicket(Verb.ChangeTicket request) {
         return Rule.aclWrite(ticket(request.change().ticket())).orMembers();
     }

@@ -47,6 +47,8 @@ public sealed interface Verb {
 
         R proveDevices(ProveDevices request);
 
+        R checkTargets(CheckTargets request);
+
         R changeTicket(ChangeTicket request);
 
         R keepSecret(KeepSecret request);
@@ -212,6 +214,18 @@ public sealed interface Verb {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.proveDevices(this);
+        }
+    }
+
+    /** Has the nodes validate the services of these resources, or all if the list is empty. Changes nothing. */
+    record CheckTargets(List<ResourceId> resources, String origin) implements Verb {
+        public CheckTargets {
+            resources = List.copyOf(resources);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.checkTargets(this);
         }
     }
 

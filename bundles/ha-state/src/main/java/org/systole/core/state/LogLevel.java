@@ -203,6 +203,9 @@ public final class LogLevel {
     /** A node's turn to reboot keeps it in standby, and the coordinator grants only turns that are free. */
     public static final int REBOOT_TURNS = 6;
 
+    /** A node validates the resources that it may take over. No entry depends on it. */
+    public static final int FAILOVER_CHECKS = 6;
+
     /** Voters accept the workers' key. No entry depends on it. */
     public static final int WORKERS_KEY = 6;
 

@@ -254,7 +254,11 @@ final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecord>
 
     @Override
     public SortedMap<ResourceId, ResourceRecord> subMap(ResourceId from, ResourceId to) {
-        return of(new TreeMap<>(this).subMap(from, to));
+        TreeMap<ResourceId, ResourceRecord> found = new TreeMap<>();
+        for (int i = place(from); i < pages.size() && pages.get(i).first.compareTo(to) < 0; i++) {
+            found.putAll(pages.get(i).records.subMap(from, to));
+        }
+        return of(found);
     }
 
     @Override

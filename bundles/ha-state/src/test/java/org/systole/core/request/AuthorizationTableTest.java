@@ -69,6 +69,7 @@ class AuthorizationTableTest {
                         ChangeNodes           yes  yes           -      -               -        -      -
                         ChangePlugin          yes  yes           -      -               -        -      -
                         ChangeTicket          yes  yes           yes    yes             -        -      -
+                        CheckTargets          yes  yes           yes    yes             yes      -      -
                         CleanUp               yes  yes           yes    yes             yes      -      -
                         ConfirmDown           yes  yes           -      -               yes      -      -
                         Drain                 yes  yes           yes    yes             yes      -      -
@@ -122,6 +123,7 @@ class AuthorizationTableTest {
                         ChangeNodes           yes  -      -        -      -        -    yes -        -      -    -     -        -             yes
                         ChangePlugin          yes  -      -        -      -        -    -   -        -      -    -     -        -             -
                         ChangeTicket          yes  -      -        -      -        -    yes -        yes    -    -     -        -             -
+                        CheckTargets          yes  -      -        -      -        -    yes -        -      -    -     -        -             -
                         CleanUp               yes  -      -        -      -        -    yes yes      -      -    -     -        -             -
                         ConfirmDown           yes  -      -        -      -        -    yes -        -      -    -     -        yes           yes
                         Drain                 yes  -      -        -      -        -    yes -        -      yes  yes   -        yes           yes

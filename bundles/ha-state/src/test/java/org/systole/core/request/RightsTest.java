@@ -156,6 +156,7 @@ class RightsTest {
             Verb.Fence.class,
             Verb.ConfirmDown.class,
             Verb.ReleaseBrake.class,
+            Verb.CheckTargets.class,
             Verb.ProveDevices.class);
 
     @ParameterizedTest

@@ -44,6 +44,7 @@ public final class VerbSamples {
             new Verb.ReleaseBrake("why", ORIGIN),
             new Verb.ForgetFencings(Optional.of(NODE), ORIGIN),
             new Verb.ProveDevices(ORIGIN),
+            new Verb.CheckTargets(List.of(new ResourceId("web")), ORIGIN),
             new Verb.ChangeTicket(
                     new TicketChange("site", new TreeMap<>(Map.of("granted", "true")), new TreeSet<>(), false), ORIGIN),
             new Verb.KeepSecret(RESOURCE, "passwd", Optional.of("value"), ORIGIN),

@@ -139,5 +139,6 @@ export function drawNodes() {
     const all = button(wish("CLUSTER", "", verb), { id: "maintenance" });
     all.textContent = cluster.maintenance ? "End cluster maintenance" : "Start cluster maintenance";
     byId("maintenance").replaceWith(all);
+    byId("check-failover").replaceWith(button(wish("CLUSTER", "", "checkFailover"), { id: "check-failover" }, { failed: "The check found problems or has not finished; see above." }));
   }
 }

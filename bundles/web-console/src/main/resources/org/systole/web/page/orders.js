@@ -9,6 +9,7 @@ const LABELS = {
   unmanage: "Unmanage", standby: "Standby", online: "Bring online", drain: "Drain", fence: "Fence", reboot: "Fence and reboot",
   confirmDown: "Confirm node is down", maintain: "Start maintenance", resume: "End maintenance", drill: "Check all devices",
   restart: "Restart", ban: "Ban", failoverDrill: "Drill", fenceDrill: "Drill with fencing",
+  checkFailover: "Check failover targets",
 };
 const GRAVE = new Set(["fence", "reboot", "confirmDown", "fenceDrill"]);
 

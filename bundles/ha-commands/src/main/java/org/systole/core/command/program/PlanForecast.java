@@ -329,6 +329,12 @@ public final class PlanForecast implements Session.Forecast {
         }
 
         @Override
+        public Preview checkTargets(Verb.CheckTargets request) {
+            return new Described("Dry run, nothing was changed.\nEach node would validate the resources that it may"
+                    + " take over, without starting any.\n");
+        }
+
+        @Override
         public Preview changeTicket(Verb.ChangeTicket request) {
             return new Planned(() -> new Change(
                     StatusEdits.ticket(cib, request.change()),

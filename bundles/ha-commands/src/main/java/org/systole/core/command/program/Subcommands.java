@@ -91,6 +91,20 @@ final class Subcommands {
                         Common.DRY_RUN,
                         Common.TIMEOUT),
                 FencingCoverage::drill);
+        add(
+                query(
+                                "failover check [RESOURCE...]",
+                                "validate services on the nodes that may take them over",
+                                OPERATOR,
+                                Common.DRY_RUN,
+                                Common.TIMEOUT)
+                        .withDetails(
+                                """
+    Each node runs the agent's validate-all for the resources that it could run, and starts nothing. A member of a
+    group stands for the whole group. It waits for 60 s unless --timeout is given. It exits with 1 if a check has
+    failed, and with 124 if a node has not finished.
+    """),
+                FailoverCheck::print);
         add(query("notify test [RECIPIENT]", "send a test alert", ADMINISTRATOR, Common.DRY_RUN), NotifyTest::run);
         local(LocalSubcommands.AGENT, LocalSubcommands.FENCE_DEVICE);
         topic = "Administer";

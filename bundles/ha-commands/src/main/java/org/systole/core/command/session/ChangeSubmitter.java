@@ -156,6 +156,7 @@ public record ChangeSubmitter(Session session) {
     private boolean changesSomething(Verb verb) {
         return session.wantsData()
                 && !(verb instanceof Verb.ProveDevices)
+                && !(verb instanceof Verb.CheckTargets)
                 && !(verb instanceof Verb.ChangeConfiguration change
                         && change.secrets().all().isEmpty()
                         && CibChanges.apply(session.cib(), change.request()) instanceof Outcome.Unchanged);

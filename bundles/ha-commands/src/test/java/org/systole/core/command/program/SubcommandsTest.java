@@ -91,7 +91,7 @@ class SubcommandsTest {
     ticket (standby|activate) = site
     constraint ticket = site one
     resource fail = server0_fs node1
-    resource failcount|verify|simulate|help|config xml =
+    resource failcount|failover check|verify|simulate|help|config xml =
     resource create = new lsb:new --force
     stonith create = new apc --force
     resource remove-op = one monitor
@@ -383,7 +383,7 @@ class SubcommandsTest {
         assertThat(plugins.requests).isEmpty();
         assertThat(plugins.stored).isEmpty();
 
-        if (name.equals("fencing drill")) {
+        if (name.matches("fencing drill|failover check")) {
             run(line + " --timeout=1 --output-as=json", role);
             data = data();
         }

@@ -74,7 +74,7 @@ public final class ForecastMonitor implements NodeServices.Service {
     private List<Problem> forecast() {
         try {
             return status.get().healthWithForecasts().problems().stream()
-                    .filter(problem -> problem.code() == ProblemCode.FAILOVER_NO_TARGET)
+                    .filter(StatusModel::needsForecast)
                     .toList();
         } catch (RuntimeException e) {
             LOG.warn("SY-1320 Cannot compute where the services would go after a node failure.", e);

@@ -123,7 +123,7 @@ public final class LocalOperations {
         }
 
         /** What concerns this node only, and is no notification. */
-        Call(ResourceId resource, String operation, long intervalMillis, Duration timeout, boolean probe) {
+        public Call(ResourceId resource, String operation, long intervalMillis, Duration timeout, boolean probe) {
             this(resource, operation, intervalMillis, timeout, probe, "", Optional.empty());
         }
     }

@@ -64,6 +64,11 @@ public final class RequestRouter<R> implements Verb.Visitor<R> {
     }
 
     @Override
+    public R checkTargets(Verb.CheckTargets request) {
+        return coordinator.apply(request);
+    }
+
+    @Override
     public R changeTicket(Verb.ChangeTicket request) {
         return coordinator.apply(request);
     }

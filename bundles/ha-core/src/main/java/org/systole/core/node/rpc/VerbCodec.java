@@ -112,6 +112,14 @@ public final class VerbCodec {
         }
 
         @Override
+        public Element checkTargets(Verb.CheckTargets request) {
+            return Element.of("check-targets")
+                    .withChildren(request.resources().stream()
+                            .map(id -> Element.of("resource", "id", id.value()))
+                            .toList());
+        }
+
+        @Override
         public Element changeTicket(Verb.ChangeTicket v) {
             return v.change().element();
         }
@@ -233,6 +241,11 @@ public final class VerbCodec {
             case "forget-fencings" -> new Verb.ForgetFencings(
                     e.attribute("node").map(NodeId::new), origin);
             case "prove-devices" -> new Verb.ProveDevices(origin);
+            case "check-targets" -> new Verb.CheckTargets(
+                    e.children("resource")
+                            .map(resource -> new ResourceId(resource.id()))
+                            .toList(),
+                    origin);
             case "ticket" -> new Verb.ChangeTicket(TicketChange.of(e), origin);
             case "secret" -> new Verb.KeepSecret(
                     new ResourceId(e.attribute("resource", "")), e.attribute("name", ""), e.attribute("value"), origin);

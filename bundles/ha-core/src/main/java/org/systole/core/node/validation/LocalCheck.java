@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Request;
+import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.model.NodeId;
@@ -105,6 +107,23 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
                 .thenApply(done -> asked.stream()
                         .flatMap(one -> one.getNow(Optional.empty()).stream())
                         .toList());
+    }
+
+    /** One call with the values of the request's secrets, which its result hides. Cancelling it ends the call. */
+    CompletableFuture<OperationRunner.Outcome> validate(String agent, Request request) {
+        SortedMap<String, String> revealed =
+                secrets.get().revealed(request.resource(), new TreeMap<>(request.parameters()));
+        CompletableFuture<OperationRunner.Outcome> call = runner.submit(agent, request.with(revealed));
+        CompletableFuture<OperationRunner.Outcome> redacted = call.thenApply(outcome -> new OperationRunner.Outcome(
+                outcome.end(),
+                new Result(
+                        outcome.result().status(),
+                        Secrets.redact(outcome.result().reason(), request.parameters(), revealed)),
+                outcome.took(),
+                Optional.empty(),
+                Optional.empty()));
+        var unused = redacted.whenComplete((outcome, failure) -> call.cancel(false));
+        return redacted;
     }
 
     private Optional<Finding> withSecrets(Question asked, KeptSecrets kept, long end) {

@@ -59,9 +59,14 @@ public final class ParameterCheck {
 
         /** Whether there is nothing to say: all is well, or the agent cannot check. */
         boolean silent() {
-            return List.of(Status.OK.code(), Status.UNIMPLEMENTED.code(), Status.NOT_RUNNING.code())
-                    .contains(rc);
+            return accepts(rc);
         }
+    }
+
+    /** Whether an exit code of {@code validate-all} reports no fault. */
+    static boolean accepts(int rc) {
+        return List.of(Status.OK.code(), Status.UNIMPLEMENTED.code(), Status.NOT_RUNNING.code())
+                .contains(rc);
     }
 
     /** Several questions, and how long the answers are waited for. */

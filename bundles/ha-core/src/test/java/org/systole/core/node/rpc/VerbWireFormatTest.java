@@ -51,6 +51,7 @@ class VerbWireFormatTest {
                         """
                         <add-node node="node9" reached-at="192.0.2.9 198.51.100.9" user="ana" client="test" origin="test for ana"/>
                         <attribute node="node2" name="load" delay="5000" value="2" increment="value+=1" origin="ana test"/>
+                        <check-targets origin="ana test"><resource id="web"/></check-targets>
                         <cleanup resource="mail" node="node2" origin="ana test"/>
                         <configure operation="MODIFY" target="" user="ana" client="test" reason="why" force="true" origin="ana test"><primitive id="mail" description="changed"/></configure>
                         <confirm node="node2" origin="ana test"/>

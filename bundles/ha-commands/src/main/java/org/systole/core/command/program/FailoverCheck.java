@@ -1,0 +1,149 @@
+package org.systole.core.command.program;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.UsageError;
+import org.systole.core.model.NodeRanges;
+import org.systole.core.request.Verb;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.TargetChecks;
+import org.systole.core.state.TargetChecks.Finding;
+
+/** {@code systole failover check}: has the nodes validate the resources that they may take over, and waits for them. */
+final class FailoverCheck {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final long POLL_MILLIS = 200;
+
+    /**
+     * The checks of the requested services that did not pass.
+     *
+     * @param outstanding the nodes that have not finished in time
+     * @param unsupported the nodes that run an earlier version, and were not checked
+     */
+    record Result(List<Finding> findings, SortedSet<NodeId> outstanding, List<NodeId> unsupported) {
+        /** Without those that prove nothing. */
+        List<Finding> failed() {
+            return findings.stream().filter(Finding::failed).toList();
+        }
+    }
+
+    private FailoverCheck() {}
+
+    static ExitCode print(Session session) throws Refusal, UsageError {
+        Duration patience = session.patience(PATIENCE);
+        List<String> names = session.words().operands().stream().skip(2).toList();
+        if (names.stream().anyMatch(String::isBlank)) {
+            throw new UsageError("the name of a resource is empty; omit it to check all resources");
+        }
+        List<ResourceId> resources = names.stream().map(ResourceId::new).toList();
+        if (hasEarlierCoordinator(session)) {
+            throw new Refusal(
+                    ExitCode.ERROR,
+                    "The coordinator runs an earlier version, which cannot request this check; update it first.");
+        }
+        if (session.words().has("dry-run")) {
+            return session.submit(new Verb.CheckTargets(resources, session.origin()));
+        }
+        return print(session, run(session, resources, patience));
+    }
+
+    /**
+     * Checks the services of these resources, or all if the list is empty. In a dry run, and under a coordinator of an
+     * earlier version, it requests nothing and returns the results of the last checks.
+     */
+    static Result run(Session session, List<ResourceId> resources, Duration patience) throws Refusal {
+        session.cibToPlan(); // refuses a caller who may read only a part
+        if (session.words().has("dry-run") || hasEarlierCoordinator(session)) {
+            Result last = result(session, resources);
+            return new Result(last.findings(), new TreeSet<>(), last.unsupported());
+        }
+        long deadline = System.nanoTime() + patience.toNanos();
+        session.submit(new Verb.CheckTargets(resources, session.origin()));
+        Result result = result(session, resources);
+        while (!result.outstanding().isEmpty() && System.nanoTime() - deadline < 0) {
+            pause();
+            result = result(session, resources);
+        }
+        return result;
+    }
+
+    private static boolean hasEarlierCoordinator(Session session) {
+        Snapshot snapshot = session.snapshot();
+        return snapshot.coordinator()
+                .map(snapshot.agents()::get)
+                .filter(offered -> LogLevel.said(offered) < LogLevel.FAILOVER_CHECKS)
+                .isPresent();
+    }
+
+    private static Result result(Session session, List<ResourceId> resources) {
+        TargetChecks checks = session.snapshot().status().readiness().targetChecks();
+        List<ResourceId> services =
+                resources.stream().flatMap(id -> checks.service(id).stream()).toList();
+        List<Finding> findings = checks.findings().stream()
+                .filter(finding -> resources.isEmpty() || services.contains(finding.service()))
+                .toList();
+        SortedSet<NodeId> outstanding = checks.busy();
+        findings.stream().filter(checks::isBeingConfirmed).forEach(finding -> outstanding.add(finding.node()));
+        return new Result(findings, outstanding, checks.unsupported());
+    }
+
+    private static void pause() throws Refusal {
+        try {
+            new CountDownLatch(1).await(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Refusal(ExitCode.TIMEOUT, "The node is stopping.");
+        }
+    }
+
+    private static ExitCode print(Session session, Result result) {
+        session.data(
+                "findings",
+                result.findings(),
+                "service resource node failed reason",
+                f -> List.of(f.service().value(), f.resource().value(), f.node().value(), f.failed(), f.reason()));
+        session.data("outstanding", names(result.outstanding()));
+        session.data("unsupported", names(result.unsupported()));
+        result.findings().stream()
+                .sorted(Comparator.comparing(finding -> !finding.failed()))
+                .forEach(f -> session.println((f.failed() ? "FAILED        " : "inconclusive  ") + f.resource() + " on "
+                        + f.node() + f.detail()));
+        if (!result.unsupported().isEmpty()) {
+            session.warn("Warning: an earlier version, which checks nothing, runs on " + list(result.unsupported()));
+        }
+        if (!result.outstanding().isEmpty()) {
+            session.warn("The checks on " + list(result.outstanding()) + " have not finished, and continue. To wait"
+                    + " longer, use --timeout.");
+        }
+        if (!result.failed().isEmpty()) {
+            session.warn("Fix the cause on each node and repeat this command, or keep the resource off the node:"
+                    + " systole resource ban RESOURCE NODE");
+            return ExitCode.ERROR;
+        }
+        if (!result.outstanding().isEmpty()) {
+            return ExitCode.TIMEOUT;
+        }
+        session.println("No check has failed.");
+        return ExitCode.OK;
+    }
+
+    private static List<String> names(Collection<NodeId> nodes) {
+        return nodes.stream().map(NodeId::value).toList();
+    }
+
+    private static String list(Collection<NodeId> nodes) {
+        return NodeRanges.list(names(nodes), ", ");
+    }
+}

@@ -1,0 +1,207 @@
+package org.systole.core.node.validation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Order;
+import org.systole.cib.view.Primitive;
+import org.systole.cib.view.Resource;
+
+/**
+ * Decides whether a validation may have failed only because another resource, such as a shared disk, is not active on
+ * this node. In doubt it has. It reads this node's file system.
+ */
+final class MissingDependencies {
+    private static final Pattern PATH = Pattern.compile("(?<![\\w./~$}-])/(?!/)[^\\s'\"`,:;=()\\[\\]<>]*[\\w-]");
+    /** Stock agents that mount file systems or write files, in places that no parameter names. */
+    private static final Set<String> UNPREDICTABLE =
+            Set.of("CTDB", "ManageRAID", "ZFS", "docker-compose", "nfsserver", "smb-share");
+
+    private static final Set<String> KNOWN_PROVIDERS = Set.of("heartbeat", "linbit", "pacemaker");
+    /** What is in these appears when a device is activated or a daemon starts. */
+    private static final List<String> RUNTIME_DIRECTORIES =
+            List.of("/dev", "/proc", "/sys", "/run", "/var/run", "/var/lock");
+
+    private static final List<String> IMAGE_STORES = List.of("/var/lib/containers/storage", "/var/lib/docker");
+    private static final int MAX_LINKS = 40;
+
+    private final Configuration configuration;
+    private final Function<Primitive, Map<String, String>> parameters;
+    private final Predicate<Primitive> isActive;
+    private final Map<Path, Path> resolved = new HashMap<>();
+
+    /** Both functions are about this node. */
+    MissingDependencies(
+            Configuration configuration,
+            Function<Primitive, Map<String, String>> parameters,
+            Predicate<Primitive> isActive) {
+        this.configuration = configuration;
+        this.parameters = parameters;
+        this.isActive = isActive;
+    }
+
+    /** The inactive resource that could explain the agent's result; empty if the fault is with this node. */
+    Optional<ResourceId> explanation(Primitive resource, Status status, String reason) {
+        List<Primitive> disks = configuration.resources().stream()
+                .flatMap(Resource::primitives)
+                .filter(other -> !other.id().equals(resource.id()))
+                .filter(other -> providedPath(other).isPresent() && !isActive.test(other))
+                .toList();
+        Optional<Primitive> blamed =
+                disks.stream().filter(disk -> mentions(reason, disk)).findFirst();
+        if (blamed.isPresent()) {
+            return blamed.map(Primitive::id);
+        }
+        String values = String.join(" ", parameters.apply(resource).values());
+        List<Primitive> missing = Stream.concat(
+                        disks.stream().filter(disk -> mentions(values, disk)),
+                        prerequisites(resource).stream().filter(isActive.negate()))
+                .distinct()
+                .toList();
+        boolean isLocalFault = missing.stream().allMatch(MissingDependencies::isPredictable)
+                && (paths(reason).anyMatch(MissingDependencies::isMissingLocalFile)
+                        || lacksImage(resource, reason, values, missing)
+                        || (status == Status.NOT_INSTALLED
+                                && missing.stream()
+                                        .allMatch(other -> ReservedAddresses.isAddressAgent(other.agent()))));
+        return isLocalFault ? Optional.empty() : missing.stream().findFirst().map(Primitive::id);
+    }
+
+    /** A disk that the container does not use as a volume may hold the images. */
+    private boolean lacksImage(Primitive resource, String reason, String values, List<Primitive> missing) {
+        String image = parameters.apply(resource).getOrDefault("image", "");
+        return !image.isEmpty()
+                && !image.startsWith("/")
+                && reason.contains(image)
+                && missing.stream()
+                        .filter(other -> providedPath(other).isPresent())
+                        .allMatch(disk -> mentions(values, disk) && !mentions(String.join(" ", IMAGE_STORES), disk));
+    }
+
+    private static boolean isPredictable(Primitive primitive) {
+        return primitive.type().startsWith("Filesystem")
+                || (KNOWN_PROVIDERS.contains(primitive.provider()) && !UNPREDICTABLE.contains(primitive.type()));
+    }
+
+    /** The mount point or the symbolic link that appears when the resource starts. */
+    private Optional<Path> providedPath(Primitive primitive) {
+        boolean mounts = primitive.type().startsWith("Filesystem");
+        return mounts || primitive.type().equals("symlink")
+                ? path(parameters.apply(primitive).getOrDefault(mounts ? "directory" : "link", ""))
+                : Optional.empty();
+    }
+
+    /** Whether the text names something that the resource provides, directly or through symbolic links. */
+    private boolean mentions(String text, Primitive disk) {
+        Path root = providedPath(disk).orElseThrow();
+        if (Pattern.compile(Pattern.quote(root.toString()) + "(?![\\w-])")
+                .matcher(text)
+                .find()) {
+            return true;
+        }
+        Path target = resolved.computeIfAbsent(root, MissingDependencies::resolve);
+        return paths(text).anyMatch(path -> resolved.computeIfAbsent(path, MissingDependencies::resolve)
+                .startsWith(target));
+    }
+
+    /** Without an existing top-level directory, the text may be part of a URL or a path on another machine. */
+    private static boolean isMissingLocalFile(Path path) {
+        Path target = resolve(path);
+        return path.getNameCount() > 1
+                && Files.isDirectory(path.getRoot().resolve(path.getName(0)))
+                && Files.notExists(path, LinkOption.NOFOLLOW_LINKS)
+                && RUNTIME_DIRECTORIES.stream().noneMatch(target::startsWith);
+    }
+
+    /** Follows symbolic links, also those whose target does not exist. */
+    private static Path resolve(Path path) {
+        Path result = path;
+        Path prefix = result;
+        int links = 0;
+        while (prefix != null && links < MAX_LINKS) {
+            Optional<Path> target = linkTarget(prefix);
+            if (target.isPresent()) {
+                result = target.get().resolve(prefix.relativize(result)).normalize();
+                links++;
+            }
+            prefix = target.isPresent() ? result : prefix.getParent();
+        }
+        return result;
+    }
+
+    private static Optional<Path> linkTarget(Path link) {
+        try {
+            return Files.isSymbolicLink(link)
+                    ? Optional.of(link.getParent().toRealPath().resolve(Files.readSymbolicLink(link)))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty(); // it was removed meanwhile
+        }
+    }
+
+    private static Stream<Path> paths(String text) {
+        return PATH.matcher(text).results().map(MatchResult::group).flatMap(found -> path(found).stream());
+    }
+
+    private static Optional<Path> path(String text) {
+        try {
+            return Optional.of(Path.of(text).normalize()).filter(Path::isAbsolute);
+        } catch (InvalidPathException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** What starts before the resource or is placed before it, directly or indirectly. The nearest come first. */
+    private Set<Primitive> prerequisites(Primitive resource) {
+        Map<ResourceId, List<ResourceId>> constraints = new HashMap<>();
+        configuration.colocations().stream()
+                .filter(colocation -> colocation.score() > 0)
+                .forEach(colocation -> constraints
+                        .computeIfAbsent(colocation.dependent(), id -> new ArrayList<>())
+                        .add(colocation.primary()));
+        configuration.orders().stream()
+                .filter(order -> order.kind() != Order.Kind.SERIALIZE)
+                .forEach(order -> constraints
+                        .computeIfAbsent(order.then(), id -> new ArrayList<>())
+                        .addAll(order.first()));
+        Set<Primitive> found = new LinkedHashSet<>();
+        Deque<Primitive> queue = new ArrayDeque<>(List.of(resource));
+        while (!queue.isEmpty()) {
+            direct(queue.remove(), constraints)
+                    .flatMap(Resource::primitives)
+                    .filter(other -> !other.id().equals(resource.id()) && found.add(other))
+                    .forEach(queue::add);
+        }
+        return found;
+    }
+
+    private Stream<Resource> direct(Resource resource, Map<ResourceId, List<ResourceId>> constraints) {
+        Stream<Resource> constrained = constraints.getOrDefault(resource.id(), List.of()).stream()
+                .flatMap(id -> configuration.resource(id).stream());
+        Stream<Resource> inherited = resource.parent().flatMap(configuration::resource).stream()
+                .flatMap(parent -> Stream.concat(
+                        parent.members().stream()
+                                .takeWhile(member -> !member.id().equals(resource.id())),
+                        direct(parent, constraints)));
+        return Stream.concat(constrained, inherited);
+    }
+}

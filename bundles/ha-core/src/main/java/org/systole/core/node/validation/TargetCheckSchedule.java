@@ -1,0 +1,265 @@
+package org.systole.core.node.validation;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.systole.api.agent.AgentTemplate;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Bundle;
+import org.systole.cib.view.Definition;
+import org.systole.cib.view.Primitive;
+import org.systole.cib.view.Resource;
+import org.systole.core.node.plugin.view.AllowedNodes;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Known;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.TargetCheckRequest;
+import org.systole.core.state.TargetChecks;
+import org.systole.core.state.TargetReport;
+import org.systole.core.state.TargetReport.Result;
+import org.systole.core.state.TargetReport.Status;
+
+/**
+ * Which resources this node has to validate and when, and the report of the results. It has no clock and does no I/O;
+ * times are those of a monotonic clock. Not thread-safe.
+ */
+final class TargetCheckSchedule {
+    static final Duration INTERVAL = Duration.ofHours(1);
+    /** After a failure. With many failures the interval grows, so that all of them take one call per 5 s. */
+    static final Duration RETRY = Duration.ofMinutes(1);
+
+    private static final Duration RETRY_PER_FAILURE = Duration.ofSeconds(5);
+
+    private final NodeId self;
+    private SortedMap<ResourceId, Check> checks = new TreeMap<>();
+    /** What an earlier process has published. It stays until each resource is checked again. */
+    private Optional<TargetReport> inherited = Optional.empty();
+
+    private String request = "";
+    private String answered = "";
+    private boolean hasComparisons;
+
+    /** What became of one call. */
+    enum Outcome {
+        PASSED,
+        FAILED,
+        /** It failed, but a resource that is not active here may be the cause. */
+        EXPLAINED,
+        NO_RESPONSE
+    }
+
+    /** Most urgent first. */
+    enum Cause {
+        REQUEST,
+        CHANGE,
+        TIME
+    }
+
+    /**
+     * All that a result depends on, apart from the machine.
+     *
+     * @param revealed the definition with the values of secrets
+     * @param reference whether the resource runs here
+     * @param permitted false if the agent must not be called, although another node waits for this result
+     */
+    private record Subject(Definition revealed, boolean reference, boolean permitted) {}
+
+    /** The state of the check of one primitive. */
+    static final class Check {
+        private Primitive primitive;
+        private Subject subject;
+        private Cause cause = Cause.TIME;
+        private Duration due = Duration.ZERO;
+        private boolean knownToPass;
+        private Optional<Result> result = Optional.empty();
+
+        Primitive primitive() {
+            return primitive;
+        }
+
+        boolean isRequested() {
+            return cause == Cause.REQUEST;
+        }
+
+        boolean isReference() {
+            return subject.reference();
+        }
+
+        private boolean has(Status status) {
+            return result.filter(last -> last.status() == status).isPresent();
+        }
+    }
+
+    TargetCheckSchedule(NodeId self) {
+        this.self = self;
+    }
+
+    /** Follows a new state. */
+    void update(ClusterState state, AllowedNodes allowed, Duration now) {
+        NodeRecord node = state.node(self);
+        boolean first = inherited.isEmpty();
+        if (first) {
+            inherited = Optional.of(TargetReport.decode(TargetChecks.published(node)));
+            request = inherited.get().answered();
+            answered = request;
+        }
+        TargetChecks cluster = new TargetChecks(state);
+        SortedSet<ResourceId> unconfirmed = cluster.unconfirmed();
+        hasComparisons = !unconfirmed.isEmpty();
+        boolean available = !state.options().maintenance() && allowed.takesResources(node);
+        SortedMap<ResourceId, Check> next = new TreeMap<>();
+        for (Primitive primitive : state.view().resources().stream()
+                .filter(resource -> !(resource instanceof Bundle))
+                .flatMap(Resource::primitives)
+                .toList()) {
+            ResourceId id = primitive.id();
+            boolean permitted = available && mayBeChecked(primitive, node);
+            boolean reference = unconfirmed.contains(id)
+                    && TargetChecks.runs(node, id)
+                    && cluster.referenceNode(id).equals(Optional.of(self));
+            if (reference || (permitted && isIdle(node, id) && allowed.allows(primitive, node))) {
+                Definition revealed = new Definition(
+                        primitive.agent(), state.secrets().revealed(id, allowed.parameters(primitive, node)));
+                Check check = follow(primitive, new Subject(revealed, reference, permitted), first, now);
+                next.put(id, check);
+                if (!permitted) {
+                    check.result = Optional.of(new Result(Status.REFERENCE_NOT_PASSED, ""));
+                    check.cause = Cause.TIME;
+                } else if (check.has(Status.UNCONFIRMED)
+                        && check.cause == Cause.TIME
+                        && cluster.reference(id).equals(Optional.of(Status.REFERENCE_PASSED))) {
+                    check.knownToPass = true;
+                    check.result = check.result.map(last -> new Result(Status.FAILED, last.reason()));
+                    check.due = now.plus(RETRY);
+                }
+            }
+        }
+        checks = next;
+        accept(TargetCheckRequest.of(node), state);
+    }
+
+    /** Whether some node has reported a failure that is not confirmed. */
+    boolean hasComparisons() {
+        return hasComparisons;
+    }
+
+    private static boolean mayBeChecked(Primitive primitive, NodeRecord node) {
+        return !primitive.fencing()
+                && !primitive.connection()
+                && primitive.managed()
+                && !primitive.maintenance()
+                && primitive.checksFailover()
+                && AgentTemplate.covers(node.agents(), primitive.agent());
+    }
+
+    /** Whether the resource is stopped here, or is only being probed. */
+    private static boolean isIdle(NodeRecord node, ResourceId id) {
+        return TargetChecks.records(node, id).allMatch(TargetCheckSchedule::isIdle);
+    }
+
+    private static boolean isIdle(ResourceRecord record) {
+        return (record.certainlyInactive() || record.known() == Known.UNHEARD || record.known() == Known.UNKNOWN)
+                && record.pending()
+                        .filter(pending -> !pending.intent().isProbe())
+                        .isEmpty();
+    }
+
+    private Check follow(Primitive primitive, Subject subject, boolean first, Duration now) {
+        Check check = checks.get(primitive.id());
+        if (check == null || check.isReference() != subject.reference()) {
+            check = new Check();
+            check.subject = subject;
+            // What is there at the start must not delay the check of a later change.
+            check.cause = first && !subject.reference() ? Cause.TIME : Cause.CHANGE;
+            check.due = now;
+            if (first && !subject.reference()) {
+                check.result = Optional.ofNullable(
+                                inherited.orElseThrow().results().get(primitive.id()))
+                        .filter(last -> last.status() == Status.FAILED || last.status() == Status.INCONCLUSIVE);
+                check.knownToPass = check.has(Status.FAILED);
+            }
+        } else if (!check.subject.equals(subject)) {
+            check.subject = subject;
+            check.cause = check.isRequested() ? Cause.REQUEST : Cause.CHANGE;
+            check.due = now;
+            check.knownToPass = false;
+        }
+        check.primitive = primitive;
+        return check;
+    }
+
+    private void accept(TargetCheckRequest latest, ClusterState state) {
+        if (latest.id().equals(request)) {
+            return;
+        }
+        request = latest.id();
+        (latest.resources().isEmpty()
+                        ? checks.values().stream()
+                        : latest.resources().stream()
+                                .flatMap(id -> state.view().resource(id).stream())
+                                .flatMap(Resource::primitives)
+                                .flatMap(primitive -> Stream.ofNullable(checks.get(primitive.id()))))
+                .filter(check -> !request.isEmpty() && check.subject.permitted())
+                .forEach(check -> check.cause = Cause.REQUEST);
+    }
+
+    /** The most urgent check that is due and can run. */
+    Optional<Check> next(Duration now, Predicate<Check> canRun) {
+        return checks.values().stream()
+                .filter(check ->
+                        check.subject.permitted() && (check.cause != Cause.TIME || check.due.compareTo(now) <= 0))
+                .filter(canRun)
+                .min(Comparator.<Check, Cause>comparing(check -> check.cause)
+                        .thenComparing(check -> !check.isReference())
+                        .thenComparing(check -> check.due));
+    }
+
+    /** Takes the result of a check that {@link #next} has returned since the last {@link #update}. */
+    void completed(Check check, Outcome outcome, String reason, Duration now) {
+        check.knownToPass |= outcome == Outcome.PASSED;
+        Optional<Result> result = result(check, outcome, reason);
+        // A reason can contain a time or a process ID, which must not cause an entry in the Raft log each time.
+        if (check.cause != Cause.TIME || !result.map(Result::status).equals(check.result.map(Result::status))) {
+            check.result = result;
+        }
+        long failures = checks.values().stream()
+                .filter(other -> other.has(Status.FAILED))
+                .count();
+        Duration retry = Collections.max(List.of(RETRY, RETRY_PER_FAILURE.multipliedBy(failures)));
+        check.due = now.plus(check.has(Status.FAILED) ? Collections.min(List.of(retry, INTERVAL)) : INTERVAL);
+        check.cause = Cause.TIME;
+    }
+
+    private static Optional<Result> result(Check check, Outcome outcome, String reason) {
+        if (check.isReference()) {
+            return Optional.of(
+                    new Result(outcome == Outcome.PASSED ? Status.REFERENCE_PASSED : Status.REFERENCE_NOT_PASSED, ""));
+        }
+        Optional<Result> inconclusive = Optional.of(new Result(Status.INCONCLUSIVE, reason));
+        return switch (outcome) {
+            case PASSED -> Optional.empty();
+            case FAILED -> Optional.of(new Result(check.knownToPass ? Status.FAILED : Status.UNCONFIRMED, reason));
+            case EXPLAINED -> inconclusive;
+            case NO_RESPONSE -> check.knownToPass && check.has(Status.FAILED) ? check.result : inconclusive;
+        };
+    }
+
+    /** What this node has to publish. */
+    TargetReport report() {
+        if (checks.values().stream().noneMatch(Check::isRequested)) {
+            answered = request;
+        }
+        SortedMap<ResourceId, Result> results = new TreeMap<>();
+        checks.forEach((id, check) -> check.result.ifPresent(result -> results.put(id, result)));
+        return new TargetReport(answered, results);
+    }
+}

@@ -1,0 +1,274 @@
+package org.systole.core.node.validation;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.systole.api.agent.ResourceAgent;
+import org.systole.api.agent.ResourceAgent.Operation;
+import org.systole.api.agent.ResourceAgent.Request;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.Primitive;
+import org.systole.cib.view.RuleContext;
+import org.systole.core.executor.OperationRunner;
+import org.systole.core.model.Incarnation;
+import org.systole.core.node.operation.AgentAttributes;
+import org.systole.core.node.operation.CallMeta;
+import org.systole.core.node.operation.LocalOperations;
+import org.systole.core.node.plugin.view.AllowedNodes;
+import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.node.validation.TargetCheckSchedule.Check;
+import org.systole.core.node.validation.TargetCheckSchedule.Outcome;
+import org.systole.core.request.Verb;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Known;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.TargetChecks;
+import org.systole.core.state.TargetReport;
+
+/**
+ * Validates the resources that this node may have to take over, one at a time, and publishes what does not pass in a
+ * private node attribute. See decision 0055.
+ */
+public final class TargetChecker implements NodeServices.Service {
+    /** For one call. */
+    public static final Duration LIMIT = Duration.ofSeconds(20);
+
+    private static final Logger LOG = LoggerFactory.getLogger(TargetChecker.class);
+    private static final Duration TICK = Duration.ofMillis(250);
+    /** In OCF 1.1, {@code validate-all} checks the local host only at this level. */
+    private static final int HOST_CHECK_LEVEL = 10;
+    /** Checks that nobody waits for take at most a tenth of the time. */
+    private static final int PAUSE_FACTOR = 9;
+
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(20);
+    /** Between two reports while further checks are due, and between two attempts to write the same report. */
+    private static final Duration REPORT_PAUSE = Duration.ofSeconds(10);
+    /** The coordinator writes the reports that arrive within this time as one entry. */
+    private static final long GATHER_MILLIS = 200;
+
+    private final Supplier<NodeSnapshot> now;
+    private final LocalCheck local;
+    private final AgentAttributes.Cluster cluster;
+    private final LongSupplier nanoTime;
+    private final long startNanos;
+    private final Duration limit;
+    private final TargetCheckSchedule schedule;
+    private volatile Optional<Running> running = Optional.empty();
+
+    // These belong to the thread that calls tick.
+    private List<Object> followed = List.of();
+    private Duration notBefore = Duration.ZERO;
+    private Duration publishedAt = REPORT_PAUSE.negated();
+    private TargetReport submitted;
+    private CompletableFuture<?> publishing = CompletableFuture.completedFuture(null);
+
+    private record Running(ResourceId resource, CompletableFuture<?> call) {}
+
+    /** The limit applies to each call of an agent. */
+    public TargetChecker(
+            NodeId self,
+            Supplier<NodeSnapshot> now,
+            LocalCheck local,
+            AgentAttributes.Cluster cluster,
+            LongSupplier nanoTime,
+            Duration limit) {
+        this.now = now;
+        this.local = local;
+        this.cluster = cluster;
+        this.nanoTime = nanoTime;
+        this.startNanos = nanoTime.getAsLong();
+        this.limit = limit;
+        this.schedule = new TargetCheckSchedule(self);
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.repeat("systole-failover-check", TICK, this::tick);
+        services.onStep(this::yieldToOperations);
+    }
+
+    /** Operations of one resource run one after the other, and a start must never wait for a slow check. */
+    void yieldToOperations() {
+        running.filter(check -> !isFree(now.get(), check.resource()))
+                .ifPresent(check -> check.call().cancel(false));
+    }
+
+    /** Without quorum, the state does not show this node's operations. */
+    private static boolean isFree(NodeSnapshot snapshot, ResourceId resource) {
+        return snapshot.quorate()
+                && TargetChecks.records(self(snapshot), resource)
+                        .allMatch(record -> record.pending().isEmpty());
+    }
+
+    /** Runs all requested checks, or else at most one that is due. */
+    void tick() {
+        boolean more = true;
+        while (more && !Thread.currentThread().isInterrupted()) {
+            NodeSnapshot snapshot = now.get();
+            NodeRecord node = self(snapshot);
+            Incarnation present = snapshot.view().members().get(snapshot.self());
+            if (!snapshot.quorate() || !TargetChecks.takesPart(node) || present == null || !node.isLiving(present)) {
+                return;
+            }
+            follow(snapshot);
+            Optional<Check> next = schedule.next(
+                    time(), check -> isFree(snapshot, check.primitive().id()));
+            publish(snapshot, next.isPresent());
+            more = next.filter(check -> check.isRequested() || mayRunUnrequested(check, node))
+                    .map(check -> {
+                        boolean requested = check.isRequested();
+                        return run(check, snapshot) && requested;
+                    })
+                    .orElse(false);
+        }
+    }
+
+    /** Another node waits for a reference check. The others leave the processors to a recovery. */
+    private boolean mayRunUnrequested(Check check, NodeRecord node) {
+        return time().compareTo(notBefore) >= 0 && (check.isReference() || node.isCalm());
+    }
+
+    /** Most changes of the state concern other nodes, and must not cost a pass over all resources. */
+    private void follow(NodeSnapshot snapshot) {
+        ClusterState state = snapshot.state();
+        List<Object> inputs = new ArrayList<>(List.of(state.view(), state.secrets(), self(snapshot)));
+        for (NodeRecord node : state.nodes().values()) {
+            // Whether another node is the reference for a resource depends on what it runs.
+            inputs.add(schedule.hasComparisons() ? node : TargetChecks.published(node));
+        }
+        if (!inputs.equals(followed)) {
+            followed = inputs;
+            schedule.update(state, allowedNodes(snapshot), time());
+        }
+    }
+
+    /** Returns false if the check has to be repeated. */
+    private boolean run(Check check, NodeSnapshot before) {
+        Primitive primitive = check.primitive();
+        Duration started = time();
+        Request request = request(primitive, before);
+        CompletableFuture<OperationRunner.Outcome> call = local.validate(primitive.agent(), request);
+        running = Optional.of(new Running(primitive.id(), call));
+        try {
+            yieldToOperations();
+            // The runner's limit begins only when the call has its turn.
+            complete(check, call.get(limit.multipliedBy(2).toMillis(), TimeUnit.MILLISECONDS), before);
+            return true;
+        } catch (ExecutionException | TimeoutException e) {
+            schedule.completed(check, Outcome.NO_RESPONSE, "no response from agent " + primitive.agent(), time());
+            return true;
+        } catch (CancellationException e) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        } finally {
+            call.cancel(false);
+            running = Optional.empty();
+            notBefore =
+                    time().plus(Collections.min(List.of(time().minus(started).multipliedBy(PAUSE_FACTOR), MAX_PAUSE)));
+        }
+    }
+
+    private Request request(Primitive primitive, NodeSnapshot snapshot) {
+        LocalOperations.Call call = new LocalOperations.Call(primitive.id(), Operation.VALIDATE.key(), 0, limit, false);
+        return new Request(
+                Operation.VALIDATE,
+                primitive.id(),
+                snapshot.self(),
+                allowedNodes(snapshot).parameters(primitive, self(snapshot)),
+                limit,
+                HOST_CHECK_LEVEL,
+                false,
+                CallMeta.of(snapshot.state().view(), snapshot.self(), call));
+    }
+
+    private void complete(Check check, OperationRunner.Outcome call, NodeSnapshot before) {
+        Primitive primitive = check.primitive();
+        ResourceAgent.Status status = call.result().status();
+        String reason = call.result().reason().isBlank()
+                ? "validate-all exited with " + status.code()
+                : call.result().reason();
+        Outcome outcome;
+        if (call.end() != OperationRunner.End.DONE) {
+            outcome = Outcome.NO_RESPONSE;
+        } else if (ParameterCheck.accepts(status.code())) {
+            outcome = Outcome.PASSED;
+        } else {
+            Optional<ResourceId> missing = missingDependencies(before).explanation(primitive, status, reason);
+            outcome = missing.isPresent() ? Outcome.EXPLAINED : Outcome.FAILED;
+            reason = missing.map(id -> "it may need " + id + ", which is not active there; ")
+                            .orElse("")
+                    + reason;
+        }
+        if (outcome == Outcome.FAILED) {
+            followed = List.of(); // the state may already confirm it
+        }
+        LOG.debug("Failover check of {}: {} {}", primitive.id(), outcome, outcome == Outcome.PASSED ? "" : reason);
+        schedule.completed(check, outcome, reason, time());
+    }
+
+    /** A resource counts as active only if it was so before and after the call. */
+    private MissingDependencies missingDependencies(NodeSnapshot before) {
+        AllowedNodes allowed = allowedNodes(before);
+        NodeRecord after = self(now.get());
+        return new MissingDependencies(
+                before.state().view(),
+                primitive -> allowed.parameters(primitive, after),
+                primitive -> isActive(self(before), primitive) && isActive(after, primitive));
+    }
+
+    private static boolean isActive(NodeRecord node, Primitive primitive) {
+        return TargetChecks.records(node, primitive.id())
+                .anyMatch(record -> record.pending().isEmpty()
+                        && record.known() == (primitive.promotable() ? Known.PROMOTED : Known.STARTED));
+    }
+
+    private void publish(NodeSnapshot snapshot, boolean checksDue) {
+        TargetReport report = schedule.report();
+        String text = report.encode();
+        boolean paused = time().minus(publishedAt).compareTo(REPORT_PAUSE) < 0;
+        boolean answers = !report.answered().equals(submitted == null ? "" : submitted.answered());
+        if (publishing.isDone()
+                && !text.equals(TargetChecks.published(self(snapshot)))
+                && (!paused || answers || (!checksDue && !report.equals(submitted)))) {
+            submitted = report;
+            publishedAt = time();
+            publishing = cluster.submit(
+                    new Verb.SetTransientAttribute(
+                            snapshot.self(),
+                            TargetReport.ATTRIBUTE,
+                            Optional.of(text).filter(value -> !value.isEmpty()),
+                            "the failover check",
+                            GATHER_MILLIS),
+                    REPORT_PAUSE);
+        }
+    }
+
+    private static AllowedNodes allowedNodes(NodeSnapshot snapshot) {
+        EvaluationTime time = snapshot.state().evaluationTime(snapshot.time());
+        return new AllowedNodes(snapshot.state().view(), RuleContext.at(time.instant(), time.zone()));
+    }
+
+    private static NodeRecord self(NodeSnapshot snapshot) {
+        return snapshot.state().node(snapshot.self());
+    }
+
+    private Duration time() {
+        return Duration.ofNanos(nanoTime.getAsLong() - startNanos);
+    }
+}

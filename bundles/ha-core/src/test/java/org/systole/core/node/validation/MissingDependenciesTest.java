@@ -1,0 +1,144 @@
+package org.systole.core.node.validation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.systole.core.node.validation.CheckedCluster.primitive;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Primitive;
+
+/** In all texts, {@code @} stands for a directory of the test, in which {@code san} is an empty mount point. */
+class MissingDependenciesTest {
+    private static final Map<String, String> OTHERS = Map.of(
+            "disk", primitive("disk", "ocf:heartbeat:Filesystem", "directory", "@/san/"),
+            "store", primitive("store", "ocf:heartbeat:Filesystem", "directory", "/var/lib/containers"),
+            "link", primitive("link", "ocf:heartbeat:symlink", "link", "@/etc/made"),
+            "ip", primitive("ip", "ocf:heartbeat:IPaddr2"),
+            "drbd", primitive("drbd", "ocf:linbit:drbd"),
+            "pool", primitive("pool", "ocf:heartbeat:ZFS"),
+            "site", primitive("site", "ocf:site:Mounter"));
+
+    @TempDir
+    Path root;
+
+    @BeforeEach
+    void createFiles() throws IOException {
+        Files.createDirectory(root.resolve("san"));
+        Path etc = Files.createDirectory(root.resolve("etc"));
+        Files.writeString(etc.resolve("main.conf"), "");
+        Files.createSymbolicLink(etc.resolve("linked"), Path.of("../san/conf"));
+        Files.createSymbolicLink(etc.resolve("loop"), Path.of("loop"));
+    }
+
+    /** The resource that explains the failure of {@code web}, or an empty string. */
+    private String explanation(String resources, String constraints, String active, Status status, String reason) {
+        String xml = "<cib><configuration><resources>" + resources + "</resources><constraints>" + constraints
+                + "</constraints></configuration></cib>";
+        Configuration configuration = Configuration.of(CheckedCluster.xml(xml.replace("@", root.toString())));
+        return new MissingDependencies(configuration, Primitive::parameters, other -> other.id()
+                        .value()
+                        .equals(active))
+                .explanation(
+                        configuration.primitive(new ResourceId("web")).orElseThrow(),
+                        status,
+                        reason.replace("@", root.toString()))
+                .map(ResourceId::value)
+                .orElse("");
+    }
+
+    private static String web(String options) {
+        return primitive("web", "ocf:heartbeat:podman", "image", "registry/shop:1", "run_opts", options);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            disk       | ''            | 5 | file @/etc/web.conf not found.     | ''
+            ip disk    | ''            | 1 | cannot read "@/etc/app/web.conf"   | ''
+            drbd disk  | @/san/data    | 5 | @/etc/web.conf: no such file       | ''
+            disk       | ''            | 5 | @/sanity.conf not found            | ''
+            disk       | ''            | 5 | @/san/web.conf not found           | disk
+            disk       | ''            | 5 | @/etc/new.conf needs @/san/data    | disk
+            disk       | ''            | 5 | @/etc/linked/web.conf not found    | disk
+            disk       | ''            | 5 | @/etc/loop/web.conf not found      | disk
+            disk       | ''            | 6 | @/etc/main.conf is invalid         | disk
+            disk       | ''            | 5 | the database is not initialized    | disk
+            disk       | ''            | 5 | data/web.conf or ./a/b not found   | disk
+            disk       | ''            | 1 | no response from http://host/state | disk
+            disk       | ''            | 1 | GET /status/all failed             | disk
+            link       | ''            | 5 | @/etc/made/web.conf not found      | link
+            drbd       | ''            | 5 | /dev/drbd9999 does not exist       | drbd
+            pool       | ''            | 5 | @/tank/web.conf not found          | pool
+            site       | ''            | 5 | @/etc/web.conf not found           | site
+            ip         | ''            | 6 | cannot bind, see @/etc/main.conf   | ip
+            ip         | ''            | 5 | the program is missing             | ''
+            ip         | ''            | 6 | image registry/shop:1 not found    | ''
+            ip disk    | -v @/san/a:/a | 6 | image registry/shop:1 not found    | ''
+            disk       | ''            | 6 | image registry/shop:1 not found    | disk
+            store      | -v /var/lib/containers/a:/a | 6 | no registry/shop:1   | store
+            """)
+    void judgesAMemberOfAGroup(String before, String options, int rc, String reason, String expected) {
+        String members = Stream.of(before.split(" ")).map(OTHERS::get).collect(Collectors.joining());
+        Status status = Stream.of(Status.values())
+                .filter(one -> one.code() == rc)
+                .findFirst()
+                .orElseThrow();
+        assertThat(explanation("<group id='g'>" + members + web(options) + "</group>", "", "", status, reason))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void anUnrelatedOrLaterOrMountedDiskExplainsNothing() {
+        String disk = OTHERS.get("disk");
+        Status status = Status.GENERIC_ERROR;
+        assertThat(explanation(disk + web(""), "", "", status, "broken")).isEmpty();
+        assertThat(explanation("<group id='g'>" + web("") + disk + "</group>", "", "", status, "broken"))
+                .isEmpty();
+        assertThat(explanation("<group id='g'>" + disk + web("") + "</group>", "", "disk", status, "no @/san/a"))
+                .isEmpty();
+    }
+
+    @Test
+    void aDiskCountsThroughAParameterOrAChainOfConstraints() {
+        String disk = OTHERS.get("disk");
+        Status status = Status.GENERIC_ERROR;
+        assertThat(explanation(disk + web("-c @/etc/linked/a"), "", "", status, "broken"))
+                .isEqualTo("disk");
+        String chain = "<rsc_order id='o' first='ip' then='g'/>"
+                + "<rsc_colocation id='c' rsc='ip' with-rsc='disks' score='INFINITY'/>"
+                + "<rsc_colocation id='cycle' rsc='disks' with-rsc='g' score='1'/>";
+        String resources =
+                "<clone id='disks'>" + disk + "</clone>" + OTHERS.get("ip") + "<group id='g'>" + web("") + "</group>";
+        assertThat(explanation(resources, chain, "ip", status, "broken")).isEqualTo("disk");
+    }
+
+    @Test
+    void noTextAroundAPathOnTheDiskMakesItALocalFault() {
+        Random random = new Random(55);
+        String alphabet = "ab/.:'\" ,\\(*\0é";
+        String group = "<group id='g'>" + OTHERS.get("disk") + web("") + "</group>";
+        for (int i = 0; i < 200; i++) {
+            String noise = random.ints(random.nextInt(12), 0, alphabet.length())
+                    .mapToObj(at -> alphabet.substring(at, at + 1))
+                    .collect(Collectors.joining());
+            assertThat(explanation(group, "", "", Status.NOT_INSTALLED, noise + " @/etc/linked/x " + noise))
+                    .as(noise)
+                    .isEqualTo("disk");
+        }
+    }
+}
