@@ -64,16 +64,16 @@ class FailoverTargetsIT {
     }
 
     private void aFileThatWasNeverThereIsFoundWithoutARequest() {
-        String daemon = cluster.require("node2", "cat /run/daemon.pid");
         writeConfiguration("node2", "/etc/nginx/local.conf", "");
         create("local", "/etc/nginx/local.conf");
+        String server = cluster.require("node2", "cat /run/local.pid");
         awaitOutput("node5", "systole status", PROBLEM);
         assertThat(cluster.run("node1", "systole status").text())
                 .contains("DEGRADED (1 problem)", "local fails its check on its failover target node1")
                 .contains("/etc/nginx/local.conf", "LOSS   of node2 is at risk");
         assertThat(cluster.run("node3", "systole diagnose").text()).contains("systole failover check service");
         assertThat(check("node5")).contains("FAILED        local on node1", "exit 1");
-        assertThat(cluster.require("node2", "cat /run/daemon.pid")).isEqualTo(daemon);
+        assertThat(cluster.require("node2", "cat /run/local.pid")).isEqualTo(server);
     }
 
     private void operatorsCanRequestTheCheckThroughJolokia() {
@@ -115,11 +115,12 @@ class FailoverTargetsIT {
                         .formatted(name, extra, file));
     }
 
+    /** Behind the daemon, which has a site's agent, every failure would be inconclusive. */
     private void create(String id, String file) {
         cluster.require(
                 "node3",
                 "systole resource create " + id + " ocf:heartbeat:nginx configfile=" + file
-                        + " --group service --wait");
+                        + " --group service --before daemon --wait");
         awaitOutput("node2", "test -s /run/" + id + ".pid && echo running", "running");
     }
 
