@@ -103,6 +103,14 @@ public final class TargetChecks {
                 && !reference(finding.resource()).equals(Optional.of(Status.REFERENCE_NOT_PASSED));
     }
 
+    /** Such a coordinator cannot decode a request for checks. */
+    public boolean hasEarlierCoordinator() {
+        return state.coordinator()
+                .map(state::node)
+                .filter(node -> !node.agents().isEmpty() && node.level() < LogLevel.FAILOVER_CHECKS)
+                .isPresent();
+    }
+
     /** The online nodes that run an earlier version, and check nothing. */
     public List<NodeId> unsupported() {
         return state.nodes().values().stream()

@@ -10,14 +10,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.request.Verb;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.TargetChecks;
 import org.systole.core.state.TargetChecks.Finding;
 
@@ -48,6 +46,7 @@ final class FailoverCheck {
             throw new UsageError("the name of a resource is empty; omit it to check all resources");
         }
         List<ResourceId> resources = names.stream().map(ResourceId::new).toList();
+        session.cibToPlan(); // refuses a caller who may read only a part
         if (hasEarlierCoordinator(session)) {
             throw new Refusal(
                     ExitCode.ERROR,
@@ -80,11 +79,7 @@ final class FailoverCheck {
     }
 
     private static boolean hasEarlierCoordinator(Session session) {
-        Snapshot snapshot = session.snapshot();
-        return snapshot.coordinator()
-                .map(snapshot.agents()::get)
-                .filter(offered -> LogLevel.said(offered) < LogLevel.FAILOVER_CHECKS)
-                .isPresent();
+        return session.snapshot().status().readiness().targetChecks().hasEarlierCoordinator();
     }
 
     private static Result result(Session session, List<ResourceId> resources) {

@@ -96,9 +96,10 @@ class FailoverCheckTest {
                 <resources><group id="shop"><primitive id="web" class="lsb" type="web"/></group>
                 <primitive id="db" class="lsb" type="db"/></resources></configuration><status/></cib>
                 """);
+        apply(new Entry.Barrier(1, COORDINATOR, 1));
         apply(new Entry.Seed("id", cib, List.of(COORDINATOR, TARGET), 1));
         for (NodeId node : List.of(COORDINATOR, TARGET)) {
-            apply(new Entry.Joined(0, node, LIFE, 1));
+            apply(new Entry.Joined(1, node, LIFE, 1));
             setLevel(node, LogLevel.NEWEST);
         }
     }
@@ -108,7 +109,7 @@ class FailoverCheckTest {
     }
 
     private void apply(Entry entry) {
-        state = Applier.apply(state, new Position(0, 1), entry).state();
+        state = Applier.apply(state, new Position(1, 1), entry).state();
     }
 
     private ExitCode check(String... arguments) {
