@@ -12,6 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
@@ -42,11 +43,11 @@ final class FailoverCheck {
     static ExitCode print(Session session) throws Refusal, UsageError {
         Duration patience = session.patience(PATIENCE);
         List<String> names = session.words().operands().stream().skip(2).toList();
-        if (names.stream().anyMatch(String::isBlank)) {
-            throw new UsageError("the name of a resource is empty; omit it to check all resources");
+        ResourceTree configured = new ResourceTree(session.cibToPlan());
+        for (String name : names) {
+            configured.need(name);
         }
         List<ResourceId> resources = names.stream().map(ResourceId::new).toList();
-        session.cibToPlan(); // refuses a caller who may read only a part
         if (hasEarlierCoordinator(session)) {
             throw new Refusal(
                     ExitCode.ERROR,

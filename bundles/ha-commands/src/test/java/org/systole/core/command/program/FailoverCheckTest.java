@@ -155,8 +155,10 @@ class FailoverCheckTest {
     }
 
     @Test
-    void refusesAnEmptyName() {
-        assertThat(check("")).isEqualTo(ExitCode.USAGE);
+    void refusesAnUnknownName() {
+        assertThat(check("")).isEqualTo(ExitCode.NO_SUCH_OBJECT);
+        assertThat(check("shopp")).isEqualTo(ExitCode.NO_SUCH_OBJECT);
+        assertThat(terminal.err()).contains("Did you mean 'shop'?");
         assertThat(asked).isEmpty();
     }
 }
