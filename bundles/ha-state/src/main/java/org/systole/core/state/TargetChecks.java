@@ -79,7 +79,7 @@ public final class TargetChecks {
 
     /** The primitives whose failure some node has yet to confirm. */
     public SortedSet<ResourceId> unconfirmed() {
-        SortedSet<ResourceId> all = new TreeSet<>();
+        TreeSet<ResourceId> all = new TreeSet<>();
         reports.values().forEach(report -> report.with(Status.UNCONFIRMED).forEach(all::add));
         return all;
     }

@@ -136,6 +136,14 @@ class FailoverCheckTest {
     }
 
     @Test
+    void printsEachFindingAsJson() {
+        report = "7|web FAILED lost";
+        assertThat(check("--output-as=json")).isEqualTo(ExitCode.ERROR);
+        assertThat(terminal.out().replaceAll("[\\s\"]", ""))
+                .contains("findings:[{service:shop,resource:web,node:node2,failed:true,reason:lost}]");
+    }
+
+    @Test
     void doesNotTakeAnEarlierAnswerForThisOne() {
         report = "6";
         assertThat(check("--timeout=1")).isEqualTo(ExitCode.TIMEOUT);

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -57,7 +58,7 @@ final class CheckedCluster implements AutoCloseable {
     volatile long index;
 
     private final Duration limit;
-    private volatile long nanos;
+    private final AtomicLong nanos = new AtomicLong();
 
     interface Behavior {
         ResourceAgent.Result run(ResourceAgent.Request request) throws InterruptedException;
@@ -121,7 +122,7 @@ final class CheckedCluster implements AutoCloseable {
     void restart(NodeId node) {
         LocalCheck local = new LocalCheck(node, runners.get(node), type -> false, type -> Optional.empty())
                 .revealing(() -> state.secrets());
-        checkers.put(node, new TargetChecker(node, () -> snapshot(node), local, this::submit, () -> nanos, limit));
+        checkers.put(node, new TargetChecker(node, () -> snapshot(node), local, this::submit, nanos::get, limit));
     }
 
     NodeSnapshot snapshot(NodeId self) {
@@ -175,7 +176,7 @@ final class CheckedCluster implements AutoCloseable {
     /** Lets the time pass, with one tick of each node in each second. */
     void advance(int seconds) {
         for (int i = 0; i < seconds; i++) {
-            nanos += Duration.ofSeconds(1).toNanos();
+            nanos.addAndGet(Duration.ofSeconds(1).toNanos());
             checkers.values().forEach(TargetChecker::tick);
         }
     }
