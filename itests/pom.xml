@@ -30,6 +30,10 @@
     <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <!-- Only for its comparison of plans. -->
+    <dependency><groupId>org.systole</groupId><artifactId>ha-cli</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.systole</groupId><artifactId>testbed</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-apc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-baytech</artifactId><scope>test</scope></dependency>

@@ -1,5 +1,7 @@
 package org.systole.policy;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.systole.cib.Element;
 
 /**
@@ -8,16 +10,44 @@ import org.systole.cib.Element;
  * alike.
  *
  * @param systole whether nodes of ours wrote the status
+ * @param adopted the rules of a Systole cluster that a Pacemaker CIB asks for; see {@link #adopt}
  */
-public record Origin(boolean systole) {
+public record Origin(boolean systole, List<Rule> adopted) {
     /** What nodes of ours write into their state as its origin. */
     private static final String NAME = "systole";
 
+    private static final String ADOPTED = "systole-rules";
+
+    /** The rules that do not depend on how Systole records its status, and so can be applied to Pacemaker's. */
+    public enum Rule {
+        DOUBTS_ERRORS,
+        RETRIES_AFTER_HARD_ERRORS,
+        GOES_ON_WITHOUT_DEVICE,
+        PREFERS_SPARE_NODE,
+        STAYS_WITHOUT_STICKINESS,
+        ALWAYS_PROBES,
+        SCOPES_FENCING,
+        NEEDS_MAJORITY,
+        LIMITS_MIGRATION
+    }
+
+    /** Marks a Pacemaker CIB, so that it is planned with one more rule of a Systole cluster. */
+    public static Element adopt(Element cib, Rule rule) {
+        Element status = cib.childOrEmpty("status");
+        return cib.replacing(status.with(ADOPTED, status.attribute(ADOPTED, "") + " " + rule.name()));
+    }
+
+    private boolean follows(Rule rule) {
+        return systole || adopted.contains(rule);
+    }
+
     /** Reads it off a {@code <cib>}. */
     public static Origin of(Element cib) {
+        List<String> names = List.of(cib.childOrEmpty("status").attribute(ADOPTED, "").split(" "));
         return new Origin(
                 cib.childOrEmpty("status").children("node_state").anyMatch(s -> s.attribute("crm-debug-origin", "")
-                        .equals(NAME)));
+                        .equals(NAME)),
+                Stream.of(Rule.values()).filter(rule -> names.contains(rule.name())).toList());
     }
 
     /** Resources run on members only: workers are members, but guests and bundles are left alone. */
@@ -35,7 +65,7 @@ public record Origin(boolean systole) {
      * and what failed to start long ago may have left something behind. It is stopped before it starts elsewhere.
      */
     public boolean doubtsErrors() {
-        return systole;
+        return follows(Rule.DOUBTS_ERRORS);
     }
 
     /**
@@ -48,22 +78,22 @@ public record Origin(boolean systole) {
 
     /** Nothing starts before every node has probed it, so {@code enable-startup-probes=false} is ignored. */
     public boolean alwaysProbes() {
-        return systole;
+        return follows(Rule.ALWAYS_PROBES);
     }
 
     /** A start does not wait for the fencing of a node outside the resource's discovery scope. */
     public boolean scopesFencing() {
-        return systole;
+        return follows(Rule.SCOPES_FENCING);
     }
 
     /** Without any fence device what needs no fencing goes on; Pacemaker then starts and stops nothing. */
     public boolean goesOnWithoutDevice() {
-        return systole;
+        return follows(Rule.GOES_ON_WITHOUT_DEVICE);
     }
 
     /** A lost node's services rather go to a spare node than to the one with the fewest resources. */
     public boolean prefersSpareNode() {
-        return systole;
+        return follows(Rule.PREFERS_SPARE_NODE);
     }
 
     /**
@@ -71,7 +101,7 @@ public record Origin(boolean systole) {
      * Pacemaker moves it for balance; a cluster that plans anew after each step would do that for ever.
      */
     public boolean staysWithoutStickiness() {
-        return systole;
+        return follows(Rule.STAYS_WITHOUT_STICKINESS);
     }
 
     /**
@@ -92,7 +122,7 @@ public record Origin(boolean systole) {
 
     /** {@code no-quorum-policy=ignore} does not give a majority; fencing needs one. */
     public boolean needsMajority() {
-        return systole;
+        return follows(Rule.NEEDS_MAJORITY);
     }
 
     /**
@@ -100,7 +130,7 @@ public record Origin(boolean systole) {
      * quorum. Nodes of ours stop and start these.
      */
     public boolean sendsEverything() {
-        return !systole;
+        return !follows(Rule.LIMITS_MIGRATION);
     }
 
     /**
@@ -117,6 +147,6 @@ public record Origin(boolean systole) {
      * deployed at run time. Pacemaker keeps the ban until a cleanup.
      */
     public boolean retriesAfterHardErrors() {
-        return systole;
+        return follows(Rule.RETRIES_AFTER_HARD_ERRORS);
     }
 }

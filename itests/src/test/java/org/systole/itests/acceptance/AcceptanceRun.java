@@ -1,6 +1,7 @@
 package org.systole.itests.acceptance;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
+import org.systole.itests.acceptance.PacemakerInputs.Replayed;
 import org.systole.itests.fixture.PacemakerStack;
 import org.systole.itests.fixture.SystoleStack;
 
@@ -28,7 +30,7 @@ public final class AcceptanceRun {
         this.knownFailures = knownFailures;
     }
 
-    /** Arguments: a pattern for the scenarios, one for the products, and the number of clusters that run at a time. */
+    /** Arguments: a pattern for the scenarios, one for the products or "none", and the number of concurrent clusters. */
     public static void main(String[] arguments) throws InterruptedException, IOException {
         List<Combination> combinations;
         try {
@@ -40,11 +42,45 @@ public final class AcceptanceRun {
             System.err.println("acceptance: '" + arguments[0] + "' matches none of " + Combination.matching(".*"));
             System.exit(USAGE_ERROR);
         }
-        List<String> products = Stream.of(SYSTOLE, "Pacemaker")
+        List<String> products = Stream.of(SYSTOLE, PacemakerInputs.PRODUCT)
                 .filter(name -> name.matches("(?i)" + arguments[1]))
                 .toList();
         ExecutorService clusters = Executors.newFixedThreadPool(Integer.parseInt(arguments[2]));
-        System.exit(new AcceptanceRun(products, KnownFailures.load()).run(combinations, clusters) ? 0 : 1);
+        boolean passed = products.isEmpty() || new AcceptanceRun(products, KnownFailures.load()).run(combinations, clusters);
+        if (!products.equals(List.of(SYSTOLE))) {
+            passed &= replay(combinations);
+        }
+        System.exit(passed ? 0 : 1);
+    }
+
+    /** Replays the inputs that Pacemaker has saved. Returns false for an unexplained difference. */
+    private static boolean replay(List<Combination> combinations) throws IOException {
+        System.out.println("\n| Replayed scenario | Inputs | Intentional differences | Unexplained | Skipped |");
+        System.out.println("|---|--:|--:|--:|--:|");
+        List<Replayed> all = new ArrayList<>();
+        for (Combination combination : combinations) {
+            PacemakerInputs inputs = new PacemakerInputs(combination);
+            if (!inputs.files().isEmpty()) {
+                Replayed replayed = inputs.replay();
+                all.add(replayed);
+                printCounts("`" + combination + "`", List.of(replayed));
+                if (replayed.intentional() + replayed.unexplained() + replayed.skipped() > 0) {
+                    System.err.println("acceptance: replay of " + combination + ": " + replayed.text());
+                }
+            }
+        }
+        printCounts(all.size() + " scenarios", all);
+        return all.stream().allMatch(replayed -> replayed.unexplained() == 0);
+    }
+
+    private static void printCounts(String name, List<Replayed> results) {
+        System.out.printf(
+                "| %s | %d | %d | %d | %d |%n",
+                name,
+                results.stream().mapToInt(Replayed::inputs).sum(),
+                results.stream().mapToInt(Replayed::intentional).sum(),
+                results.stream().mapToInt(Replayed::unexplained).sum(),
+                results.stream().mapToInt(Replayed::skipped).sum());
     }
 
     private boolean run(List<Combination> combinations, ExecutorService clusters) throws InterruptedException {
@@ -55,7 +91,7 @@ public final class AcceptanceRun {
                 if (product.equals(SYSTOLE)) {
                     results.put(product, clusters.submit(() -> combination.run(product, SystoleStack::new)));
                 } else if (PacemakerStack.supports(combination.spec())) {
-                    results.put(product, clusters.submit(() -> combination.run(product, PacemakerStack::new)));
+                    results.put(product, clusters.submit(new PacemakerInputs(combination)::play));
                 }
             }
             rows.put(combination, results);

@@ -39,13 +39,17 @@ record Combination(Scenario scenario, Layout layout) {
         return layout + "-" + scenario.name();
     }
 
+    String bedName(String product) {
+        return "acceptance-" + product + "-" + name();
+    }
+
     ClusterSpec spec() {
         return scenario.spec(layout);
     }
 
     /** Throws only if the cluster does not start, or the thread is interrupted. */
     Outcome run(String product, Function<Bed, ClusterStack> software) throws IOException {
-        try (TestCluster cluster = TestCluster.start("acceptance-" + product + "-" + name(), spec(), software)) {
+        try (TestCluster cluster = TestCluster.start(bedName(product), spec(), software)) {
             Incident incident = new Incident(cluster);
             boolean recovered = false;
             Optional<Throwable> failedStep = Optional.empty();

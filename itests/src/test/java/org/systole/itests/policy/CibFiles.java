@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.systole.cib.Element;
 import org.systole.cib.Xml;
 
 /** Reads CIBs in a form that Pacemaker 3.0.0 understands. */
@@ -22,7 +21,7 @@ final class CibFiles {
 
     static Tag read(Path file) {
         try {
-            Tag cib = convert(Xml.parse(file.toString(), Files.readString(file)));
+            Tag cib = Tag.of(Xml.parse(file.toString(), Files.readString(file)));
             cib.all("crm_config").flatMap(options -> options.all("nvpair")).forEach(CibFiles::useOldName);
             cib.attributes().putIfAbsent("execution-date", "1790000000");
             // A newer feature set than its own makes Pacemaker reject the file.
@@ -36,12 +35,5 @@ final class CibFiles {
     private static void useOldName(Tag option) {
         option.attributes().computeIfPresent("name", (key, name) -> name.replaceFirst("^fencing-", "stonith-")
                 .replaceFirst("^(stop|cancel)-removed-", "stop-orphan-"));
-    }
-
-    private static Tag convert(Element element) {
-        Tag tag = new Tag(element.name());
-        element.attributes().forEach(tag::with);
-        element.children().forEach(child -> tag.add(convert(child)));
-        return tag;
     }
 }

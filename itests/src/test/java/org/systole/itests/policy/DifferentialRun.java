@@ -14,17 +14,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.systole.itests.policy.PlanComparison.Level;
+import org.systole.cli.comparison.DeliberateDifference;
+import org.systole.cli.comparison.PlanComparison;
+import org.systole.cli.comparison.PlanComparison.Level;
+import org.systole.cli.comparison.Schedulers;
 
 /** Compares the schedulers on many inputs. Run by {@code benchmarks/policy-differences}. */
 final class DifferentialRun {
     private final Schedulers schedulers;
+    private final Schedulers unvalidated;
     private final Map<String, PlanComparison> unexplained = new LinkedHashMap<>();
     private final Map<String, Integer> counts = new TreeMap<>();
     private int compared;
 
-    DifferentialRun(Schedulers schedulers) {
-        this.schedulers = schedulers;
+    DifferentialRun(ReferenceScheduler reference) {
+        this.schedulers = reference.validating();
+        this.unvalidated = reference.unvalidated();
     }
 
     /**
@@ -36,7 +41,7 @@ final class DifferentialRun {
     public static void main(String[] arguments) throws IOException {
         Path directory = Path.of(arguments[1]);
         Path cache = Files.createDirectories(directory.resolve("cache"));
-        DifferentialRun run = new DifferentialRun(new Schedulers(new ReferenceScheduler(arguments[0], cache)));
+        DifferentialRun run = new DifferentialRun(new ReferenceScheduler(arguments[0], cache));
         List<Path> files = Set.of("generated", "dense", "situations").contains(arguments[2])
                 ? List.of()
                 : CibFiles.list(Path.of(arguments[2]));
@@ -65,7 +70,7 @@ final class DifferentialRun {
 
     void compare(String name, Tag cib) {
         counts.merge(
-                schedulers.compare(cib).map(c -> classify(name, c)).orElse("not compared: Pacemaker has no plan"),
+                schedulers.compare(cib.element()).map(c -> classify(name, c)).orElse("not compared: Pacemaker has no plan"),
                 1,
                 Integer::sum);
     }
@@ -102,8 +107,8 @@ final class DifferentialRun {
         for (String name : unexplained.keySet().stream().limit(limit).toList()) {
             PlanComparison minimal = shrink(unexplained.get(name), Level.ACTIONS);
             Path file = Files.writeString(
-                    directory.resolve(name + ".xml"), minimal.cib().xml());
-            byCause.computeIfAbsent(DifferenceCause.of(minimal.cib()), cause -> new ArrayList<>())
+                    directory.resolve(name + ".xml"), Tag.of(minimal.cib()).xml());
+            byCause.computeIfAbsent(DifferenceCause.of(Tag.of(minimal.cib())), cause -> new ArrayList<>())
                     .add("  " + file + "\n    " + String.join("\n    ", minimal.differences(Level.ACTIONS)));
         }
         byCause.entrySet().stream()
@@ -119,12 +124,12 @@ final class DifferentialRun {
         Predicate<PlanComparison> same = c -> c.level().equals(original.level())
                 && c.differences(level).stream().anyMatch(lines::contains);
         Tag fast = CibShrinker.shrink(
-                original.cib(),
-                cib -> schedulers.compareUnvalidated(cib).filter(same).isPresent());
-        return schedulers.compare(fast).filter(same).orElseGet(() -> schedulers
+                Tag.of(original.cib()),
+                cib -> unvalidated.compare(cib.element()).filter(same).isPresent());
+        return schedulers.compare(fast.element()).filter(same).orElseGet(() -> schedulers
                 .compare(CibShrinker.shrink(
-                        original.cib(),
-                        cib -> schedulers.compare(cib).filter(same).isPresent()))
+                        Tag.of(original.cib()),
+                        cib -> schedulers.compare(cib.element()).filter(same).isPresent()).element())
                 .orElseThrow());
     }
 }

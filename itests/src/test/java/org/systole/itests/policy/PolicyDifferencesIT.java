@@ -11,6 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.cli.comparison.DeliberateDifference;
+import org.systole.cli.comparison.PlanComparison;
+import org.systole.cli.comparison.Schedulers;
+import org.systole.cli.comparison.SimulationOutput;
 import org.systole.testbed.Programs;
 import org.systole.testkit.NeedsRoot;
 
@@ -22,16 +26,16 @@ class PolicyDifferencesIT {
     @TempDir
     Path directory;
 
-    private Schedulers schedulers() {
+    private ReferenceScheduler reference() {
         Programs.Ended download =
                 Programs.run(Duration.ofMinutes(10), List.of("../benchmarks/pacemaker-reference"), "");
         assertThat(download.exit()).as(download.text()).isZero();
-        return new Schedulers(new ReferenceScheduler(download.output().strip(), directory));
+        return new ReferenceScheduler(download.output().strip(), directory);
     }
 
     @Test
     void plansTheSameActionsForGeneratedInputs() {
-        DifferentialRun run = new DifferentialRun(schedulers());
+        DifferentialRun run = new DifferentialRun(reference());
         for (int seed = 1; seed <= 300; seed++) {
             run.compare("generated-" + seed, RandomCib.of(seed, EnumSet.allOf(Feature.class)));
             run.compare("dense-" + seed, DenseCib.of(seed));
@@ -43,7 +47,7 @@ class PolicyDifferencesIT {
 
     @Test
     void plansTheSameActionsInRareSituations() {
-        DifferentialRun run = new DifferentialRun(schedulers());
+        DifferentialRun run = new DifferentialRun(reference());
         for (int seed = 1; seed <= 210; seed++) {
             run.compare(SituationCib.name(seed), SituationCib.of(seed));
         }
@@ -54,8 +58,8 @@ class PolicyDifferencesIT {
 
     @Test
     void noDeliberateDifferenceExplainsAnArbitraryAction() {
-        Schedulers schedulers = schedulers();
-        PlanComparison same = schedulers.compare(DenseCib.of(2)).orElseThrow();
+        Schedulers schedulers = reference().validating();
+        PlanComparison same = schedulers.compare(DenseCib.of(2).element()).orElseThrow();
         SimulationOutput wrong = new SimulationOutput(List.of("Stop a ( node1 )"), List.of());
 
         assertThat(DeliberateDifference.of(new PlanComparison(same.cib(), wrong, same.theirs()), schedulers))

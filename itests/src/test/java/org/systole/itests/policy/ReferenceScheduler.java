@@ -7,46 +7,52 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.systole.testbed.Programs;
+import org.systole.cib.Element;
+import org.systole.cib.Xml;
+import org.systole.cli.comparison.NoPlanException;
+import org.systole.cli.comparison.PacemakerSimulator;
+import org.systole.cli.comparison.Schedulers;
+import org.systole.cli.comparison.SimulationOutput;
 
 /** Pacemaker 3.0's {@code crm_simulate}. Its output is cached in a directory, by program and input. */
 record ReferenceScheduler(String program, Path cache) {
-    /** Empty if Pacemaker rejects the CIB or cannot execute its own plan. */
-    Optional<SimulationOutput> simulate(Tag cib) {
+    Schedulers validating() {
         // The schema upgrade takes two thirds of a run, and most inputs do not need it.
-        return run(cib.copy().with("validate-with", "pacemaker-4.0")).or(() -> run(cib));
+        return new Schedulers(
+                cib -> run(cib.with("validate-with", "pacemaker-4.0")).or(() -> run(cib)), ZoneOffset.UTC);
     }
 
-    /** A faster run, whose result needs confirmation by {@link #simulate}. */
-    Optional<SimulationOutput> simulateUnvalidated(Tag cib) {
-        return run(cib.copy().with("validate-with", "none"));
+    /** Faster, but its results need confirmation by {@link #validating}. */
+    Schedulers unvalidated() {
+        return new Schedulers(cib -> run(cib.with("validate-with", "none")), ZoneOffset.UTC);
     }
 
-    private Optional<SimulationOutput> run(Tag cib) {
-        String xml = cib.xml();
-        Path cached = cache.resolve(UUID.nameUUIDFromBytes((program + xml).getBytes(StandardCharsets.UTF_8))
+    private Optional<SimulationOutput> run(Element cib) {
+        Path cached = cache.resolve(UUID.nameUUIDFromBytes((program + Xml.print(cib)).getBytes(StandardCharsets.UTF_8))
                 .toString());
         try {
             if (!Files.exists(cached)) {
-                Path file = Files.writeString(Files.createTempFile(cache, "input", ".xml"), xml);
-                Files.move(Files.writeString(file, output(file)), cached, StandardCopyOption.ATOMIC_MOVE);
+                Path file = Files.writeString(Files.createTempFile(cache, "output", ".txt"), output(cib));
+                Files.move(file, cached, StandardCopyOption.ATOMIC_MOVE);
             }
             return Optional.of(Files.readString(cached))
-                    .filter(text -> text.contains("Revised Cluster Status:"))
+                    .filter(text -> !text.isEmpty())
                     .map(SimulationOutput::parse);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private String output(Path input) {
-        Programs.Ended ended = Programs.run(
-                Duration.ofMinutes(2),
-                List.of("env", "TZ=UTC", "CIB_shadow_dir=" + cache, program, "-S", "-x", input.toString()),
-                "");
-        return ended.exit() == 0 && !ended.text().contains("An invalid transition was produced") ? ended.output() : "";
+    private String output(Element cib) throws IOException {
+        String path = program.contains("/") ? Path.of(program).toAbsolutePath().toString() : program;
+        try {
+            return new PacemakerSimulator(List.of("env", "TZ=UTC", path), Duration.ofMinutes(2)).simulate(cib);
+        } catch (NoPlanException e) {
+            return "";
+        }
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.systole.cib.Element;
 
 /** An element of a document under construction or being shrunk. */
 final class Tag {
@@ -81,6 +82,17 @@ final class Tag {
             all.addAll(child.descendants());
         }
         return all;
+    }
+
+    static Tag of(Element element) {
+        Tag tag = new Tag(element.name());
+        element.attributes().forEach(tag::with);
+        element.children().forEach(child -> tag.add(of(child)));
+        return tag;
+    }
+
+    Element element() {
+        return Element.of(name, attributes, children.stream().map(Tag::element).toList(), Element.Location.NONE);
     }
 
     String xml() {

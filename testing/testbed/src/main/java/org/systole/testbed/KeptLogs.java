@@ -28,6 +28,9 @@ final class KeptLogs {
 
     private static boolean isLog(Path file) {
         String path = file.toString();
-        return !path.contains("/etc/") && (path.endsWith(".log") || path.contains("/var/log/"));
+        // Pacemaker's scheduler inputs can be replayed, which needs the quorum settings too.
+        return path.contains("/var/lib/pacemaker/pengine/")
+                || path.endsWith("/etc/corosync/corosync.conf")
+                || (!path.contains("/etc/") && (path.endsWith(".log") || path.contains("/var/log/")));
     }
 }

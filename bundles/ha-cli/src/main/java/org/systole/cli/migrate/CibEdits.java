@@ -12,6 +12,7 @@ import org.systole.cib.Xml;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.RuleZone;
+import org.systole.cli.comparison.SimulationOutput;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.SnapshotInput;
 
@@ -99,7 +100,7 @@ public final class CibEdits {
 
     /** The actions in the output of {@code crm_simulate}, except those of fence devices. */
     static List<String> serviceActions(Element cib, String simulation) {
-        if (simulation.lines().noneMatch(line -> line.startsWith("Transition Summary"))) {
+        if (simulation.lines().noneMatch(line -> line.equals("Transition Summary:"))) {
             throw new MigrationException("crm_simulate printed no transition summary: " + simulation);
         }
         Set<String> templates = all(cib, "template")
@@ -111,13 +112,7 @@ public final class CibEdits {
                         isFenceDevice(primitive) || templates.contains(primitive.attribute("template", "")))
                 .map(Element::id)
                 .collect(Collectors.toSet());
-        return simulation
-                .lines()
-                .dropWhile(line -> !line.startsWith("Transition Summary"))
-                .skip(1)
-                .map(line -> line.strip().replaceAll("\\s+", " "))
-                .takeWhile(line -> line.startsWith("* "))
-                .map(line -> line.substring(2))
+        return SimulationOutput.parse(simulation).summary().stream()
                 .filter(line -> !devices.contains(line.replaceFirst("\\S+ ([^ :]+).*", "$1")))
                 .toList();
     }

@@ -23,6 +23,7 @@ public final class MigrateCommand {
     private String ssh = "ssh -o BatchMode=yes";
     private Duration timeout = Duration.ofMinutes(3);
     private boolean force;
+    private Parsed parsed;
 
     public MigrateCommand(Path home, Path base, String self, Terminal terminal) {
         this.home = home;
@@ -44,6 +45,9 @@ public final class MigrateCommand {
         if (invalid.isPresent()) {
             terminal.err("systole migrate: " + invalid.get() + "; see: systole migrate --help\n");
             return ExitCode.USAGE;
+        }
+        if (subcommand.equals("replay")) {
+            return new ReplayCommand(parsed, timeout, terminal).run();
         }
         try {
             execute();
@@ -76,14 +80,23 @@ public final class MigrateCommand {
 
     private Optional<String> parse(List<String> arguments) {
         try {
-            Parsed parsed = LocalSubcommands.MIGRATE.parse(arguments);
-            subcommand = String.join(" ", parsed.operands());
+            parsed = LocalSubcommands.MIGRATE.parse(arguments);
+            subcommand = parsed.operands().stream().findFirst().orElse("");
             force = parsed.has("force");
             ssh = parsed.has("ssh") ? parsed.need("ssh") : ssh;
             timeout = parsed.seconds("timeout", timeout);
-            return subcommand.matches("check|takeover|back")
-                    ? Optional.empty()
-                    : Optional.of("specify check, takeover or back");
+            boolean replay = subcommand.equals("replay");
+            if (replay && parsed.operand(1, "the directory").isEmpty()) {
+                return Optional.of("the directory is missing");
+            }
+            if (!replay && !String.join(" ", parsed.operands()).matches("check|takeover|back")) {
+                return Optional.of("specify check, takeover, back or replay DIRECTORY");
+            }
+            return (replay ? List.of("ssh", "force") : List.of("crm-simulate", "corosync-conf", "strict"))
+                    .stream()
+                    .filter(parsed::has)
+                    .findFirst()
+                    .map(option -> "--" + option + " does not apply to " + subcommand);
         } catch (UsageError e) {
             return Optional.of(e.withoutHelpHint());
         }

@@ -11,8 +11,8 @@ import org.systole.cib.Element;
 final class Portability {
     private Portability() {}
 
-    /** What prevents a migration in either direction. */
-    static List<String> obstacles(Element cib) {
+    /** The resources that a Systole cluster does not run as Pacemaker does. */
+    static List<String> unsupported(Element cib) {
         List<String> found = new ArrayList<>();
         CibEdits.all(cib, "bundle")
                 .forEach(bundle -> found.add(bundle.id() + " is a container bundle, which is not supported"));
@@ -20,6 +20,14 @@ final class Portability {
             if (agent(resource).equals("ocf:pacemaker:remote") || hasPair(resource, "name", "remote-node"::equals)) {
                 found.add(resource.id() + " is a remote or guest node, which is not supported");
             }
+        });
+        return found;
+    }
+
+    /** What prevents a migration in either direction. */
+    static List<String> obstacles(Element cib) {
+        List<String> found = new ArrayList<>(unsupported(cib));
+        definitions(cib).forEach(resource -> {
             if (hasPair(resource, "value", "lrm://"::equals)) {
                 found.add(
                         resource.id()

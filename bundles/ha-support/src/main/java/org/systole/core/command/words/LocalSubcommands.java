@@ -86,7 +86,7 @@ public final class LocalSubcommands {
     """);
 
     public static final Subcommand MIGRATE = Subcommand.change(
-                    "migrate check|takeover|back",
+                    "migrate check|takeover|back|replay [DIRECTORY]",
                     "switch between Pacemaker and Systole without stopping a service",
                     LOCAL,
                     Option.value(
@@ -96,6 +96,9 @@ public final class LocalSubcommands {
                             "how root logs in to the other nodes (default: ssh -o BatchMode=yes)"),
                     Option.value(' ', "timeout", "SECONDS", "the limit for each wait (default: 180)"),
                     Option.flag(' ', "force", "continue although services would be moved, restarted or stopped"),
+                    Option.value(' ', "crm-simulate", "PATH", "replay: Pacemaker's program (default: the installed one)"),
+                    Option.value(' ', "corosync-conf", "FILE", "replay: default: the one in DIRECTORY, else this node's"),
+                    Option.flag(' ', "strict", "replay: also exit with 1 for an intentional difference"),
                     BASE)
             .withOptions(Syntax.OUTPUT)
             .withDetails(
@@ -107,6 +110,15 @@ public final class LocalSubcommands {
 
     After an interruption, repeat the command on the same node, or run the opposite one.
     Exit codes: 0 success; 1 not possible, or not finished; 64 invalid arguments
+
+    On any machine that has Pacemaker's crm_simulate:
+      systole migrate replay /var/lib/pacemaker/pengine
+
+    It plans each scheduler input that Pacemaker has saved in DIRECTORY or below, compares the actions with
+    Pacemaker's, and explains each difference. It needs no node and changes nothing.
+    Exit codes: 0 the same actions, or only intentional differences; 1 an unexplained difference;
+                3 an unsupported feature; 5 Pacemaker is not installed; 65 an input was skipped;
+                66 no inputs; 78 corosync.conf is invalid
     """);
 
     public static final Subcommand BACKUP = Subcommand.query(

@@ -1,14 +1,15 @@
-package org.systole.itests.policy;
+package org.systole.cli.comparison;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.systole.cib.Element;
 
 /** The output of both schedulers for one CIB. */
-record PlanComparison(Tag cib, SimulationOutput ours, SimulationOutput theirs) {
+public record PlanComparison(Element cib, SimulationOutput ours, SimulationOutput theirs) {
     /** What is compared, from the most important to the least. */
-    enum Level {
+    public enum Level {
         ACTIONS,
         FINAL_STATE,
         REASONS;
@@ -23,25 +24,33 @@ record PlanComparison(Tag cib, SimulationOutput ours, SimulationOutput theirs) {
     }
 
     /** The most important level that differs. */
-    Optional<Level> level() {
+    public Optional<Level> level() {
         return Stream.of(Level.values()).filter(this::differs).findFirst();
     }
 
-    boolean differs(Level level) {
+    public boolean differs(Level level) {
         return !differences(level).isEmpty();
     }
 
     /** The lines that only one scheduler prints, each after that scheduler's name. */
-    List<String> differences(Level level) {
-        List<String> left = level.lines(ours);
-        List<String> right = level.lines(theirs);
-        return Stream.concat(only("Systole: ", left, right), only("Pacemaker: ", right, left))
+    public List<String> differences(Level level) {
+        return Stream.concat(
+                        onlySystole(level).stream().map(line -> "Systole: " + line),
+                        onlyPacemaker(level).stream().map(line -> "Pacemaker: " + line))
                 .toList();
     }
 
-    private static Stream<String> only(String prefix, List<String> lines, List<String> others) {
+    public List<String> onlySystole(Level level) {
+        return only(level.lines(ours), level.lines(theirs));
+    }
+
+    public List<String> onlyPacemaker(Level level) {
+        return only(level.lines(theirs), level.lines(ours));
+    }
+
+    private static List<String> only(List<String> lines, List<String> others) {
         List<String> rest = new ArrayList<>(lines);
         others.forEach(rest::remove);
-        return rest.stream().map(line -> prefix + line);
+        return rest;
     }
 }
