@@ -1,5 +1,6 @@
 package org.systole.support;
 
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +55,7 @@ public enum Json {
             appendObject(map.entrySet(), out);
         } else if (value instanceof Members members) {
             appendObject(members.entries(), out);
-        } else if (value instanceof Iterable<?> items) {
+        } else if (value instanceof Iterable<?> items && !(value instanceof Path)) {
             appendArray(items, out);
         } else if (value instanceof Raw raw) {
             out.append(raw.json());

@@ -3,6 +3,7 @@ package org.systole.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,12 @@ class JsonTest {
         assertThat(Json.PLAIN.write(value))
                 .isEqualTo("{\"z\":[1,2.5,true,\"3\"],\"a\":{},\"empty\":[],\"raw\":[0, 7],"
                         + "\"time\":\"1970-01-01T00:00:00Z\"}");
+    }
+
+    /** A path iterates over paths, without end. */
+    @Test
+    void aPathIsAString() {
+        assertThat(Json.PLAIN.write(Path.of("/var/lib"))).isEqualTo("\"/var/lib\"");
     }
 
     @Test
