@@ -108,18 +108,28 @@ class ReplayTest {
                 .contains("2 inputs: n2/pe-error-7.raw (2023-11-14T22:13:20Z) to pe-input-0.bz2 (2023-11-14T22:14:20Z)")
                 .containsPattern("only Pacemaker: +Move web \\( n1 -> n2 \\)")
                 .containsOnlyOnce("rule:")
-                .contains("[no-rebalancing]", "Systole's reason: web: ")
+                .contains("[no-rebalancing]")
                 .contains("3 inputs: 1 with the same actions, 2 with an intentional difference, 0 unexplained");
         assertThat(replay("--strict")).isEqualTo(1);
     }
 
     @Test
     void namesADocumentedDifferenceOfTheSchedulers() throws IOException {
+        String order = "<rsc_order id='%1$s' first='pdu' then='web' kind='%1$s'/>";
         save(
                 "pe-input-1",
-                new SavedCluster(2).lastOperation("web", "n1", "operation='stop' call-id='-1' rc-code='193' op-status='-1'"));
+                new SavedCluster(2)
+                        .running("web", "n1")
+                        .constraint(order.formatted("Optional") + order.formatted("Mandatory")));
+        save(
+                "pe-input-2",
+                new SavedCluster(1)
+                        .resource(
+                                "<clone id='all'><primitive id='web' class='ocf' provider='pacemaker' type='Dummy'/></clone>")
+                        .constraint("<rsc_location id='ban' rsc='web' node='n1' score='-INFINITY'/>"));
         assertThat(replay()).as(output()).isZero();
-        assertThat(output()).contains("[pending-stop]");
+        assertThat(output())
+                .containsSubsequence("pe-input-1 (", "[duplicate-order]", "pe-input-2 (", "[location-inside-clone]");
     }
 
     @Test
@@ -161,7 +171,9 @@ class ReplayTest {
                 inputs.resolve("pe-input-1"), dated ? xml : xml.replaceFirst("execution-date='\\d+'", ""));
         Files.setLastModifiedTime(file, FileTime.from(Instant.ofEpochSecond(dated ? 1_000_000_000 : 1_700_000_000)));
         Path plan = other.resolve("plan");
-        assertThat(replay("--strict", program(PACEMAKER + " \"$@\" | tee " + plan))).as(output()).isZero();
+        assertThat(replay("--strict", program(PACEMAKER + " \"$@\" | tee " + plan)))
+                .as(output())
+                .isZero();
         assertThat(plan).content().containsPattern("Stop +web");
     }
 
@@ -195,6 +207,7 @@ class ReplayTest {
         corosync(3, "expected_votes: 1");
         assertThat(replay()).isZero();
         assertThat(output()).contains("[no-majority]").containsPattern("only Systole: +Stop web \\( n1 \\): no quorum");
+        assertThat(output()).contains("Systole's reason: web: there is no quorum");
 
         corosync(3, "last_man_standing: 1");
         assertThat(replay("--strict")).as(output()).isZero();
@@ -233,7 +246,8 @@ class ReplayTest {
         Files.writeString(inputs.resolve("pe-input-2"), xml.replace(SECRET, "&" + SECRET + ";"));
         Files.createFile(inputs.resolve("pe-input-3.bz2"));
         Files.writeString(inputs.resolve("pe-input-4"), "<html/>");
-        try (RandomAccessFile large = new RandomAccessFile(inputs.resolve("pe-input-5").toFile(), "rw")) {
+        try (RandomAccessFile large =
+                new RandomAccessFile(inputs.resolve("pe-input-5").toFile(), "rw")) {
             large.setLength(3L << 30);
         }
         // Concatenated streams are one file to bzip2. This one unpacks to 4 GiB.
@@ -267,7 +281,8 @@ class ReplayTest {
         for (int number = 0; number < 40; number++) {
             int from = random.nextInt(xml.length() - 12);
             Files.writeString(
-                    inputs.resolve("pe-input-" + number), xml.substring(0, from) + xml.substring(from + 1 + random.nextInt(10)));
+                    inputs.resolve("pe-input-" + number),
+                    xml.substring(0, from) + xml.substring(from + 1 + random.nextInt(10)));
         }
         assertThat(replay()).isIn(1, 65);
         assertThat(output()).contains("40 inputs: ").doesNotContain("Crash");
@@ -285,7 +300,8 @@ class ReplayTest {
         assertThat(Path.of(lines.get(0))).isAbsolute().doesNotExist();
         assertThat(lines.get(1)).isEqualTo("700");
         assertThat(seen).content().doesNotContain(SECRET);
-        assertThat(List.of(Files.getLastModifiedTime(inputs), Files.getLastModifiedTime(input))).isEqualTo(before);
+        assertThat(List.of(Files.getLastModifiedTime(inputs), Files.getLastModifiedTime(input)))
+                .isEqualTo(before);
         assertThat(other.resolve("no-node")).doesNotExist();
     }
 
@@ -306,7 +322,8 @@ class ReplayTest {
                 .run(List.of("crm_simulate", "--version"));
         Files.writeString(other.resolve("crm_simulate"), "#!/bin/sh\necho '" + output() + "'\n");
         assertThat(replay(option)).isEqualTo(5);
-        assertThat(replay("--crm-simulate", other.resolve("missing").toString())).isEqualTo(5);
+        assertThat(replay("--crm-simulate", other.resolve("missing").toString()))
+                .isEqualTo(5);
         assertThat(output()).contains("is not Pacemaker's crm_simulate", "install the package");
 
         Files.writeString(other.resolve("crm_simulate"), "#!/bin/sh\necho Pacemaker 2.0.5\n");
@@ -320,7 +337,8 @@ class ReplayTest {
         assertThat(output()).contains("has no file named pe-input-N");
 
         save("pe-input-1", failover());
-        assertThat(replay("--corosync-conf", other.resolve("missing").toString())).isEqualTo(66);
+        assertThat(replay("--corosync-conf", other.resolve("missing").toString()))
+                .isEqualTo(66);
         Files.writeString(inputs.resolve("corosync.conf"), SECRET + "\n");
         assertThat(replay()).isEqualTo(78);
 

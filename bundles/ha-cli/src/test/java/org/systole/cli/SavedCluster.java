@@ -66,7 +66,7 @@ final class SavedCluster {
                 node,
                 """
                 <lrm_resource id='%1$s' class='ocf' provider='pacemaker' type='Dummy'>
-                <lrm_rsc_op id='%1$s_last_0' %2$s interval='0' crm_feature_set='3.16.2' last-rc-change='1699999000'
+                <lrm_rsc_op id='%1$s_last_0' %2$s interval='0' crm_feature_set='3.16.1' last-rc-change='1699999000'
                   transition-key='1:1:0:00000000-0000-0000-0000-000000000000'
                   transition-magic='0:0;1:1:0:00000000-0000-0000-0000-000000000000'
                   op-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' exit-reason='%3$s'/></lrm_resource>
@@ -78,16 +78,18 @@ final class SavedCluster {
 
     String xml() {
         StringBuilder pairs = new StringBuilder();
-        options.forEach((name, value) -> pairs.append("<nvpair id='%1$s' name='%1$s' value='%2$s'/>".formatted(name, value)));
+        options.forEach(
+                (name, value) -> pairs.append("<nvpair id='%1$s' name='%1$s' value='%2$s'/>".formatted(name, value)));
         StringBuilder members = new StringBuilder();
         StringBuilder status = new StringBuilder();
         nodes.forEach((name, state) -> {
             members.append("<node id='%s' uname='%s'/>".formatted(name.substring(1), name));
-            status.append("<node_state id='%1$s' uname='%2$s' %3$s><lrm id='%1$s'><lrm_resources>%4$s</lrm_resources></lrm></node_state>"
-                    .formatted(name.substring(1), name, state, histories.getOrDefault(name, "")));
+            status.append(
+                    "<node_state id='%1$s' uname='%2$s' %3$s><lrm id='%1$s'><lrm_resources>%4$s</lrm_resources></lrm></node_state>"
+                            .formatted(name.substring(1), name, state, histories.getOrDefault(name, "")));
         });
         return """
-                <cib crm_feature_set='3.16.2' validate-with='pacemaker-3.9' admin_epoch='0' epoch='5' num_updates='%d'
+                <cib crm_feature_set='3.16.1' validate-with='pacemaker-3.9' admin_epoch='0' epoch='5' num_updates='%d'
                      have-quorum='%d' dc-uuid='1' execution-date='%d'><configuration>
                 <crm_config><cluster_property_set id='options'>%s</cluster_property_set></crm_config>
                 <nodes>%s</nodes><resources>

@@ -43,11 +43,14 @@ public record Origin(boolean systole, List<Rule> adopted) {
 
     /** Reads it off a {@code <cib>}. */
     public static Origin of(Element cib) {
-        List<String> names = List.of(cib.childOrEmpty("status").attribute(ADOPTED, "").split(" "));
+        List<String> names =
+                List.of(cib.childOrEmpty("status").attribute(ADOPTED, "").split(" "));
         return new Origin(
                 cib.childOrEmpty("status").children("node_state").anyMatch(s -> s.attribute("crm-debug-origin", "")
                         .equals(NAME)),
-                Stream.of(Rule.values()).filter(rule -> names.contains(rule.name())).toList());
+                Stream.of(Rule.values())
+                        .filter(rule -> names.contains(rule.name()))
+                        .toList());
     }
 
     /** Resources run on members only: workers are members, but guests and bundles are left alone. */

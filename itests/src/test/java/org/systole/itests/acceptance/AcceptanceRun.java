@@ -46,7 +46,8 @@ public final class AcceptanceRun {
                 .filter(name -> name.matches("(?i)" + arguments[1]))
                 .toList();
         ExecutorService clusters = Executors.newFixedThreadPool(Integer.parseInt(arguments[2]));
-        boolean passed = products.isEmpty() || new AcceptanceRun(products, KnownFailures.load()).run(combinations, clusters);
+        boolean passed =
+                products.isEmpty() || new AcceptanceRun(products, KnownFailures.load()).run(combinations, clusters);
         if (!products.equals(List.of(SYSTOLE))) {
             passed &= replay(combinations);
         }

@@ -16,14 +16,17 @@ class PacemakerReplayIT {
     @ParameterizedTest
     @ValueSource(strings = {"2-active-power-cut", "3-primary-power-cut", "3-stop-fails"})
     void everyDifferenceIsIntentional(String scenario) throws IOException {
-        PacemakerInputs inputs = new PacemakerInputs(Combination.matching(scenario).get(0));
+        PacemakerInputs inputs =
+                new PacemakerInputs(Combination.matching(scenario).get(0));
         assertThat(inputs.play().failedStep()).isEmpty();
         assertThat(inputs.files())
                 .as("each scenario fences a node, which Pacemaker saves as a warning")
                 .anyMatch(file -> file.getFileName().toString().startsWith("pe-warn-"));
 
         PacemakerInputs.Replayed replayed = inputs.replay();
-        assertThat(replayed.inputs()).as(replayed.text()).isEqualTo(inputs.files().size());
+        assertThat(replayed.inputs())
+                .as(replayed.text())
+                .isEqualTo(inputs.files().size());
         assertThat(replayed.unexplained()).as(replayed.text()).isZero();
         // The power cut can truncate the file that Pacemaker has just written.
         assertThat(replayed.skipped()).as(replayed.text()).isLessThan(2);

@@ -70,7 +70,10 @@ final class DifferentialRun {
 
     void compare(String name, Tag cib) {
         counts.merge(
-                schedulers.compare(cib.element()).map(c -> classify(name, c)).orElse("not compared: Pacemaker has no plan"),
+                schedulers
+                        .compare(cib.element())
+                        .map(c -> classify(name, c))
+                        .orElse("not compared: Pacemaker has no plan"),
                 1,
                 Integer::sum);
     }
@@ -127,9 +130,11 @@ final class DifferentialRun {
                 Tag.of(original.cib()),
                 cib -> unvalidated.compare(cib.element()).filter(same).isPresent());
         return schedulers.compare(fast.element()).filter(same).orElseGet(() -> schedulers
-                .compare(CibShrinker.shrink(
-                        Tag.of(original.cib()),
-                        cib -> schedulers.compare(cib.element()).filter(same).isPresent()).element())
+                .compare(CibShrinker.shrink(Tag.of(original.cib()), cib -> schedulers
+                                .compare(cib.element())
+                                .filter(same)
+                                .isPresent())
+                        .element())
                 .orElseThrow());
     }
 }

@@ -19,7 +19,9 @@ import org.systole.cli.comparison.PlanComparison.Level;
 public enum DeliberateDifference {
     PENDING_STOP(
             "A stop or demotion has no result yet. Systole waits for it; Pacemaker treats it as abandoned.",
-            c -> remove(c.cib(), t -> is(t, "op-status", "-1") && get(t, "operation").matches("stop|demote"))),
+            c -> remove(
+                    c.cib(),
+                    t -> is(t, "op-status", "-1") && get(t, "operation").matches("stop|demote"))),
     FAILED_STOP(
             "A stop failed, so the resource may still run. Systole neither expires that failure nor restarts it.",
             DeliberateDifference::withRecentStopFailures),
@@ -49,29 +51,41 @@ public enum DeliberateDifference {
             DeliberateDifference::withoutNodeMaintenance),
     ABANDONED_MIGRATION(
             "After a failed migration, Systole also stops the resource on the target, where it may have arrived.",
-            c -> remove(c.cib(), t -> is(t, "operation", "migrate_to") && !is(t, "rc-code", "0") && ours(c, "Stop .*"))),
+            c -> remove(
+                    c.cib(), t -> is(t, "operation", "migrate_to") && !is(t, "rc-code", "0") && ours(c, "Stop .*"))),
     PROMOTION_BY_NODE_ATTRIBUTE(
             "If promoted roles are colocated by node-attribute, Systole can promote every node with that value.",
-            c -> remove(c.cib(), t -> !is(t, "node-attribute", "") && is(t, "rsc-role", "Promoted") && ours(c, ".*Promoted .*"))),
+            c -> remove(
+                    c.cib(),
+                    t -> !is(t, "node-attribute", "") && is(t, "rsc-role", "Promoted") && ours(c, ".*Promoted .*"))),
     PROMOTION_WITHOUT_PREREQUISITE(
             "Systole demotes an instance whose promotion is ordered after a resource that stops.",
-            c -> remove(c.cib(), t -> is(t, "then-action", "promote")
-                    && (ours(c, "Demote .* due to \\S+ " + quoted(t, "first") + " .*")
-                            || ours(c, "Restart .* Promoted -> Unpromoted .*")))),
+            c -> remove(
+                    c.cib(),
+                    t -> is(t, "then-action", "promote")
+                            && (ours(c, "Demote .* due to \\S+ " + quoted(t, "first") + " .*")
+                                    || ours(c, "Restart .* Promoted -> Unpromoted .*")))),
     DEMOTED_PREREQUISITE(
             "Systole stops a resource that is ordered after a promotion before it demotes the instance on its node.",
-            c -> remove(c.cib(), t -> is(t, "first-action", "promote")
-                    && ours(c, "Restart .* due to required " + quoted(t, "first") + " .*")
-                    && c.theirs().summary().stream().anyMatch(line -> line.contains("Promoted -> Unpromoted")))),
+            c -> remove(
+                    c.cib(),
+                    t -> is(t, "first-action", "promote")
+                            && ours(c, "Restart .* due to required " + quoted(t, "first") + " .*")
+                            && c.theirs().summary().stream()
+                                    .anyMatch(line -> line.contains("Promoted -> Unpromoted")))),
     FROZEN_PREREQUISITE(
             "Systole keeps a resource running although it depends on one that a lost ticket has frozen.",
-            c -> remove(c.cib(), t -> is(t, "loss-policy", "freeze")
-                    && theirs(c, "Stop .* due to (unrunnable|colocation with) " + quoted(t, "rsc") + "\\b.*"))),
+            c -> remove(
+                    c.cib(),
+                    t -> is(t, "loss-policy", "freeze")
+                            && theirs(c, "Stop .* due to (unrunnable|colocation with) " + quoted(t, "rsc") + "\\b.*"))),
     BUNDLE_ANTI_COLOCATION(
             "In Systole, an anti-colocation with a bundle applies to all its instances.",
-            c -> remove(c.cib(), t -> is(t, "score", "-INFINITY")
-                    && all(c.cib(), "bundle").anyMatch(b -> is(t, "with-rsc", b.id()))
-                    && is(t, "with-rsc-role", ""))),
+            c -> remove(
+                    c.cib(),
+                    t -> is(t, "score", "-INFINITY")
+                            && all(c.cib(), "bundle").anyMatch(b -> is(t, "with-rsc", b.id()))
+                            && is(t, "with-rsc-role", ""))),
     NESTED_BUNDLE(
             "Systole plans only a bundle's own resource on its guest node, whatever a location rule matches.",
             DeliberateDifference::withoutNesting),
@@ -81,6 +95,9 @@ public enum DeliberateDifference {
     ORPHAN_AT_SHUTDOWN(
             "Systole stops a deleted resource when its node shuts down, because nothing would monitor it.",
             c -> has(c.cib(), "shutdown") ? without(c.cib(), "stop-orphan-resources") : c.cib()),
+    LOCATION_INSIDE_CLONE(
+            "Systole applies a location constraint for a resource inside a clone to the clone; Pacemaker ignores it.",
+            DeliberateDifference::withoutLocationsInsideClones),
     /** Has no trigger to remove: Pacemaker must give Systole's plan for the same CIB with other node IDs. */
     NODE_ID_ORDER(
             "With the balanced strategy, Pacemaker's choice depends on the nodes' IDs, and Systole's does not.",
@@ -113,7 +130,10 @@ public enum DeliberateDifference {
         }
         Element changed = withoutTrigger.apply(comparison);
         return !changed.equals(comparison.cib())
-                && schedulers.compare(changed).filter(c -> !c.differs(Level.ACTIONS)).isPresent();
+                && schedulers
+                        .compare(changed)
+                        .filter(c -> !c.differs(Level.ACTIONS))
+                        .isPresent();
     }
 
     private static boolean dependsOnNodeIds(PlanComparison comparison, Schedulers schedulers) {
@@ -164,15 +184,32 @@ public enum DeliberateDifference {
     private static Element withoutNesting(PlanComparison comparison) {
         Element cib = comparison.cib();
         boolean nested = all(cib, "bundle")
-                .anyMatch(b -> theirs(comparison, "(Start|Move|Recover|Promote) .* " + quoted(b, "id") + "-\\d+ \\).*"));
-        return remove(cib, t -> nested && t.name().equals("rsc_location") && !t.children().isEmpty());
+                .anyMatch(
+                        b -> theirs(comparison, "(Start|Move|Recover|Promote) .* " + quoted(b, "id") + "-\\d+ \\).*"));
+        return remove(
+                cib,
+                t -> nested && t.name().equals("rsc_location") && !t.children().isEmpty());
+    }
+
+    private static Element withoutLocationsInsideClones(PlanComparison comparison) {
+        List<String> inside = all(comparison.cib(), "clone")
+                .flatMap(clone -> Stream.concat(all(clone, "primitive"), all(clone, "group")))
+                .map(Element::id)
+                .toList();
+        return remove(comparison.cib(), t -> t.name().equals("rsc_location") && inside.contains(get(t, "rsc")));
     }
 
     private static Element withoutOptionalDuplicates(PlanComparison comparison) {
         Element cib = comparison.cib();
         List<Element> mandatory = all(cib, "rsc_order").filter(o -> !weak(o)).toList();
-        return remove(cib, t -> weak(t)
-                && mandatory.stream().anyMatch(m -> ordered(m).filter(ordered(t).toList()::contains).count() > 1));
+        return remove(
+                cib,
+                t -> weak(t)
+                        && mandatory.stream()
+                                .anyMatch(m -> ordered(m)
+                                                .filter(ordered(t).toList()::contains)
+                                                .count()
+                                        > 1));
     }
 
     private static boolean weak(Element order) {
@@ -188,10 +225,12 @@ public enum DeliberateDifference {
     private static Element withoutAnyOfGroups(PlanComparison comparison) {
         Element cib = comparison.cib();
         List<String> groups = all(cib, "group").map(Element::id).toList();
-        return remove(cib, t -> t.name().equals("rsc_order")
-                && all(t, "resource_set")
-                        .anyMatch(set -> ordered(set).anyMatch(groups::contains)
-                                && ours(comparison, ".* one-or-more:" + quoted(set, "id") + ".*")));
+        return remove(
+                cib,
+                t -> t.name().equals("rsc_order")
+                        && all(t, "resource_set")
+                                .anyMatch(set -> ordered(set).anyMatch(groups::contains)
+                                        && ours(comparison, ".* one-or-more:" + quoted(set, "id") + ".*")));
     }
 
     private static Element withoutGroupMigration(PlanComparison comparison) {
@@ -205,7 +244,9 @@ public enum DeliberateDifference {
         boolean refused = all(comparison.cib(), "group")
                 .map(group -> quoted(group, "id"))
                 .anyMatch(id -> theirs(comparison, "Move .* due to un(migrateable|runnable) " + id + " stop"));
-        return refused && ours(comparison, "Migrate .*") ? without(comparison.cib(), "allow-migrate") : comparison.cib();
+        return refused && ours(comparison, "Migrate .*")
+                ? without(comparison.cib(), "allow-migrate")
+                : comparison.cib();
     }
 
     private static Element withOptionalStopOrders(PlanComparison comparison) {

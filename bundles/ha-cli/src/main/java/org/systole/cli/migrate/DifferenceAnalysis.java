@@ -66,7 +66,8 @@ record DifferenceAnalysis(Schedulers schedulers) {
         return result;
     }
 
-    private static Stream<PlanDifference.Action> actions(String scheduler, List<String> lines, SimulationOutput output) {
+    private static Stream<PlanDifference.Action> actions(
+            String scheduler, List<String> lines, SimulationOutput output) {
         return lines.stream().map(line -> new PlanDifference.Action(scheduler, line, output.reason(line)));
     }
 
@@ -83,7 +84,8 @@ record DifferenceAnalysis(Schedulers schedulers) {
         return names.stream()
                 .flatMap(name -> plan.reasons().stream()
                         .filter(reason -> reason.resource().value().equals(name))
-                        .sorted(Comparator.comparing(reason -> !reason.node().isEmpty() && !names.contains(reason.node())))
+                        .sorted(Comparator.comparing(
+                                reason -> !reason.node().isEmpty() && !names.contains(reason.node())))
                         .map(reason -> name + ": " + reason.sentence())
                         .distinct()
                         .limit(REASONS_PER_RESOURCE))

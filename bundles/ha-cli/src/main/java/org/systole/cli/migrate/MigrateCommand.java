@@ -94,9 +94,9 @@ public final class MigrateCommand {
             }
             return (replay ? List.of("ssh", "force") : List.of("crm-simulate", "corosync-conf", "strict"))
                     .stream()
-                    .filter(parsed::has)
-                    .findFirst()
-                    .map(option -> "--" + option + " does not apply to " + subcommand);
+                            .filter(parsed::has)
+                            .findFirst()
+                            .map(option -> "--" + option + " does not apply to " + subcommand);
         } catch (UsageError e) {
             return Optional.of(e.withoutHelpHint());
         }

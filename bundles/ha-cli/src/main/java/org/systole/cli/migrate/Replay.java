@@ -71,7 +71,10 @@ final class Replay {
         ClusterSnapshot snapshot;
         try {
             snapshot = ClusterSnapshot.of(new SnapshotInput(
-                    LegacyImport.saved(input.cib()), hadQuorum, input.position().time(), RuleZone.of(schedulers.zone())));
+                    LegacyImport.saved(input.cib()),
+                    hadQuorum,
+                    input.position().time(),
+                    RuleZone.of(schedulers.zone())));
         } catch (RuntimeException e) {
             // The scheduler fails in the same way, which is reported as an unexplained difference.
             return Optional.empty();
@@ -82,7 +85,8 @@ final class Replay {
         Optional<ClusterRule> rule = quorum.difference(snapshot, hadQuorum);
         if (!hadQuorum
                 && rule.isEmpty()
-                && theirs.actions().stream().anyMatch(action -> action.matches("(Move|Migrate|Fence) .*(?<!blocked)"))) {
+                && theirs.actions().stream()
+                        .anyMatch(action -> action.matches("(Move|Migrate|Fence) .*(?<!blocked)"))) {
             report.note(input.position().name(), NO_QUORUM);
         }
         return rule;

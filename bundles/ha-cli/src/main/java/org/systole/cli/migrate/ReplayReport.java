@@ -94,7 +94,8 @@ final class ReplayReport {
 
     private static void addMessages(List<String> lines, String label, Map<String, List<String>> messages) {
         messages.forEach((message, names) -> lines.add("%-12s %s%s: %s"
-                .formatted(label, names.get(0), names.size() > 1 ? " and " + (names.size() - 1) + " more" : "", message)));
+                .formatted(
+                        label, names.get(0), names.size() > 1 ? " and " + (names.size() - 1) + " more" : "", message)));
     }
 
     private static void addGroup(List<String> lines, Group group) {
@@ -136,26 +137,41 @@ final class ReplayReport {
         return Json.object(
                 "counts",
                 Json.object(
-                        "inputs", results.size() + skippedCount(),
-                        SAME, count(SAME),
-                        INTENTIONAL, count(INTENTIONAL),
-                        UNEXPLAINED, count(UNEXPLAINED),
-                        "skipped", skippedCount()),
-                "differences", orderedGroups().stream().map(ReplayReport::data).toList(),
-                "notes", data(notes),
-                "unsupported", data(unsupported),
-                "skipped", data(skipped),
+                        "inputs",
+                        results.size() + skippedCount(),
+                        SAME,
+                        count(SAME),
+                        INTENTIONAL,
+                        count(INTENTIONAL),
+                        UNEXPLAINED,
+                        count(UNEXPLAINED),
+                        "skipped",
+                        skippedCount()),
+                "differences",
+                orderedGroups().stream().map(ReplayReport::data).toList(),
+                "notes",
+                data(notes),
+                "unsupported",
+                data(unsupported),
+                "skipped",
+                data(skipped),
                 "inputs",
                 results.entrySet().stream()
                         .map(input -> Json.object(
-                                "file", input.getKey().name(), "time", input.getKey().time(), "result", input.getValue()))
+                                "file",
+                                input.getKey().name(),
+                                "time",
+                                input.getKey().time(),
+                                "result",
+                                input.getValue()))
                         .toList());
     }
 
     private static Map<String, Object> data(Group group) {
         PlanDifference difference = group.difference;
         return Json.object(
-                "result", verdict(difference),
+                "result",
+                verdict(difference),
                 "actions",
                 difference.actions().stream()
                         .map(a -> Json.object("scheduler", a.scheduler(), "action", a.action(), "reason", a.reason()))
@@ -164,8 +180,10 @@ final class ReplayReport {
                 difference.rules().stream()
                         .map(rule -> Json.object("id", rule.id(), "description", rule.description()))
                         .toList(),
-                "reasons", difference.reasons(),
-                "files", group.ordered().stream().map(Position::name).toList());
+                "reasons",
+                difference.reasons(),
+                "files",
+                group.ordered().stream().map(Position::name).toList());
     }
 
     private static List<Map<String, Object>> data(Map<String, List<String>> messages) {

@@ -76,8 +76,8 @@ record SavedInput(Position position, Element cib) {
     static SavedInput read(Path file, String name) throws IOException {
         try {
             Element cib = parse(FileText.of(Packed.plain(SUBJECT, content(file, InputLimit.CONFIGURATION))));
-            Instant time = Moment.of(cib, Files.getLastModifiedTime(file).toInstant())
-                    .now();
+            Instant time =
+                    Moment.of(cib, Files.getLastModifiedTime(file).toInstant()).now();
             List<Long> version = Stream.of("admin_epoch", "epoch", "num_updates")
                     .map(counter -> cib.attribute(counter, ""))
                     .map(counter -> counter.matches("\\d{1,18}") ? Long.parseLong(counter) : 0)

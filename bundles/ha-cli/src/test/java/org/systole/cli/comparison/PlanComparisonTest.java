@@ -15,7 +15,9 @@ class PlanComparisonTest {
 
     private static Optional<Level> level(String action, String state) {
         return new PlanComparison(
-                        Element.of("cib"), output("Stop a ( n1 ) due to no quorum", "a: Stopped"), output(action, state))
+                        Element.of("cib"),
+                        output("Stop a ( n1 ) due to no quorum", "a: Stopped"),
+                        output(action, state))
                 .level();
     }
 

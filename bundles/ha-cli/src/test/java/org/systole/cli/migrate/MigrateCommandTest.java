@@ -12,7 +12,18 @@ import org.systole.core.command.session.FakeTerminal;
 
 class MigrateCommandTest {
     @ParameterizedTest
-    @ValueSource(strings = {"--force", "takeover --dry-run", "takeover back", "back --timeout=0", "back --ssh", "replay", "replay a b", "replay a --force", "check --strict"})
+    @ValueSource(
+            strings = {
+                "--force",
+                "takeover --dry-run",
+                "takeover back",
+                "back --timeout=0",
+                "back --ssh",
+                "replay",
+                "replay a b",
+                "replay a --force",
+                "check --strict"
+            })
     void refusesInvalidArguments(String line, @TempDir Path base) {
         FakeTerminal terminal = new FakeTerminal();
 

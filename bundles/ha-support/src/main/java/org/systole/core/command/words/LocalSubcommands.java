@@ -96,8 +96,10 @@ public final class LocalSubcommands {
                             "how root logs in to the other nodes (default: ssh -o BatchMode=yes)"),
                     Option.value(' ', "timeout", "SECONDS", "the limit for each wait (default: 180)"),
                     Option.flag(' ', "force", "continue although services would be moved, restarted or stopped"),
-                    Option.value(' ', "crm-simulate", "PATH", "replay: Pacemaker's program (default: the installed one)"),
-                    Option.value(' ', "corosync-conf", "FILE", "replay: default: the one in DIRECTORY, else this node's"),
+                    Option.value(
+                            ' ', "crm-simulate", "PATH", "replay: Pacemaker's program (default: the installed one)"),
+                    Option.value(
+                            ' ', "corosync-conf", "FILE", "replay: default: the one in DIRECTORY, else this node's"),
                     Option.flag(' ', "strict", "replay: also exit with 1 for an intentional difference"),
                     BASE)
             .withOptions(Syntax.OUTPUT)
