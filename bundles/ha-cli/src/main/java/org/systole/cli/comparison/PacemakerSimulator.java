@@ -45,7 +45,7 @@ public record PacemakerSimulator(List<String> command, Duration timeout) {
         }
         if (result.exit() != 0) {
             throw new NoPlanException("Pacemaker rejects it with exit code " + result.exit()
-                    + "; if a later version wrote it, name that version's crm_simulate with --crm-simulate");
+                    + "; if a later version wrote it, select that version with --crm-simulate");
         }
         if (!SimulationOutput.isComplete(result.out())) {
             throw new NoPlanException("Pacemaker printed no plan");

@@ -11,7 +11,7 @@ import org.systole.policy.Origin.Rule;
  */
 enum ClusterRule {
     ERROR_IS_UNKNOWN(
-            "After an error, Systole assumes that the resource may be running, and stops it before it starts elsewhere.",
+            "After an error, even an expired one, Systole assumes that the resource may be running until it is stopped.",
             Rule.DOUBTS_ERRORS),
     HARD_ERROR_RETRIED(
             "In Systole, an error such as 'not installed' bans the node only until the stop succeeds.",
@@ -20,7 +20,7 @@ enum ClusterRule {
             "Without a fence device, Systole still executes the actions that need no fencing.",
             Rule.GOES_ON_WITHOUT_DEVICE),
     SPARE_NODE_FIRST(
-            "Systole moves the resources of a lost node to a spare node, not to the node with the fewest resources.",
+            "Among nodes with equal scores, Systole prefers a spare node to the node with the fewest resources.",
             Rule.PREFERS_SPARE_NODE),
     NO_REBALANCING(
             "Systole does not move a running resource between nodes with equal scores, even without stickiness.",

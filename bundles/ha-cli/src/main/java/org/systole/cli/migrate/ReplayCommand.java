@@ -68,6 +68,7 @@ record ReplayCommand(Parsed arguments, Duration timeout, Terminal terminal) {
         replay.report().lines().forEach(this::print);
         if (terminal instanceof Printout printout) {
             Map<String, Object> data = new LinkedHashMap<>();
+            data.put("directory", directory);
             data.put("pacemaker", pacemaker.version());
             data.put("crm-simulate", program);
             conf.ifPresent(file -> data.put("corosync-conf", file));

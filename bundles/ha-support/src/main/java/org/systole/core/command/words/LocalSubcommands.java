@@ -113,7 +113,7 @@ public final class LocalSubcommands {
     After an interruption, repeat the command on the same node, or run the opposite one.
     Exit codes: 0 success; 1 not possible, or not finished; 64 invalid arguments
 
-    On any machine that has Pacemaker's crm_simulate:
+    On any machine on which Pacemaker is installed:
       systole migrate replay /var/lib/pacemaker/pengine
 
     It plans each scheduler input that Pacemaker has saved in DIRECTORY or below, compares the actions with
