@@ -218,6 +218,31 @@ class ReplayTest {
     }
 
     @Test
+    void aMinorityFencesNoNodeButMayResetItself() throws IOException {
+        SavedCluster minority =
+                new SavedCluster(3).node("n2", DOWN).node("n3", DOWN).withoutQuorum();
+        save(
+                "pe-warn-1",
+                minority.lastOperation("web", "n1", "operation='stop' call-id='5' rc-code='1' op-status='0'"));
+        assertThat(replay()).as(output()).isZero();
+        assertThat(output()).contains("[no-fencing-without-quorum]").containsPattern("only Pacemaker: +Fence");
+
+        String xml = new SavedCluster(3)
+                .node("n2", DOWN)
+                .node("n3", DOWN)
+                .withoutQuorum()
+                .option("no-quorum-policy", "suicide")
+                .running("web", "n1")
+                .xml();
+        Files.writeString(inputs.resolve("pe-warn-1"), xml.replace("<cib ", "<cib no-quorum-panic='1' "));
+        Path plan = other.resolve("plan");
+        assertThat(replay("--strict", program(PACEMAKER + " \"$@\" | tee " + plan)))
+                .as(output())
+                .isZero();
+        assertThat(plan).content().contains("Fence (reboot) n1");
+    }
+
+    @Test
     void ignoringQuorumStartsNothing() throws IOException {
         save(
                 "pe-input-1",

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
+import org.systole.cib.view.Text;
 import org.systole.cli.comparison.DeliberateDifference;
 import org.systole.cli.comparison.PlanComparison;
 import org.systole.cli.comparison.PlanComparison.Level;
@@ -17,11 +18,14 @@ import org.systole.policy.Plan;
 /** Plans an input as a Systole cluster would, and finds the causes of a difference by planning again without them. */
 record DifferenceAnalysis(Schedulers schedulers) {
     private static final int REASONS_PER_RESOURCE = 3;
+    private static final PlanDifference.Rule NO_FENCING_WITHOUT_QUORUM = new PlanDifference.Rule(
+            "no-fencing-without-quorum", "Without quorum, Systole fences no node. What depends on the fencing waits.");
 
     /** Empty if the actions are the same. */
     Optional<PlanDifference> compare(Element cib, List<ClusterRule> rules, SimulationOutput theirs) {
         Element adapted = apply(cib, rules);
-        PlanComparison actual = new PlanComparison(adapted, schedulers.systole(adapted), theirs);
+        SimulationOutput planned = schedulers.systole(adapted);
+        PlanComparison actual = new PlanComparison(adapted, executable(planned, adapted), theirs);
         if (!actual.differs(Level.ACTIONS)) {
             return Optional.empty();
         }
@@ -33,7 +37,10 @@ record DifferenceAnalysis(Schedulers schedulers) {
             return Optional.of(new PlanDifference(actions, List.of(), false, List.of()));
         }
         List<PlanDifference.Rule> causes = new ArrayList<>();
-        needed(cib, rules, actual.ours()).forEach(rule -> causes.add(rule(rule, rule.description())));
+        needed(cib, rules, planned).forEach(rule -> causes.add(rule(rule, rule.description())));
+        if (!actual.ours().equals(planned)) {
+            causes.add(NO_FENCING_WITHOUT_QUORUM);
+        }
         PlanComparison plain = new PlanComparison(cib, schedulers.systole(cib), theirs);
         boolean intentional = !plain.differs(Level.ACTIONS);
         if (!intentional) {
@@ -43,6 +50,16 @@ record DifferenceAnalysis(Schedulers schedulers) {
         }
         Plan plan = schedulers.report(adapted).plan();
         return Optional.of(new PlanDifference(actions, causes, intentional, reasons(plan, actions)));
+    }
+
+    /** The controller, not the scheduler, refuses a fencing without quorum. Only the policy "fence" resets a node. */
+    private static SimulationOutput executable(SimulationOutput planned, Element cib) {
+        boolean quorum = Text.truth(cib.attribute("have-quorum", "false"), false);
+        return new SimulationOutput(
+                planned.summary().stream()
+                        .filter(line -> quorum || !line.startsWith("Fence ") || line.endsWith(" quorum'"))
+                        .toList(),
+                planned.finalState());
     }
 
     /** Omits each rule without which the plan stays the same. */

@@ -85,8 +85,7 @@ final class Replay {
         Optional<ClusterRule> rule = quorum.difference(snapshot, hadQuorum);
         if (!hadQuorum
                 && rule.isEmpty()
-                && theirs.actions().stream()
-                        .anyMatch(action -> action.matches("(Move|Migrate|Fence) .*(?<!blocked)"))) {
+                && theirs.actions().stream().anyMatch(action -> action.matches("(Move|Migrate) .*(?<!blocked)"))) {
             report.note(input.position().name(), NO_QUORUM);
         }
         return rule;
