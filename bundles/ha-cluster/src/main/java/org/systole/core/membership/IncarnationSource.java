@@ -15,6 +15,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.BootId;
+import org.systole.support.NoSpaceException;
 import org.systole.support.ReservedFile;
 import org.systole.support.SimulatedMachine;
 
@@ -30,6 +31,7 @@ public final class IncarnationSource {
     private static final String NAME_FILE = "node-name";
     private static final String MACHINE_FILE = "node-machine";
 
+    private static final String TOKEN_FILE = "node-token";
     private static final String COUNTER_FILE = "incarnation";
     private static final int RESERVED_BYTES = 512;
 
@@ -70,6 +72,23 @@ public final class IncarnationSource {
     public synchronized void deriveFromMachine() {
         derived = true;
         recorded(TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()));
+    }
+
+    /** The token of the incarnation's machine. It is stored with the UUID, so both outlast a new network card. */
+    public synchronized MachineToken token(Incarnation incarnation) throws IOException {
+        Path file = var.resolve(TOKEN_FILE);
+        String prefix = incarnation.uuid() + " ";
+        Optional<String> stored = read(file).filter(text -> text.startsWith(prefix));
+        if (stored.isPresent()) {
+            return new MachineToken(stored.get().substring(prefix.length()));
+        }
+        MachineToken token = MachineToken.of(MachineIdentity.read(sys, incarnation.boot()));
+        try {
+            reserved(file).writeText(prefix + token.secret());
+        } catch (NoSpaceException e) {
+            LOG.debug("Cannot store {}; the next start derives it again.", file, e);
+        }
+        return token;
     }
 
     /** The log has this counter for the node. The file has a lower one after a restore from a backup. Never waits. */

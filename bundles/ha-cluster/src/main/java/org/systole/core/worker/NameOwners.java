@@ -5,23 +5,24 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
+import org.systole.core.membership.MachineToken;
 import org.systole.core.worker.WorkerLeases.Holder;
 
 /**
- * The process that uses each worker's name on this voter. All workers share their key and can read each other's
- * incarnation, so only the random token in its heartbeats identifies a process. Thread-safe.
+ * The machine that uses each worker's name on this voter. This protects a name until the Raft log has the digest of its
+ * {@link MachineToken}. Thread-safe.
  */
 final class NameOwners {
     private final Map<NodeId, Owner> owners = new ConcurrentHashMap<>();
 
-    private record Owner(String token, Holder holder) {}
+    private record Owner(MachineToken token, Holder holder) {}
 
     /**
-     * Gives the name to the process, unless another one has it and is protected.
+     * Gives the name to the machine, unless another one has it and is protected.
      *
-     * @param isProtected whether that process keeps the name
+     * @param isProtected whether that machine keeps the name
      */
-    boolean claim(Holder holder, String token, Predicate<Holder> isProtected) {
+    boolean claim(Holder holder, MachineToken token, Predicate<Holder> isProtected) {
         Owner owner = owners.merge(
                 holder.node(),
                 new Owner(token, holder),
@@ -30,7 +31,7 @@ final class NameOwners {
         return owner.token().equals(token);
     }
 
-    Optional<String> token(NodeId name) {
+    Optional<MachineToken> token(NodeId name) {
         return Optional.ofNullable(owners.get(name)).map(Owner::token);
     }
 }

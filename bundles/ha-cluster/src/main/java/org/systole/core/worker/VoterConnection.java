@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.systole.api.model.ResourceId;
+import org.systole.core.membership.MachineToken;
 import org.systole.core.model.Incarnation;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
@@ -60,8 +61,7 @@ final class VoterConnection implements AutoCloseable {
         /** A lease does not show this: a second machine with the same name gets one too. */
         boolean hasJoined();
 
-        /** See {@link NameOwners}. */
-        String token();
+        MachineToken token();
 
         void leasesChanged();
     }

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
+import org.systole.core.membership.MachineToken;
 import org.systole.core.membership.Membership;
 import org.systole.core.membership.OutsiderWatch;
 import org.systole.core.model.Incarnation;
@@ -255,7 +256,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         /** Any holder of a key can claim a name, so heartbeats do not count against the name's budget. */
         private final RequestBudget heartbeats;
 
-        private Optional<String> token = Optional.empty();
+        private Optional<MachineToken> token = Optional.empty();
 
         Connection(RpcChannel channel) {
             this.channel = channel;
@@ -275,6 +276,9 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             requireWorker();
             if (restricted && (token.isEmpty() || !token.equals(owners.token(worker)))) {
                 throw new IOException("this process has no session as " + worker);
+            }
+            if (restricted) {
+                requireRecordedMachine(worker, token.orElseThrow());
             }
             return budgets.computeIfAbsent(new BudgetKey(worker, restricted, kind), key -> newBudget(kind))
                     .handle(kind, body, this::request);
@@ -325,6 +329,13 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         }
     }
 
+    private void requireRecordedMachine(NodeId worker, MachineToken token) throws IOException {
+        if (token.isRejectedBy(state.node(worker))) {
+            throw new IOException("another machine has joined as " + worker + " and may be running resources; give each"
+                    + " machine its own host name, or fence the other one: systole fence " + worker);
+        }
+    }
+
     /** Whether the process is connected, and is the machine that the cluster has recorded, if there is one. */
     private boolean isEstablished(Holder holder) {
         RpcChannel channel = channels.get(holder);
@@ -350,13 +361,16 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
         }
+        boolean restricted = channel.access().restricted();
+        if (restricted) {
+            requireRecordedMachine(channel.peer(), heartbeat.token());
+        }
         Holder holder = new Holder(channel.peer(), heartbeat.incarnation());
         synchronized (leases) {
-            boolean restricted = channel.access().restricted();
-            if ((restricted && heartbeat.token().isEmpty())
+            if ((restricted && heartbeat.token().secret().isEmpty())
                     || !owners.claim(holder, heartbeat.token(), current -> restricted && isEstablished(current))) {
                 throw new IOException(
-                        "another process is connected as " + channel.peer() + "; give each machine its own host name");
+                        "another machine is connected as " + channel.peer() + "; give each machine its own host name");
             }
             channels.put(holder, channel);
             membership.workerHeard(holder.node(), holder.incarnation());

@@ -23,6 +23,7 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.membership.MachineToken;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.settings.KeyRing;
@@ -68,12 +69,9 @@ final class WorkerProtocol {
         static final Condition UNKNOWN = new Condition(List.of(), List.of());
     }
 
-    /**
-     * @param resources what the worker may be running; sent only until it has a lease and has joined
-     * @param token see {@link NameOwners}; empty from version 0.2.0
-     */
+    /** @param resources what the worker may be running; sent only until it has a lease and has joined */
     record Heartbeat(
-            Incarnation incarnation, int level, List<ResourceId> resources, Condition condition, String token) {
+            Incarnation incarnation, int level, List<ResourceId> resources, Condition condition, MachineToken token) {
         byte[] encode() {
             return bytes(out -> {
                 out.writeUTF(incarnation.toString());
@@ -81,7 +79,7 @@ final class WorkerProtocol {
                 writeList(out, resources.stream().map(ResourceId::value).toList());
                 writeList(out, condition.keys());
                 writeList(out, condition.lostAddresses());
-                out.writeUTF(token);
+                out.writeUTF(token.secret());
             });
         }
 
@@ -94,7 +92,7 @@ final class WorkerProtocol {
                             ? List.of()
                             : readList(in).stream().map(ResourceId::new).toList(),
                     in.available() == 0 ? Condition.UNKNOWN : new Condition(readList(in), readList(in)),
-                    in.available() == 0 ? "" : in.readUTF());
+                    new MachineToken(in.available() == 0 ? "" : in.readUTF()));
         }
     }
 

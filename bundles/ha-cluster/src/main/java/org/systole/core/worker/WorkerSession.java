@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.membership.MachineToken;
 import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
@@ -56,7 +56,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
     private static final Logger LOG = LoggerFactory.getLogger(WorkerSession.class);
 
     private final Supplier<KeyRing> keys;
-    private final String token = UUID.randomUUID().toString();
+    private final MachineToken token;
     private final LogFollower follower;
     private final List<String> configured;
     private final VoterNetworks networks;
@@ -78,7 +78,13 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
     private long warnAtNanos;
 
     /** The last argument is called if the voters' log no longer continues what this worker has applied. */
-    public WorkerSession(NodeSettings settings, Incarnation incarnation, Supplier<KeyRing> keys, Runnable diverged) {
+    public WorkerSession(
+            NodeSettings settings,
+            Incarnation incarnation,
+            MachineToken token,
+            Supplier<KeyRing> keys,
+            Runnable diverged) {
+        this.token = token;
         this.settings = settings;
         this.incarnation = incarnation;
         this.keys = keys;
@@ -121,7 +127,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
         }
 
         @Override
-        public String token() {
+        public MachineToken token() {
             return token;
         }
 

@@ -42,6 +42,33 @@ class IncarnationSourceTest {
         assertThat(copy).isNotEqualTo(original).isEqualTo(uuidOn("copy"));
     }
 
+    private MachineToken tokenOn(String machine, String var) throws IOException {
+        IncarnationSource source =
+                new IncarnationSource(directory.resolve(var), Path.of("/proc"), directory.resolve(machine));
+        source.deriveFromMachine();
+        return source.token(source.next());
+    }
+
+    @Test
+    void theTokenBelongsToTheMachineAndNotToItsDisk() throws IOException {
+        firmware("original", DMI, "4c4c4544-0001\n");
+        firmware("copy", DMI, "4c4c4544-0002\n");
+        MachineToken token = tokenOn("original", "var");
+
+        assertThat(tokenOn("original", "empty")).isEqualTo(token);
+        assertThat(tokenOn("copy", "var")).isNotEqualTo(token);
+    }
+
+    @Test
+    void theTokenOutlastsANewNetworkCard() throws IOException {
+        firmware("original", DMI, "4c4c4544-0001\n");
+        MachineToken token = tokenOn("original", "var");
+        firmware("original", "class/net/eth0/type", "1");
+        firmware("original", "class/net/eth0/address", "02:00:00:00:00:01");
+
+        assertThat(tokenOn("original", "var")).isEqualTo(token).isNotEqualTo(tokenOn("original", "empty"));
+    }
+
     @Test
     void aDirectoryWithoutARecordedMachineKeepsItsUuid() throws IOException {
         String before = uuidOn("no-firmware");

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,6 +34,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.TestPorts;
+import org.systole.core.membership.MachineToken;
 import org.systole.core.membership.Membership;
 import org.systole.core.membership.OutsiderWatch;
 import org.systole.core.model.Incarnation;
@@ -62,6 +64,8 @@ class WorkerSessionTest
     private static final NodeId VOTER = new NodeId("voter");
     private static final NodeId WORKER = new NodeId("worker");
     private static final Incarnation INCARNATION = new Incarnation("uuid", "boot", 1);
+    private static final Incarnation REBOOTED = new Incarnation("uuid", "another-boot", 2);
+    private static final MachineToken TOKEN = new MachineToken("secret");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final int port = TestPorts.next();
@@ -119,7 +123,7 @@ class WorkerSessionTest
                 1));
         NodeSettings settings = settings(name, key, voterPort);
         workerKeys = workerKeys == null ? settings.keys() : workerKeys;
-        session = new WorkerSession(settings, INCARNATION, () -> workerKeys, () -> diverged.set(true));
+        session = new WorkerSession(settings, INCARNATION, TOKEN, () -> workerKeys, () -> diverged.set(true));
         session.answerWith((from, request) -> CompletableFuture.completedFuture(request));
         session.start(this, this);
     }
@@ -264,13 +268,73 @@ class WorkerSessionTest
     @Test
     void theWorkersKeyCannotTakeTheNameOfAConnectedWorker() throws BadSettings {
         startWithWorkersKey();
-        Incarnation later = new Incarnation(INCARNATION.uuid(), "another-boot", 2);
-        try (WorkerSession second = new WorkerSession(settings(WORKER, "unused"), later, () -> workerKeys, () -> {})) {
-            second.start(this, this);
-            await().untilAsserted(() ->
-                    assertThat(second.problems()).singleElement().asString().contains("another process is connected"));
+        try (WorkerSession second = claimName(REBOOTED, new MachineToken("guess"))) {
+            awaitRefusal(second, "another machine is connected");
             assertThat(gateway.membership().view().members()).containsEntry(WORKER, INCARNATION);
         }
+    }
+
+    private WorkerSession claimName(Incarnation incarnation, MachineToken token) {
+        WorkerSession claimant =
+                new WorkerSession(settings(WORKER, "unused"), incarnation, token, () -> workerKeys, () -> {});
+        claimant.start(this, this);
+        return claimant;
+    }
+
+    private static void awaitRefusal(WorkerSession claimant, String text) {
+        await().untilAsserted(() ->
+                assertThat(claimant.problems()).singleElement().asString().contains(text));
+    }
+
+    private void join() {
+        commit(new Entry.Barrier(1, VOTER, 1));
+        commit(new Entry.Joined(1, WORKER, INCARNATION, 1));
+        commit(new Entry.Agents(WORKER, INCARNATION, new TreeSet<>(List.of(TOKEN.word(INCARNATION))), 1));
+        awaitSameState();
+    }
+
+    /** After a power cut, the voter's end of the old connection stays open. */
+    @Test
+    void aRebootedMachineGetsItsNameWhileTheOldLeaseLasts() throws BadSettings {
+        startWithWorkersKey();
+        join();
+        gateway.setDeadtime(Duration.ofHours(1));
+        session.suspend();
+        try (WorkerSession second = claimName(REBOOTED, TOKEN)) {
+            await().until(() ->
+                    REBOOTED.equals(gateway.membership().view().members().get(WORKER)));
+            await().until(() -> second.view().members().containsKey(VOTER));
+        }
+    }
+
+    /** The same incarnation could report a stop, and a new boot would prove that everything has stopped. */
+    @ParameterizedTest
+    @ValueSource(strings = {"uuid/boot/1", "uuid/another-boot/2", "another-uuid/another-boot/1"})
+    void theNameOfADisconnectedWorkerIsFreeOnlyWhenThatIsDown(String claimed) throws BadSettings {
+        startWithWorkersKey();
+        join();
+        session.close();
+        await().until(() -> !gateway.membership().view().members().containsKey(WORKER));
+        try (WorkerSession second = claimName(Incarnation.parse(claimed), new MachineToken("guess"))) {
+            awaitRefusal(second, "another machine has joined as worker");
+            assertThat(gateway.membership().view().members()).containsOnlyKeys(VOTER);
+
+            commit(new Entry.Lost(1, WORKER, Optional.of(INCARNATION), "is absent", 2));
+            commit(new Entry.ConfirmDown(WORKER, "root", 2));
+            await().until(() -> gateway.membership().view().members().containsKey(WORKER));
+        }
+    }
+
+    @Test
+    void aSessionEndsWhenAnotherMachineHasJoinedThroughAnotherVoter() throws BadSettings {
+        startWithWorkersKey();
+        gateway.filterWith((worker, state, request, forward) -> forward.apply(request));
+        await().until(() -> session.view().members().containsKey(VOTER));
+        commit(new Entry.Barrier(1, VOTER, 1));
+        commit(new Entry.Joined(1, WORKER, INCARNATION, 1));
+        String word = new MachineToken("other").word(INCARNATION);
+        commit(new Entry.Agents(WORKER, INCARNATION, new TreeSet<>(List.of(word)), 1));
+        assertThatThrownBy(session.ask(VOTER, new byte[1], TIMEOUT)::join).hasMessageContaining("another machine");
     }
 
     @Test

@@ -231,7 +231,7 @@ final class ControllerRuntime {
     }
 
     private synchronized void publishCapabilities() {
-        tell(new Event.AgentsChanged(capabilities.words(witness, link.incarnation(), updated)));
+        tell(new Event.AgentsChanged(capabilities.words(witness, link, updated)));
     }
 
     NodeSnapshot now() {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.systole.core.executor.ActivityFiles;
 import org.systole.core.membership.IncarnationSource;
+import org.systole.core.membership.MachineToken;
 import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.ProblemCode;
@@ -28,6 +29,7 @@ import org.systole.core.worker.WorkerSession;
 final class WorkerLink implements ClusterLink {
     private final NodeSettings settings;
     private final IncarnationSource incarnations;
+    private final MachineToken token;
     private final WorkerSession session;
     private volatile KeyRing keys;
     private volatile List<String> keyProblems = List.of();
@@ -38,9 +40,12 @@ final class WorkerLink implements ClusterLink {
         this.keys = settings.keys();
         this.incarnations = new IncarnationSource(settings.base().resolve("var"));
         incarnations.deriveFromMachine();
+        Incarnation first = incarnations.next();
+        this.token = incarnations.token(first);
         this.session = new WorkerSession(
                 settings,
-                incarnations.next(),
+                first,
+                token,
                 () -> keys,
                 () -> restart.accept(
                         "the voters have another Raft log now; this worker must restart, and its resources keep running"));
@@ -87,6 +92,11 @@ final class WorkerLink implements ClusterLink {
     @Override
     public List<String> learnedNetworks() {
         return session.networkNames();
+    }
+
+    @Override
+    public List<String> capabilities() {
+        return List.of(token.word(incarnation()));
     }
 
     @Override

@@ -26,6 +26,7 @@ import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
 import org.systole.core.controller.NodeController;
 import org.systole.core.controller.PolicyBrain;
+import org.systole.core.membership.MachineToken;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.NodeRanges;
@@ -93,7 +94,12 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
         this.states = states;
         Incarnation incarnation =
                 new Incarnation(UUID.randomUUID().toString(), UUID.randomUUID().toString(), 1);
-        this.session = new WorkerSession(settings, incarnation, settings::keys, () -> failed("the log has diverged"));
+        this.session = new WorkerSession(
+                settings,
+                incarnation,
+                new MachineToken(incarnation.uuid()),
+                settings::keys,
+                () -> failed("the log has diverged"));
         this.dispatch = new Dispatch(self, session, session);
         this.settings = settings;
         this.controller = new NodeController(

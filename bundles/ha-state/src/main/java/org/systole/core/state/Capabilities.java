@@ -46,6 +46,9 @@ public record Capabilities(
     /** Prefix of {@code BOOT:ID}. */
     public static final String MAILBOX = "systole:mailbox:";
 
+    /** Prefix of {@code UUID:DIGEST}. */
+    public static final String TOKEN_DIGEST = "systole:token-digest:";
+
     static final String UNRECORDED = "systole:unrecorded:";
 
     /** Prefix of {@code CLAIM:RESOURCE}: the configuration may have that device or address under another ID. */
@@ -119,7 +122,7 @@ public record Capabilities(
         return boots.isEmpty() || (boot.isPresent() && boots.contains(boot.get()));
     }
 
-    /** The values of {@link #SBD}, {@link #MAILBOX} or {@link #UNRECORDED_CLAIM} for one boot or claim. */
+    /** The values of a prefix such as {@link #SBD} for one boot, machine or claim. */
     SortedSet<String> values(String prefix, String key) {
         return new TreeSet<>(values(words, prefix + key + ":"));
     }

@@ -144,6 +144,12 @@ public record NodeRecord(
                 .orElseGet(TreeSet::new);
     }
 
+    /** The digest of the secret by which the recorded machine identifies itself, if it is a worker that has one. */
+    public Optional<String> tokenDigest() {
+        return incarnation.flatMap(recorded -> capabilities.values(Capabilities.TOKEN_DIGEST, recorded.uuid()).stream()
+                .findFirst());
+    }
+
     /** What a sender may rely on. A live migration could arrive after the reset, before the node watches again. */
     public SortedSet<String> armedMailboxes() {
         SortedSet<String> armed = watchedBySbd();

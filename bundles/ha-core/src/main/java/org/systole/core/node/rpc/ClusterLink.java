@@ -39,6 +39,11 @@ public interface ClusterLink extends NodeServices.Service, AutoCloseable {
         return List.of();
     }
 
+    /** What this link adds to the words that the node publishes. */
+    default List<String> capabilities() {
+        return List.of();
+    }
+
     /** Whether this node has had its address on the first network. */
     default boolean hasFirstNetwork() {
         return true;
