@@ -52,6 +52,7 @@ final class WorkerFencingGuard {
     private final SortedSet<NodeId> held = new TreeSet<>();
 
     private final PowerReadings power;
+    private long lastOffMillis = Long.MIN_VALUE;
 
     WorkerFencingGuard(Knowledge known) {
         this.known = known;
@@ -63,6 +64,7 @@ final class WorkerFencingGuard {
         if (reading.off().isEmpty()) {
             power.request(held);
         } else {
+            lastOffMillis = known.nowMillis;
             evaluated = List.of();
         }
     }
@@ -130,7 +132,13 @@ final class WorkerFencingGuard {
                 hold(worker, "no reachable node could take over");
             } else if (lastHeldMillis.containsKey(worker)
                     && known.nowMillis - lastHeldMillis.get(worker) < WINDOW_SECONDS * 1000) {
-                hold(worker, "other nodes are just returning; fencing begins within " + WINDOW_SECONDS + " s");
+                boolean othersOff = lastOffMillis >= lastHeldMillis.get(worker);
+                hold(
+                        worker,
+                        (othersOff
+                                        ? "other workers were read as off, but these may still return"
+                                        : "other nodes are just returning")
+                                + "; fencing begins within " + WINDOW_SECONDS + " s");
             }
         }
     }

@@ -81,6 +81,15 @@ class WorkerFencingGuardTest {
     }
 
     @Test
+    void workersThatReadAsOffAreNotSaidToReturn() {
+        CoordinatedCluster cluster = unreachable(cluster(), 1, 3, 5, 7).runFor(2);
+        cluster.off.addAll(List.of(worker(1), worker(3)));
+        assertThat(cluster.runFor(10).confirmFencings().runFor(2).problems())
+                .anyMatch(problem ->
+                        problem.startsWith("the fencing of w[5,7] is suspended: other workers were read as off"));
+    }
+
+    @Test
     void aReadingDoesNotOutlastTheLoss() {
         CoordinatedCluster cluster = cluster();
         cluster.off.addAll(List.of(worker(1), worker(2)));
