@@ -84,6 +84,11 @@ public record CloneSet(ResourceId id, SortedMap<String, String> meta, Resource c
         return Text.truth(meta("notify", "false"), false);
     }
 
+    /** Whether the start or stop of an instance concerns the others by configuration, whatever their state is. */
+    public boolean hasCoupledInstances() {
+        return unique() || notifies() || min() > 1;
+    }
+
     private int number(String name, int otherwise, int least) {
         return Math.max(least, Score.of(meta(name, ""), otherwise));
     }

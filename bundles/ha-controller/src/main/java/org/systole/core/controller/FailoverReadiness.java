@@ -20,6 +20,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TargetChecks;
 import org.systole.core.state.TwoNodeMode;
+import org.systole.policy.Plan;
 
 /**
  * Whether the cluster would keep quorum and fence a node that failed now. It asks the controller's own decisions about
@@ -84,6 +85,11 @@ public final class FailoverReadiness {
     /** The feature level that all nodes support. */
     public int level() {
         return state.level();
+    }
+
+    /** The plan as the coordinator would execute it: a restart in place does not wait for a fencing. */
+    public Plan asExecuted(Plan plan) {
+        return HeldFencings.withoutNeedlessWaits(state, plan, node -> false);
     }
 
     public List<Problem> blockedResources() {

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.RestartInPlace;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
@@ -60,6 +61,11 @@ final class HeldFencings {
      * only through the stops that the fencing implies. A {@link RestartInPlace} does not wait either.
      */
     static Plan withoutNeedlessWaits(Knowledge known, Plan plan) {
+        return withoutNeedlessWaits(
+                known.state, plan, node -> reason(known, node).isPresent());
+    }
+
+    static Plan withoutNeedlessWaits(ClusterState state, Plan plan, Predicate<NodeId> isHeld) {
         SortedMap<Integer, NodeId> fencings = new TreeMap<>();
         for (Plan.Step step : plan.steps()) {
             if (step.action() instanceof Action.Fence fence && !fence.how().equals(Action.Fence.ON)) {
@@ -69,22 +75,20 @@ final class HeldFencings {
         if (fencings.isEmpty()) {
             return plan;
         }
-        List<NodeId> held = fencings.values().stream()
-                .filter(node -> reason(known, node).isPresent())
-                .toList();
+        List<NodeId> held = fencings.values().stream().filter(isHeld).toList();
         List<Plan.Step> steps = new ArrayList<>();
         for (Plan.Step step : plan.steps()) {
             SortedSet<Integer> after = new TreeSet<>(step.after());
-            after.removeIf(id -> fencings.containsKey(id) && isNeedless(known, step, fencings.get(id), held));
+            after.removeIf(id -> fencings.containsKey(id) && isNeedless(state, step, fencings.get(id), held));
             steps.add(new Plan.Step(step.id(), step.action(), after, step.inFlight(), step.blocked(), step.reason()));
         }
         return new Plan(steps, plan.placement(), plan.reasons(), plan.warnings());
     }
 
     /** The fencing of another node does not queue behind a held one either. */
-    private static boolean isNeedless(Knowledge known, Plan.Step step, NodeId fenced, List<NodeId> held) {
+    private static boolean isNeedless(ClusterState state, Plan.Step step, NodeId fenced, List<NodeId> held) {
         if (step.action() instanceof Action.ResourceAction start && start.operation() == Action.Operation.START) {
-            return held.contains(fenced) || RestartInPlace.ignores(known.state, start.resource(), start.node(), fenced);
+            return held.contains(fenced) || RestartInPlace.ignores(state, start.resource(), start.node(), fenced);
         }
         return step.action() instanceof Action.Fence && held.contains(fenced);
     }

@@ -1,6 +1,7 @@
 package org.systole.core.status;
 
 import java.lang.ref.SoftReference;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -19,6 +21,7 @@ import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Clone;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
+import org.systole.cib.view.CloneSet;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.policy.Action;
@@ -40,11 +43,16 @@ public final class PlacementForecast {
     /** By lost node: an unclean node whose fencing all its services would wait for. */
     private final Map<String, String> blockers = new TreeMap<>();
 
+    /** By lost worker: the clones whose instances would wait for its fencing on all nodes. */
+    private final Map<String, List<String>> waitingClones = new TreeMap<>();
+
+    private final UnaryOperator<Plan> asExecuted;
     private final ClusterReport report;
     private FailoverDomains domains;
     private List<Set<String>> groups;
 
-    PlacementForecast(Element cib, EvaluationTime time, ClusterReport report) {
+    PlacementForecast(Element cib, EvaluationTime time, ClusterReport report, UnaryOperator<Plan> asExecuted) {
+        this.asExecuted = asExecuted;
         this.report = report;
         this.input = new SnapshotInput(cib, true, time.instant(), time.zone());
     }
@@ -98,6 +106,11 @@ public final class PlacementForecast {
         return Optional.ofNullable(blockers.get(node));
     }
 
+    synchronized List<String> waitingClones(String node, boolean fenced) {
+        without(node, fenced);
+        return waitingClones.getOrDefault(node, List.of());
+    }
+
     /** Whether only the plan can tell what an unclean node blocks. Without fencing, it has no such waits. */
     synchronized boolean plansWaitsByScope() {
         Configuration configuration = parse(input).configuration();
@@ -118,13 +131,14 @@ public final class PlacementForecast {
         Element down = withNodesDown(AgentElections.withAssumedScores(input.cib(), report, lost), lost);
         Plan plan = plan(input.with(down));
         Set<String> stopped = stoppedDuringFencing(plan, report);
-        // What depends on a worker stops only after its fencing, unless that worker is in maintenance.
-        Set<Object> ofWorkers = new LinkedHashSet<>();
-        parse(input).configuration().nodes().stream()
+        // What depends on a worker stops only after its fencing.
+        Configuration configuration = parse(input).configuration();
+        List<String> workers = configuration.nodes().stream()
                 .filter(node -> node.worker() && lost.contains(node.id().value()))
-                .flatMap(node -> report.node(node.id().value()).stream())
-                .filter(node -> !node.maintenance())
-                .forEach(node -> ofWorkers.add(domains.ofNode(node.name())));
+                .map(node -> node.id().value())
+                .toList();
+        Set<Object> ofWorkers = new LinkedHashSet<>();
+        workers.forEach(worker -> ofWorkers.add(domains.ofNode(worker)));
         stopped.removeIf(id -> ofWorkers.contains(domains.ofResource(id)));
         if (fenced && !stopped.isEmpty()) {
             SortedMap<ResourceId, NodeId> returning = new TreeMap<>();
@@ -144,6 +158,31 @@ public final class PlacementForecast {
         after.execute(plan);
         store(lost, after);
         findBlockers(lost, plan);
+        if (fenced && !configuration.scopes().isEmpty()) {
+            findWaitingClones(workers, configuration);
+        }
+    }
+
+    /** Besides those with coupled instances: a clone whose instance or primary must move to another node. */
+    private void findWaitingClones(List<String> workers, Configuration configuration) {
+        Places before = new Places(report, Set.of());
+        for (Item item : workers.isEmpty() ? List.<Item>of() : report.resources()) {
+            if (configuration.resource(new ResourceId(item.id())).orElse(null) instanceof CloneSet clone) {
+                List<String> ids =
+                        item.instances().stream().map(Instance::id).distinct().toList();
+                Set<String> places = new TreeSet<>(before.of(ids, clone.promotable()));
+                workers.stream()
+                        .filter(worker -> cache.get(worker).containsKey(item.id()))
+                        .filter(worker -> clone.hasCoupledInstances()
+                                || (places.contains(worker)
+                                        && (clone.promotable()
+                                                || !places.containsAll(
+                                                        cache.get(worker).get(item.id())))))
+                        .forEach(worker -> waitingClones
+                                .computeIfAbsent(worker, any -> new ArrayList<>())
+                                .add(item.id()));
+            }
+        }
     }
 
     private void findBlockers(Set<String> lost, Plan plan) {
@@ -246,7 +285,7 @@ public final class PlacementForecast {
     }
 
     private Plan plan(SnapshotInput from) {
-        return new Scheduler().plan(parse(from));
+        return asExecuted.apply(new Scheduler().plan(parse(from)));
     }
 
     /** What depends on a lost voter's service stops at once. The plan after the fencing no longer finds it running. */

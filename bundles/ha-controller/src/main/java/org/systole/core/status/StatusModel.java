@@ -109,7 +109,9 @@ public final class StatusModel {
         this.input = input;
         this.report = report;
         this.live = input.readiness().map(Supplier::get);
-        this.placement = new PlacementForecast(input.cib(), input.time(), report);
+        this.placement = new PlacementForecast(
+                input.cib(), input.time(), report, plan -> live.map(readiness -> readiness.asExecuted(plan))
+                        .orElse(plan));
         this.acknowledgements = Acknowledgement.parse(
                 report.summary().options().getOrDefault(Acknowledgement.OPTION, ""),
                 input.time().instant());
@@ -298,6 +300,10 @@ public final class StatusModel {
                 .filter(item -> AgentElections.follow(item, Set.of(node)))
                 .map(item -> "; the agent of " + item.id() + " chooses the new primary")
                 .reduce(coverage.method(), String::concat);
+        List<String> waiting = runsResources(node) ? placement.waitingClones(node, isFenced(node)) : List.of();
+        if (!waiting.isEmpty()) {
+            method += "; until the fencing, no instance of " + String.join(" or ", waiting) + " starts on any node";
+        }
         return new Forecast(Optional.empty(), method, destinations, lost, failedChecks(destinations));
     }
 

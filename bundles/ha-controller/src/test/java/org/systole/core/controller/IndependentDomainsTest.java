@@ -3,6 +3,8 @@ package org.systole.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -10,11 +12,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.report.ClusterReport;
+import org.systole.core.model.Votes;
+import org.systole.core.state.CibRendering;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.status.StatusModel;
 import org.systole.policy.Plan;
+import org.systole.policy.state.ClusterReports;
 
 /** The pairs w1/w2 and w3/w4 each run a group of two, which needs the clone {@code net} on its node. */
 class IndependentDomainsTest {
     private static final String B_AFTER_A = "<rsc_order id='metadata' first='a' then='b'/>";
+    private static final String NOT_ON_NODE3 = "<rsc_location id='n' rsc='nets' node='node3' score='-INFINITY'/>";
+    private static final String NODE3_LAST = "<rsc_location id='n' rsc='nets'><rule id='r' score='100'>"
+            + "<expression id='e' attribute='#uname' operation='ne' value='node3'/></rule></rsc_location>";
 
     private static NodeId worker(int number) {
         return new NodeId("w" + number);
@@ -47,6 +59,7 @@ class IndependentDomainsTest {
                         + "</resources><constraints>" + constraints + "</constraints>")
                 .settle();
         IntStream.rangeClosed(1, 4).forEach(number -> cluster.joins(worker(number)));
+        cluster.attribute(Members.NODES.get(1), "master-net", "10");
         assertThat(cluster.runFor(10).running()).contains("a2 on w1", "b2 on w3");
         cluster.operations.clear();
         return cluster;
@@ -91,24 +104,103 @@ class IndependentDomainsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ordered=true", "globally-unique=true"})
+    @ValueSource(strings = {"notify=true", "clone-min=2", "globally-unique=true"})
     void nothingStopsForAMoveThatWaitsForAFencing(String cloneOption) {
         CoordinatedCluster cluster =
                 withThirdInStandby(cluster(cloneOption, "")).cutOff(worker(1));
         assertThat(cluster.attribute(worker(3), "standby", "off").runFor(5).operations)
+                .filteredOn(operation -> !operation.startsWith("notify"))
                 .containsExactly("reboot w1");
         assertThat(cluster.confirmFencings().running()).contains("a2 on w2", "b2 on w3");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ordered=true", "promotable=true", "clone-max=6"})
+    void anInstanceStartsAndStopsWhileAFencingIsOutstanding(String cloneOption) {
+        CoordinatedCluster cluster =
+                withThirdInStandby(cluster(cloneOption, NOT_ON_NODE3)).cutOff(worker(1));
+        assertThat(cluster.attribute(worker(3), "standby", "off").runFor(5).operations)
+                .containsSubsequence("start net on w3", "start b1 on w3", "start b2 on w3");
+        assertThat(cluster.attribute(worker(4), "standby", "on").runFor(5).operations)
+                .contains("stop net on w4");
+    }
+
     @Test
-    void aCloneWithFewerInstancesThanNodesWaitsForTheFencing() {
-        CoordinatedCluster cluster = withThirdInStandby(
-                cluster("clone-max=6", "<rsc_location id='n' rsc='nets' node='node3' score='-INFINITY'/>"));
+    void cloneMaxCountsTheInstanceOnAnUnfencedWorker() {
+        CoordinatedCluster cluster = cluster("clone-max=6", NODE3_LAST);
+        assertThat(cluster.running()).doesNotContain("net on node3");
+        assertThat(forecast(cluster, 1).method()).contains("until the fencing, no instance of nets starts");
+        assertThat(cluster.cutOff(worker(1)).runFor(5).operations).containsExactly("reboot w1");
+        assertThat(cluster.confirmFencings().running()).contains("net on node3");
+    }
+
+    @Test
+    void noInstanceStartsOrIsPromotedWhileThePrimaryIsNotFenced() {
+        CoordinatedCluster cluster = withThirdInStandby(cluster("promotable=true", "")
+                .attribute(worker(1), "master-net", "100")
+                .runFor(2));
+        assertThat(forecast(cluster, 1).method()).contains("no instance of nets starts");
+        assertThat(forecast(cluster, 4).method()).doesNotContain("nets");
         assertThat(cluster.cutOff(worker(1))
                         .attribute(worker(3), "standby", "off")
                         .runFor(5)
                         .operations)
                 .containsExactly("reboot w1");
+    }
+
+    @Test
+    void anOrderedCloneWaitsForAStartThatMayBeInProgressOnALostWorker() {
+        CoordinatedCluster cluster = withThirdInStandby(cluster("ordered=true", ""));
+        cluster.attribute(worker(2), "standby", "on").runFor(2).hanging.add(worker(2));
+        cluster.attribute(worker(2), "standby", "off").runFor(2).cutOff(worker(2));
+        assertThat(cluster.attribute(worker(3), "standby", "off").runFor(5).operations)
+                .doesNotContain("start net on w3");
+    }
+
+    /** The instance on node3 waits for the fencing of w1. */
+    @ParameterizedTest
+    @ValueSource(strings = {"notify=true", "clone-min=2"})
+    void aServiceThatNeedsNoNewInstanceFailsOver(String cloneOption) {
+        NodeId voter = Members.NODES.get(2);
+        CoordinatedCluster cluster =
+                cluster(cloneOption, "").attribute(voter, "standby", "on").runFor(2);
+        cluster.cutOff(worker(1)).attribute(voter, "standby", "off").runFor(2);
+        assertThat(forecast(cluster, 3).destinations()).containsEntry("b", List.of("w4"));
+
+        confirmDown(cluster.cutOff(worker(3)), 3);
+
+        assertThat(cluster.runFor(2).operations).contains("start b2 on w4").doesNotContain("start net on node3");
+    }
+
+    @Test
+    void theForecastNamesTheFencingForWhichANewInstanceWaits() {
+        CoordinatedCluster cluster = withThirdInStandby(cluster("notify=true", ""));
+        assertThat(forecast(cluster, 1).summary()).contains("until the fencing, no instance of nets starts");
+        assertThat(forecast(cluster(""), 1).summary()).doesNotContain("nets");
+
+        cluster.cutOff(worker(1)).attribute(worker(3), "standby", "off").runFor(2);
+
+        assertThat(forecast(cluster, 4).summary()).contains("not survived", "w1");
+        confirmDown(cluster.cutOff(worker(4)), 4);
+        assertThat(cluster.runFor(2).operations).doesNotContain("start b1 on w3");
+    }
+
+    private static void confirmDown(CoordinatedCluster cluster, int number) {
+        cluster.members.apply(new Entry.ConfirmDown(worker(number), "root", cluster.members.known.wallSeconds));
+    }
+
+    private static StatusModel.Forecast forecast(CoordinatedCluster cluster, int number) {
+        ClusterState state = cluster.state();
+        StatusModel.Input input = new StatusModel.Input(
+                CibRendering.cib(state, true),
+                state.evaluationTime(cluster.members.known.at()),
+                new Votes(3, 3),
+                List.of(),
+                new TreeMap<>(),
+                Optional.of(cluster::readiness));
+        ClusterReport.Surroundings surroundings = new ClusterReport.Surroundings("systole", "", agent -> "", List.of());
+        return new StatusModel(input, ClusterReports.of(input.cib(), surroundings, input.time()))
+                .ifLost(worker(number).value());
     }
 
     @Test
@@ -121,7 +213,7 @@ class IndependentDomainsTest {
     @Test
     void aDeferredMoveDoesNotBindTheResourceToItsTarget() {
         CoordinatedCluster cluster =
-                withThirdInStandby(cluster("ordered=true", "")).cutOff(worker(1));
+                withThirdInStandby(cluster("notify=true", "")).cutOff(worker(1));
         cluster.attribute(worker(3), "standby", "off").runFor(2);
         Plan plan = new PlanMaker(new PolicyBrain())
                 .make(new PlanRequest(
@@ -144,6 +236,36 @@ class IndependentDomainsTest {
         assertThat(cluster(B_AFTER_A).cutOff(worker(1)).confirmFencings().operations)
                 .containsSubsequence("reboot w1", "stop b2 on w3", "stop b1 on w3", "start b1 on w3")
                 .containsSubsequence("start a2 on w2", "start b1 on w3", "start b2 on w3");
+    }
+
+    @Test
+    void aDependentServiceRestartsInPlaceWhileItsPartnerIsNotFenced() {
+        CoordinatedCluster cluster = cluster(B_AFTER_A).cutOff(worker(4));
+        assertThat(forecast(cluster, 1).survived()).isTrue();
+
+        confirmDown(cluster.cutOff(worker(1)), 1);
+
+        assertThat(cluster.runFor(5).operations)
+                .containsSubsequence("stop b2 on w3", "stop b1 on w3", "start a2 on w2", "start b2 on w3");
+    }
+
+    @Test
+    void aSlowStopDoesNotCancelTheRestOfTheRestart() {
+        CoordinatedCluster cluster = cluster(B_AFTER_A).cutOff(worker(1));
+        cluster.delayed.add("stop");
+        cluster.confirmFencings().runFor(2).delayed.clear();
+        assertThat(cluster.runFor(2).operations)
+                .containsSubsequence("stop b1 on w3", "start b1 on w3", "start b2 on w3");
+    }
+
+    @Test
+    void aServiceThatDependsOnALostWorkerInMaintenanceRunsUntilTheFencing() {
+        CoordinatedCluster cluster =
+                cluster(B_AFTER_A).attribute(worker(1), "maintenance", "true").runFor(2);
+        assertThat(forecast(cluster, 1).survived()).isTrue();
+        assertThat(cluster.cutOff(worker(1)).runFor(5).operations).containsExactly("reboot w1");
+        assertThat(cluster.confirmFencings().operations)
+                .containsSubsequence("stop b2 on w3", "stop b1 on w3", "start a2 on w2", "start b2 on w3");
     }
 
     @Test

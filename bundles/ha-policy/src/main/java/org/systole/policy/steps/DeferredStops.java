@@ -8,9 +8,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import org.systole.api.model.NodeId;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 import org.systole.policy.state.NodeStatus;
@@ -26,7 +28,10 @@ final class DeferredStops {
     private final List<List<Integer>> followers = new ArrayList<>();
     private final BitSet deferrable = new BitSet();
 
-    private DeferredStops(List<Plan.Step> steps, Map<ResourceActions, Steps> byWork) {
+    /** By unclean node: the stops for want of an unmanaged resource there, which has no stop in the plan. */
+    private final Map<NodeId, BitSet> afterUnmanaged = new TreeMap<>();
+
+    private DeferredStops(List<Plan.Step> steps, Map<ResourceActions, Steps> byWork, List<Ordering> orders) {
         this.steps = steps;
         steps.forEach(step -> followers.add(new ArrayList<>()));
         steps.forEach(
@@ -38,14 +43,26 @@ final class DeferredStops {
             }
         });
         deferrable.and(select(deferrable, step -> !step.inFlight()));
+        for (Ordering order : orders) {
+            if (order.mandatory() && !(order.then().startable && order.then().promotable)) {
+                order.first().stream()
+                        .filter(ResourceActions::lost)
+                        .flatMap(first -> first.places.stream())
+                        .map(place -> afterUnmanaged.computeIfAbsent(place.id(), node -> new BitSet()))
+                        .forEach(stops -> byWork.get(order.then())
+                                .of(order.thenAct().opposite())
+                                .forEach(stops::set));
+            }
+        }
     }
 
     /** The same steps with the additional waits. */
-    static List<Plan.Step> apply(List<Plan.Step> steps, Map<ResourceActions, Steps> byWork, NodeStatuses health) {
+    static List<Plan.Step> apply(
+            List<Plan.Step> steps, Map<ResourceActions, Steps> byWork, List<Ordering> orders, NodeStatuses health) {
         if (byWork.keySet().stream().noneMatch(work -> work.mayKeepRunning)) {
             return steps;
         }
-        DeferredStops graph = new DeferredStops(steps, byWork);
+        DeferredStops graph = new DeferredStops(steps, byWork, orders);
         List<Plan.Step> result = new ArrayList<>(steps);
         for (Plan.Step step : steps) {
             // A node that is still online is either declared lost at once, or no start waits for it.
@@ -64,8 +81,11 @@ final class DeferredStops {
         start.set(fence);
         BitSet waiting = closure(start, followers::get);
         boolean worker = target.report().node().worker();
-        BitSet deferred =
-                prerequisites(select(waiting, step -> activates(step) || (worker && isImplied(step, target))));
+        BitSet goals = select(waiting, step -> activates(step) || (worker && isImplied(step, target)));
+        if (worker) {
+            goals.or(afterUnmanaged.getOrDefault(target.id(), new BitSet()));
+        }
+        BitSet deferred = prerequisites(goals);
         deferred.and(deferrable);
         deferred.andNot(waiting);
         if (!deferred.isEmpty()) {

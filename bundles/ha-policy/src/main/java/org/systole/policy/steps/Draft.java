@@ -2,11 +2,15 @@ package org.systole.policy.steps;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -15,6 +19,7 @@ final class Draft {
     private final List<Action> actions = new ArrayList<>();
     private final List<SortedSet<Integer>> after = new ArrayList<>();
     private final List<SortedSet<Integer>> rather = new ArrayList<>();
+    private final Map<Integer, SortedSet<Integer>> waivable = new TreeMap<>();
     private final List<Boolean> inFlight = new ArrayList<>();
     private final List<BlockReason> blocked = new ArrayList<>();
     private final List<String> reasons = new ArrayList<>();
@@ -81,8 +86,36 @@ final class Draft {
         }
     }
 
+    /** Drops an order between the two steps if the first turns out to wait for a fencing. */
+    void waiveDuringFencing(int first, int then) {
+        waivable.computeIfAbsent(then, step -> new TreeSet<>()).add(first);
+    }
+
+    private void waive() {
+        List<List<Integer>> then = followers();
+        BitSet waiting = new BitSet();
+        Deque<Integer> open = new ArrayDeque<>();
+        IntStream.range(0, actions.size())
+                .filter(step -> actions.get(step) instanceof Action.Fence fence && fence.cuts())
+                .forEach(open::add);
+        while (!open.isEmpty()) {
+            int first = open.remove();
+            for (int next : then.get(first)) {
+                if (waivable.containsKey(next) && waivable.get(next).contains(first)) {
+                    after.get(next).remove(first);
+                } else if (!waiting.get(next)) {
+                    waiting.set(next);
+                    open.add(next);
+                }
+            }
+        }
+    }
+
     List<Plan.Step> steps() {
         wish();
+        if (!waivable.isEmpty()) {
+            waive();
+        }
         List<Plan.Step> steps = new ArrayList<>();
         for (int i = 0; i < actions.size(); i++) {
             steps.add(new Plan.Step(

@@ -45,6 +45,20 @@ record Ordering(
         return inGroup ? first.get(0).toString() : object;
     }
 
+    /** Whether the second must start again with this one of the first, which has no act to undo. */
+    boolean renewsWith(ResourceActions work) {
+        if (!mandatory() || !symmetrical || !firstAct.up() || !thenAct.up() || !work.renews(firstAct)) {
+            return false;
+        }
+        boolean near = work.assignment.assigned()
+                && then.places.stream()
+                        .anyMatch(
+                                place -> place.index() == work.assignment.node().index());
+        return !work.wants(firstAct.opposite())
+                && !then.migrates()
+                && (renewal == Renewal.ALWAYS || (renewal == Renewal.NEARBY && near));
+    }
+
     boolean mandatory() {
         return kind == Order.Kind.MANDATORY;
     }

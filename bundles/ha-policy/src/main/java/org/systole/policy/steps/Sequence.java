@@ -8,6 +8,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Colocation;
 import org.systole.cib.view.RemoteNode;
 import org.systole.cib.view.Score;
+import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.state.Instances;
@@ -21,6 +22,7 @@ public final class Sequence {
     private final NodeStatuses health;
     private final Decisions decisions;
     private final Draft draft;
+    private final boolean hasWorkers;
     private final Map<ResourceActions, Steps> byWork = new LinkedHashMap<>();
 
     private Sequence(ClusterSnapshot snapshot, Instances instances, NodeStatuses health, Decisions decisions) {
@@ -29,6 +31,8 @@ public final class Sequence {
         this.health = health;
         this.decisions = decisions;
         this.draft = new Draft();
+        this.hasWorkers = snapshot.origin().scopesFencing()
+                && health.nodes().stream().anyMatch(node -> node.report().node().worker());
     }
 
     public static List<Plan.Step> of(
@@ -51,7 +55,7 @@ public final class Sequence {
         new NodeSteps(snapshot, health, draft).add(byWork, fences.all().values());
         fences.guests(byWork);
         new RemoteOrder(health, draft, decisions, byWork).apply();
-        return DeferredStops.apply(draft.steps(), byWork, health);
+        return DeferredStops.apply(draft.steps(), byWork, decisions.relations().all(), health);
     }
 
     private CloneNotifications brackets(Probes probes, Fences fences) {
@@ -85,6 +89,7 @@ public final class Sequence {
 
     private void relate(Ordering relation, IndependentClones clones) {
         Steps then = byWork.get(relation.then());
+        boolean waivable = !then.starts.isEmpty() && clones.suffices(relation);
         for (ResourceActions work : relation.first()) {
             Steps first = byWork.get(work);
             if (first.none() && then.none()) {
@@ -96,6 +101,12 @@ public final class Sequence {
                     || work.wants(relation.firstAct());
             for (int f : counts ? first.of(relation.firstAct()) : List.<Integer>of()) {
                 then.of(relation.thenAct()).forEach(t -> tie(relation, f, t));
+                if (waivable) {
+                    then.starts.forEach(t -> draft.waiveDuringFencing(f, t));
+                }
+            }
+            if (hasWorkers && relation.renewsWith(work)) {
+                stopBeforeRenewal(then.of(relation.thenAct().opposite()), first.of(relation.firstAct()));
             }
             Moving.order(draft, relation, first, then, counts);
             if (relation.symmetrical() && !Moving.passes(relation, first, then)) {
@@ -109,6 +120,16 @@ public final class Sequence {
                 }
             }
         }
+    }
+
+    /**
+     * What depends on a lost worker's resource stops only after the fencing, when that resource has no stop left to
+     * order it by. Once the resource has started again, no plan would know that the restart is still due.
+     */
+    private void stopBeforeRenewal(List<Integer> stops, List<Integer> starts) {
+        stops.stream()
+                .filter(stop -> draft.action(stop) instanceof Action.ResourceAction)
+                .forEach(stop -> starts.forEach(start -> draft.orderOptional(stop, start)));
     }
 
     /** An optional order counts as long as both can be done (Pacemaker Explained, "Optional Ordering"). */

@@ -44,6 +44,7 @@ final class WholeTies {
             RuntimeResource whole = order.first().get(0);
             if (!(order.neighbours() && underWay(whole, order.firstAct()))) {
                 tie(brackets.of(whole).ends(order.firstAct()), then.begins(order.thenAct()), binding);
+                waive(order, brackets.of(whole).ends(order.firstAct()), then);
                 if (sent(whole, order.firstAct()).isEmpty()) { // what is sent itself need only have arrived
                     tie(brackets.of(whole).ends(order.firstAct()), sent(order.then(), order.thenAct()), false);
                 }
@@ -71,6 +72,12 @@ final class WholeTies {
                         brackets.of(first).begins(order.firstAct().opposite()),
                         binding);
             }
+        }
+    }
+
+    private void waive(WholeOrder order, List<Integer> ends, PseudoActionPair then) {
+        if (!ends.isEmpty() && independent.suffices(order)) {
+            ends.forEach(end -> then.begins(Act.START).forEach(begin -> draft.waiveDuringFencing(end, begin)));
         }
     }
 
@@ -145,6 +152,7 @@ final class WholeTies {
         int gate = gates.computeIfAbsent(order.gate(), g -> draft.add(new Action.Pseudo("", new ResourceId(g), "")));
         able.forEach(f -> draft.orderOptional(f, gate));
         tie(List.of(gate), begins, order.binding());
+        waive(order, List.of(gate), then);
     }
 
     /** Whether as many copies will run as {@code clone-min} asks for. */
