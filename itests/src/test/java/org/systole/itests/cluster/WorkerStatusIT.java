@@ -58,14 +58,25 @@ class WorkerStatusIT {
         }
     }
 
-    private void secondNetworkFails() {
+    private void secondNetworkFails() throws IOException {
+        cluster.require(
+                "node3",
+                "printf '#!/bin/sh\\necho \"$SYSTOLE_EVENT_KIND $SYSTOLE_EVENT_NODE\" >> /var/tmp/events\\n'"
+                        + " > /etc/systole/record; chmod 700 /etc/systole/record");
+        cluster.configure(
+                "alerts",
+                "<alert id='record' path='command'><instance_attributes id='r'>"
+                        + "<nvpair id='r-p' name='program' value='/etc/systole/record'/></instance_attributes></alert>");
         LinkCuts links = new LinkCuts(cluster.bed());
         links.matching(LinkCuts.onNetwork(1), (from, to) -> from == 2 || to == 2);
         expect("network", "has lost the connection between node3 and node2; another network still connects them");
         awaitLog("node2", "SY-1104");
         awaitOutput("node2", "corosync-cfgtool -s | sed -n '/LINK ID 1/,$p'", "disconnected");
         awaitOutput("node2", "curl -s 127.0.0.1:9664/metrics", "systole_networks_lost{node=\"node3\"} 1");
+        awaitOutput("node3", "cat /var/tmp/events", "network.lost node2");
         links.matching("", (from, to) -> false);
+        awaitOutput("node3", "cat /var/tmp/events", "network.back node2");
+        cluster.configure("alerts", "");
         expectRepaired();
     }
 

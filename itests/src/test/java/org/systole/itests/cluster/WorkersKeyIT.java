@@ -51,11 +51,13 @@ class WorkersKeyIT {
             cluster = started;
             configure();
             agentsWork();
+            aWaitSeesWhatWasDoneOnAnotherNode();
             changesAreRefused();
             aVotersPluginArrives();
             secretsOutsideTheScopeNeverArrive();
             aResourceThatLeavesTheScopeStopsWithItsSecrets();
             aRotationStopsNothing();
+            aRebootWithinDeadtimeIsNoLoss();
         }
     }
 
@@ -150,6 +152,15 @@ class WorkersKeyIT {
         assertThat(cluster.require("node1", "cibadmin -Q")).contains("db_REPL_INFO", "LATEST", "follower");
     }
 
+    /** Another node's attribute does not concern the worker, so it would arrive only with the next batch. */
+    private void aWaitSeesWhatWasDoneOnAnotherNode() {
+        for (int round = 0; round < 3; round++) {
+            cluster.require("node1", "crm_attribute -l reboot -n round -v " + round);
+            assertThat(cluster.require("node2", "systole wait >&2 && crm_attribute -l reboot -N node1 -n round -G"))
+                    .contains("value=" + round);
+        }
+    }
+
     private void changesAreRefused() throws IOException {
         Files.copy(
                 new PlugInBuilder(cluster.bed().directory().resolve("flag")).flag(),
@@ -164,6 +175,8 @@ class WorkersKeyIT {
                 "cibsecret get other token",
                 "systole plugin install /var/tmp/flag.jar",
                 "systole worker add node9",
+                "systole user list",
+                "crm_resource --force-check -r other",
                 "systole backup /var/tmp/backup")) {
             assertThat(cluster.run("node2", "! " + command + " 2>&1 && echo failed")
                             .text())
@@ -192,13 +205,25 @@ class WorkersKeyIT {
         assertThat(cluster.require("node3", search)).contains("hidden-plain", "hidden-recipient", key);
         assertThat(cluster.require("node2", search).lines()).containsExactly("violet");
         assertThat(cluster.require("node3", "systole user list")).contains("ana");
-        assertThat(cluster.run("node2", "systole user list").text()).doesNotContainPattern("\\bana\\b");
+        cluster.require("node2", "crm_resource --force-check -r mine");
     }
 
     private void aResourceThatLeavesTheScopeStopsWithItsSecrets() {
         cluster.require("node1", "cibadmin --modify --xml-text \"<rsc_location id='mine-node2' node='node3'/>\"");
         awaitOutput("node2", "cat /var/tmp/calls", "stop mine violet indigo");
         awaitOutput("node2", "cibsecret get mine token 2>&1", DENIED);
+    }
+
+    /** A worker that boots from an image has no stored token. */
+    private void aRebootWithinDeadtimeIsNoLoss() {
+        cluster.require("node1", "systole timings keepalive=2s deadtime=120s");
+        cluster.require("node2", "rm /var/tmp/db.state /var/tmp/calls " + BASE + "/var/node-token");
+        cluster.cutPower("node2");
+        cluster.restorePower("node2");
+        await().atMost(Duration.ofSeconds(90))
+                .pollInterval(Duration.ofSeconds(1))
+                .ignoreException(BedException.class)
+                .until(() -> cluster.run("node2", "cat /var/tmp/calls").text().contains("start db"));
     }
 
     private void aRotationStopsNothing() throws IOException {

@@ -69,6 +69,14 @@ public interface ClusterAccess {
         return all;
     }
 
+    /**
+     * Completes with true when this node shows all that the coordinator shows now. It completes with false if the
+     * coordinator cannot be asked, and after the timeout.
+     */
+    default CompletableFuture<Boolean> catchUp(Duration timeout) {
+        return CompletableFuture.completedFuture(false);
+    }
+
     /** The answer that {@link #submit} would give, with the agents' warnings. Changes nothing, and never fails. */
     default CompletableFuture<Answer> dryRun(Verb verb) {
         return CompletableFuture.completedFuture(new Answer.Done(""));
@@ -92,6 +100,11 @@ public interface ClusterAccess {
     /** The value kept for a parameter that the configuration only refers to. */
     default Optional<String> secret(ResourceId resource, String name) {
         return Optional.empty();
+    }
+
+    /** Whether the node that answers lacks the user accounts, and the secrets outside its scope. */
+    default boolean hasOnlyWorkersKey() {
+        return false;
     }
 
     /** Who comes in by a password. */

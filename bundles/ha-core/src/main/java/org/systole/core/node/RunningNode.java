@@ -183,6 +183,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         OwnChanges own = runtime.ownChanges();
         services.onRequest(Dispatch.VERB, (from, body) -> asked.ask(VerbCodec.verb(body))
                 .thenApply(a -> VerbCodec.encode(a, own.shown().index())));
+        services.onQuery(Dispatch.INDEX, body -> LeaderRequests.encodeIndex(own));
         return new LeaderRequests(settings.self(), this::now, dispatch, own, asked::ask);
     }
 
@@ -268,6 +269,16 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     }
 
     @Override
+    public CompletableFuture<Boolean> catchUp(Duration timeout) {
+        return requests.catchUp(timeout);
+    }
+
+    @Override
+    public boolean hasOnlyWorkersKey() {
+        return link.keys().filter(KeyRing::isForWorkers).isPresent();
+    }
+
+    @Override
     public boolean storesSecretsWithChanges() {
         return now().state().level() >= LogLevel.SECRETS_WITH_CHANGES;
     }
@@ -275,8 +286,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     @Override
     public Optional<String> secret(ResourceId resource, String name) {
         Optional<String> value = now().state().secrets().value(resource, name);
-        if (value.equals(Optional.of(Secrets.STARS))
-                && link.keys().filter(KeyRing::isForWorkers).isPresent()) {
+        if (value.equals(Optional.of(Secrets.STARS)) && hasOnlyWorkersKey()) {
             throw new NotAllowed("permission denied: this node has only the workers' key, and is not in the scope of "
                     + resource + ". Run the command on a voter.");
         }
@@ -290,7 +300,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public Optional<Element> backup() {
-        if (link.keys().filter(KeyRing::isForWorkers).isPresent()) {
+        if (hasOnlyWorkersKey()) {
             throw new NotAllowed(
                     "permission denied: this node has only the workers' key, and lacks the secrets and users"
                             + " that a backup needs. Run the command on a voter.");
@@ -336,7 +346,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public LocalAgents agents() {
-        return new NodeAgents(plugIns.runner(), this::now, new Requester(this::submit));
+        return new NodeAgents(plugIns.runner(), this::now, new Requester(this::submit), hasOnlyWorkersKey());
     }
 
     @Override

@@ -191,6 +191,16 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     }
 
     @Override
+    public CompletableFuture<Boolean> catchUp(Duration timeout) {
+        return running().catchUp(timeout);
+    }
+
+    @Override
+    public boolean hasOnlyWorkersKey() {
+        return running().hasOnlyWorkersKey();
+    }
+
+    @Override
     public boolean storesSecretsWithChanges() {
         return running().storesSecretsWithChanges();
     }

@@ -31,6 +31,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.FencingOrder;
 import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
@@ -92,7 +93,7 @@ class WorkerRightsTest {
     void otherKindsOfMessageAreRefused() {
         for (int kind = Byte.MIN_VALUE; kind <= Byte.MAX_VALUE; kind++) {
             byte refused = (byte) kind;
-            if ("EVHTx".indexOf(kind) < 0) {
+            if ("EVHTZx".indexOf(kind) < 0) {
                 assertThatIOException().isThrownBy(() -> ask(refused, ("F" + "0".repeat(68)).getBytes(UTF_8)));
             }
         }
@@ -124,6 +125,27 @@ class WorkerRightsTest {
             assertThat(ask(Dispatch.ENTRY, EntryCodec.encode(entry))).contains("permission denied");
         }
         assertThat(forwarded).isEmpty();
+    }
+
+    /** The state machine accepts a result from any node, because the coordinator also ends abandoned attempts. */
+    @Test
+    void aWorkerCannotEndTheAttemptToFenceIt() throws IOException {
+        FencingOrder order = new FencingOrder(
+                WORKER, Optional.of(INCARNATION), "off", List.of("pdu"), OTHER, INCARNATION, 1000, "lost", "root", NOW);
+        long index = 1;
+        for (Entry entry : List.of(
+                new Entry.Barrier(1, OTHER, NOW),
+                new Entry.Joined(1, OTHER, INCARNATION, NOW),
+                new Entry.Joined(1, WORKER, INCARNATION, NOW),
+                new Entry.Lost(1, WORKER, Optional.of(INCARNATION), "is absent", NOW),
+                new Entry.FenceIntent(1, order))) {
+            state = Applier.apply(state, new Position(1, ++index), entry).state();
+        }
+        IntentId attempt = state.fencings().get(WORKER).id();
+        for (NodeId executor : List.of(WORKER, OTHER)) {
+            Entry result = new Entry.FenceResult(WORKER, attempt, executor, Fencing.Outcome.CONFIRMED, "", NOW);
+            assertThat(ask(Dispatch.ENTRY, EntryCodec.encode(result))).contains("permission denied");
+        }
     }
 
     @Test

@@ -187,6 +187,16 @@ public final class GuardedCluster implements ClusterAccess {
     }
 
     @Override
+    public CompletableFuture<Boolean> catchUp(Duration timeout) {
+        return cluster.catchUp(timeout);
+    }
+
+    @Override
+    public boolean hasOnlyWorkersKey() {
+        return cluster.hasOnlyWorkersKey();
+    }
+
+    @Override
     public boolean storesSecretsWithChanges() {
         return cluster.storesSecretsWithChanges();
     }

@@ -3,13 +3,12 @@ package org.systole.core.command.program;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.systole.api.model.ResourceId;
 import org.systole.cib.CibVersion;
-import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Primitive;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
@@ -27,11 +26,8 @@ import org.systole.core.state.NodeRecord;
 record CompletionWait(Session session) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(100);
 
-    /** A node that does not coordinate learns a moment later of a change that was made on another node. */
+    /** How long a node that could not ask the coordinator must find no action pending. */
     private static final Duration FOLLOWER_DELAY = Duration.ofMillis(300);
-
-    /** A worker receives what does not concern it in batches, up to 1.5 s late: see {@code worker.LogFeed}. */
-    private static final Duration WORKER_DELAY = Duration.ofMillis(1800);
 
     private static final long MIN_PAUSE_MILLIS = 5;
     private static final long MAX_PAUSE_MILLIS = 100;
@@ -39,7 +35,7 @@ record CompletionWait(Session session) {
 
     /** {@code systole wait}. */
     static ExitCode untilIdle(Session session) throws Refusal, UsageError {
-        new CompletionWait(session).await(session.patience(DEFAULT_TIMEOUT), FOLLOWER_DELAY);
+        new CompletionWait(session).await(session.patience(DEFAULT_TIMEOUT), true);
         return ExitCode.OK;
     }
 
@@ -56,7 +52,7 @@ record CompletionWait(Session session) {
         }
         // Without a change of its own, as in crm_resource --wait, it may be waiting for one from another node.
         boolean changed = !CibVersion.of(before.cib()).equals(CibVersion.of(session.cib()));
-        await(timeout, changed ? Duration.ZERO : FOLLOWER_DELAY);
+        await(timeout, !changed);
         List<Problem> outages = outages(session.snapshot()).toList();
         List<String> known =
                 outages.isEmpty() ? List.of() : outages(before).map(Problem::id).toList();
@@ -85,23 +81,23 @@ record CompletionWait(Session session) {
 
     /** Waits after a change of this session. A node answers a change only when it shows the result. */
     void await(Duration timeout) throws Refusal {
-        await(timeout, Duration.ZERO);
+        await(timeout, false);
     }
 
-    /** @param followerDelay how long a node that is not the coordinator must find no action pending */
-    private void await(Duration timeout, Duration followerDelay) throws Refusal {
+    /** @param catchesUp whether a change may have been made on another node, which this one does not show yet */
+    private void await(Duration timeout, boolean catchesUp) throws Refusal {
         long begun = System.nanoTime();
         long end = begun + timeout.toNanos();
         long idleSince = begun;
-        long informed = followerDelay.isZero() || !isWorker(session.snapshot())
-                ? begun
-                : begun + Math.min(WORKER_DELAY.toNanos(), timeout.toNanos());
+        CompletableFuture<Boolean> caughtUp =
+                catchesUp ? session.cluster().catchUp(timeout) : CompletableFuture.completedFuture(true);
         boolean showsProgress = !session.words().has("quiet") && isOnScreen();
         List<String> shown = List.of();
         Snapshot seen = null;
         boolean idle = false;
         while (true) {
             long lookBegun = System.nanoTime();
+            Optional<Boolean> current = Optional.ofNullable(caughtUp.getNow(null)); // before the snapshot is taken
             Snapshot now = session.snapshot();
             if (!now.equals(seen)) { // a plan costs more than a comparison
                 seen = now;
@@ -118,10 +114,9 @@ record CompletionWait(Session session) {
                 shown = steps;
             }
             long time = System.nanoTime();
-            if (!idle) {
+            if (!idle || current.isEmpty()) {
                 idleSince = time;
-            } else if (now.leadership().self()
-                    || (time - informed >= 0 && time - idleSince >= followerDelay.toNanos())) {
+            } else if (current.get() || now.leadership().self() || time - idleSince >= FOLLOWER_DELAY.toNanos()) {
                 return;
             }
             if (time - end >= 0) {
@@ -131,13 +126,6 @@ record CompletionWait(Session session) {
             }
             pause(System.nanoTime() - begun, System.nanoTime() - lookBegun);
         }
-    }
-
-    private static boolean isWorker(Snapshot snapshot) {
-        return Configuration.of(snapshot.cib())
-                .primitive(new ResourceId(snapshot.self().value()))
-                .filter(Primitive::connection)
-                .isPresent();
     }
 
     /** Looks less often the longer the wait has lasted. In a large cluster, plans get a third of a core at most. */

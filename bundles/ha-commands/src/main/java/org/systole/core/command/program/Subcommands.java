@@ -286,10 +286,10 @@ final class Subcommands {
         add(change("online NODE", "end the standby of a node", OPERATOR), s -> NodeSubcommands.standby(s, false));
         add(
                 change(
-                        "drain [NODE]",
+                        "drain NODE",
                         "stop the resources of a node, and let it leave the cluster",
                         OPERATOR,
-                        Option.flag('a', "all", "all nodes: shut down the cluster")),
+                        Option.flag('a', "all", "instead of NODE: all nodes, which shuts down the cluster")),
                 NodeSubcommands::drain);
         RebootCommand.declare(this::add);
     }

@@ -16,6 +16,7 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Role;
+import org.systole.core.request.NotAllowed;
 import org.systole.core.request.Verb;
 import org.systole.support.InputLimit;
 
@@ -48,6 +49,10 @@ final class UserAccounts {
     }
 
     private static ExitCode list(Session session) {
+        if (session.cluster().hasOnlyWorkersKey()) {
+            throw new NotAllowed("permission denied: this node has only the workers' key, and lacks the user accounts."
+                    + " Run the command on a voter.");
+        }
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("USER", "ROLE"));
         session.cluster()

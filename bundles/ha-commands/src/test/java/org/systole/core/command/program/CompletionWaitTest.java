@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess.Snapshot;
@@ -56,18 +57,20 @@ class CompletionWaitTest {
     }
 
     @Test
-    void aWorkerWaitsForTheNextBatchOfChanges() {
-        Snapshot busy = onWorker(PlacementForecast.withNodeDown(HEALTHY, "node2"));
-        FakeCluster cluster = FakeCluster.of(HEALTHY).with(onWorker(HEALTHY));
-        CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(() -> cluster.with(busy));
-
-        assertThat(run(cluster, "systole", "wait", "--timeout=3")).isEqualTo(ExitCode.TIMEOUT);
+    void aWorkerThatIsBehindDoesNotCountAsIdle() {
+        FakeCluster cluster = FakeCluster.of(HEALTHY).with(onWorker(HEALTHY)).catchingUp(new CompletableFuture<>());
+        assertThat(run(cluster, "systole", "wait", "--timeout=2")).isEqualTo(ExitCode.TIMEOUT);
     }
 
-    @Test
-    void anIdleWorkerDoesNotTimeOutBeforeThatBatch() {
-        assertThat(run(FakeCluster.of(HEALTHY).with(onWorker(HEALTHY)), "systole", "wait", "--timeout=1"))
+    /** It is false under a coordinator of an earlier version. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aWorkerWaitsOnlyWhileActionsArePending(boolean caughtUp) {
+        FakeCluster cluster = FakeCluster.of(HEALTHY).catchingUp(CompletableFuture.completedFuture(caughtUp));
+        assertThat(run(cluster.with(onWorker(HEALTHY)), "systole", "wait", "--timeout=5"))
                 .isEqualTo(ExitCode.OK);
+        Snapshot busy = onWorker(PlacementForecast.withNodeDown(HEALTHY, "node2"));
+        assertThat(run(cluster.with(busy), "systole", "wait", "--timeout=1")).isEqualTo(ExitCode.TIMEOUT);
     }
 
     @Test

@@ -62,6 +62,7 @@ public final class FakeCluster implements ClusterAccess {
     private volatile ClusterUsers users = ClusterUsers.NONE;
     private SetAsideLogs setAside = SetAsideLogs.NONE;
     private boolean planning;
+    private CompletableFuture<Boolean> caughtUp = CompletableFuture.completedFuture(false);
     private LocalAgents agents = LocalAgents.NONE;
     private PlanRecords plans = PlanRecords.NONE;
     private NodeReports reports = NodeReports.NONE;
@@ -102,6 +103,16 @@ public final class FakeCluster implements ClusterAccess {
         } catch (IOException | Xml.Malformed e) {
             throw new IllegalStateException(resource, e);
         }
+    }
+
+    public FakeCluster catchingUp(CompletableFuture<Boolean> result) {
+        caughtUp = result;
+        return this;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> catchUp(Duration timeout) {
+        return caughtUp;
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Request;
+import org.systole.cib.verify.Secrets;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
 import org.systole.core.command.LocalAgents;
@@ -28,8 +29,11 @@ public final class NodeAgents implements LocalAgents {
     private final OperationRunner runner;
     private final Supplier<NodeSnapshot> now;
     private final Requester cluster;
+    private final boolean hasOnlyWorkersKey;
 
-    public NodeAgents(OperationRunner runner, Supplier<NodeSnapshot> now, Requester cluster) {
+    public NodeAgents(
+            OperationRunner runner, Supplier<NodeSnapshot> now, Requester cluster, boolean hasOnlyWorkersKey) {
+        this.hasOnlyWorkersKey = hasOnlyWorkersKey;
         this.runner = runner;
         this.now = now;
         this.cluster = cluster;
@@ -37,6 +41,14 @@ public final class NodeAgents implements LocalAgents {
 
     @Override
     public Outcome run(Call call) {
+        if (hasOnlyWorkersKey && request(call).parameters().containsValue(Secrets.STARS)) {
+            return new Outcome(
+                    End.REFUSED,
+                    0,
+                    "this node has only the workers' key, and lacks the secrets of " + call.resource()
+                            + " because it is not in its scope. Run the command on a node that may run the resource",
+                    "");
+        }
         return switch (call.operation()) {
             case START, PROMOTE -> activate(call);
             case STOP, DEMOTE -> lookedAt(call, ask(call));

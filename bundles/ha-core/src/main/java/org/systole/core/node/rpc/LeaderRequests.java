@@ -1,5 +1,6 @@
 package org.systole.core.node.rpc;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +56,22 @@ public final class LeaderRequests {
         TimeLimit.of(request.answer, timeout, request::timeOut);
         request.attempt();
         return isUnprotectedIncrement(verb) ? request.answer.thenApply(LeaderRequests::warned) : request.answer;
+    }
+
+    /** See {@link org.systole.core.command.ClusterAccess#catchUp}. A leader of version 0.2.0 cannot be asked. */
+    public CompletableFuture<Boolean> catchUp(Duration timeout) {
+        Optional<NodeId> leader = now.get().leadership().leader();
+        if (leader.isEmpty() || leader.get().equals(self)) {
+            return CompletableFuture.completedFuture(leader.isPresent());
+        }
+        return dispatch.ask(leader.get(), Dispatch.INDEX, new byte[0], OwnChanges.PATIENCE)
+                .thenCompose(index -> own.whenShown(ByteBuffer.wrap(index).getLong(), timeout))
+                .exceptionally(failure -> false);
+    }
+
+    /** The leader's side of {@link #catchUp}. */
+    public static byte[] encodeIndex(OwnChanges own) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(own.shown().index()).array();
     }
 
     private boolean isUnprotectedIncrement(Verb verb) {

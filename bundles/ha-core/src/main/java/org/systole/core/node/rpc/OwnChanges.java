@@ -53,14 +53,28 @@ public final class OwnChanges {
      * @param index how far the leader was when it answered; one of an earlier version does not say
      */
     CompletableFuture<Answer> whenShown(Verb verb, Shown before, Answer answer, OptionalLong index) {
-        Held one = new Held(until(verb, before, answer, index), answer, new CompletableFuture<>());
-        held.add(one);
-        one.given().whenComplete((said, failure) -> held.remove(one));
-        giveIfShown(one);
+        Held one = hold(until(verb, before, answer, index), answer);
         if (!one.given().isDone()) {
             TimeLimit.of(one.given(), patience, () -> one.given().complete(index.isPresent() ? late(answer) : answer));
         }
         return one.given();
+    }
+
+    /** Completes with whether this node has shown the entry within the timeout. */
+    CompletableFuture<Boolean> whenShown(long index, Duration timeout) {
+        Answer done = new Answer.Done("");
+        CompletableFuture<Answer> given =
+                hold(now -> now.index() >= index, done).given();
+        TimeLimit.of(given, timeout, () -> given.complete(late(done)));
+        return given.thenApply(done::equals);
+    }
+
+    private Held hold(Predicate<Shown> until, Answer answer) {
+        Held one = new Held(until, answer, new CompletableFuture<>());
+        held.add(one);
+        one.given().whenComplete((said, failure) -> held.remove(one));
+        giveIfShown(one);
+        return one;
     }
 
     /** A refusal is held back too: who is told that something exists, or has changed, looks at it next. */
