@@ -218,8 +218,8 @@ class WorkersKeyIT {
     private void aRebootWithinDeadtimeIsNoLoss() {
         cluster.require("node1", "systole timings keepalive=2s deadtime=120s");
         cluster.require("node2", "rm /var/tmp/db.state /var/tmp/calls " + BASE + "/var/node-token");
-        cluster.cutPower("node2");
-        cluster.restorePower("node2");
+        cluster.bed().powerCut("node2");
+        cluster.startSoftware("node2");
         await().atMost(Duration.ofSeconds(90))
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreException(BedException.class)

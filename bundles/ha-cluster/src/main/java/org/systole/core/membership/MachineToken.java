@@ -16,7 +16,7 @@ import org.systole.core.state.NodeRecord;
  */
 public record MachineToken(String secret) {
     static MachineToken of(MachineIdentity machine) {
-        return new MachineToken(sha256("systole machine token\n" + machine.format()));
+        return new MachineToken(sha256("machine token\n" + machine.format()));
     }
 
     /** What the worker publishes among its capabilities. */
