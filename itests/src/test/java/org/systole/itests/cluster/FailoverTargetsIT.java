@@ -109,18 +109,16 @@ class FailoverTargetsIT {
 
     private void writeConfiguration(String node, String file, String extra) {
         String name = Path.of(file).getFileName().toString().replace(".conf", "");
-        cluster.require(
-                node,
-                "printf 'pid /run/%s.pid;\\nerror_log /dev/null;\\nevents {}\\n%s\\n' > %s"
-                        .formatted(name, extra, file));
+        String text = "pid /run/" + name + ".pid;\nerror_log /dev/null;\nevents {}\n" + extra;
+        cluster.require(node, "echo '" + text + "' > " + file);
     }
 
-    /** Behind the daemon, which has a site's agent, every failure would be inconclusive. */
+    /** The agent's validation needs a status URL. Behind the daemon, a site's agent, no failure would count. */
     private void create(String id, String file) {
         cluster.require(
                 "node3",
                 "systole resource create " + id + " ocf:heartbeat:nginx configfile=" + file
-                        + " --group service --before daemon --wait");
+                        + " status10url=http://localhost/status --group service --before daemon --wait");
         awaitOutput("node2", "test -s /run/" + id + ".pid && echo running", "running");
     }
 
