@@ -103,8 +103,8 @@ final class Failovers {
             String name = service.service();
             if (!history.isDeleted(name)) {
                 Availability sum = service.completed();
-                count.with(sum.unplanned().count(), name, "false")
-                        .with(sum.planned().count(), name, "true");
+                count.with((double) sum.unplanned().count(), name, "false")
+                        .with((double) sum.planned().count(), name, "true");
                 downtime.with(sum.unplanned().millis() / 1000.0, name, "false")
                         .with(sum.planned().millis() / 1000.0, name, "true");
                 open.with(service.openOutage().map(OutageRecord::began).orElse(0L) / 1000.0, name);

@@ -41,7 +41,8 @@ class OutageRecordsIT {
             cluster.awaitService("node2");
             String failback = awaitOutage(2);
             assertThat(failback).contains("\"cause\":\"move\"", "\"planned\":true");
-            assertAgreesWithClient(failback, since, TOLERANCE_MILLIS);
+            // The record begins with the decision to stop, and the daemon serves until it is stopped.
+            assertAgreesWithClient(failback, since, 2000 + TOLERANCE_MILLIS);
 
             since = System.nanoTime();
             cluster.onEachNode(cluster::cutPower);

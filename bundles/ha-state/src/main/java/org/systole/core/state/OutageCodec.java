@@ -2,7 +2,6 @@ package org.systole.core.state;
 
 import static org.systole.core.state.EntryCodec.need;
 import static org.systole.core.state.EntryCodec.number;
-import static org.systole.core.state.EntryCodec.of;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,9 @@ final class OutageCodec {
     static Stream<Element> write(OutageHistory history, OutageHistory base) {
         List<Element> children = new ArrayList<>();
         for (String name : history.changedSince(base)) {
-            children.add(history.service(name).map(OutageCodec::write).orElseGet(() -> of("removed", "id", name)));
+            children.add(history.service(name)
+                    .map(OutageCodec::write)
+                    .orElseGet(() -> EntryCodec.of("removed", "id", name)));
         }
         if (children.isEmpty() && history.context().equals(base.context())) {
             return Stream.empty();
@@ -48,12 +49,20 @@ final class OutageCodec {
     }
 
     private static Element write(OutageContext context) {
-        return of("context", "term", context.term(), "clock", context.clockOffset(), "planned", context.plannedAt())
+        return EntryCodec.of(
+                        "context",
+                        "term",
+                        context.term(),
+                        "clock",
+                        context.clockOffset(),
+                        "planned",
+                        context.plannedAt())
                 .with("unplanned", String.valueOf(context.unplanned()))
                 .withChildren(Stream.concat(
                                 context.disturbed().entrySet().stream()
-                                        .map(node -> of("disturbed", "node", node.getKey(), "at", node.getValue())),
-                                context.deleted().stream().map(name -> of("deleted", "id", name)))
+                                        .map(node -> EntryCodec.of(
+                                                "disturbed", "node", node.getKey(), "at", node.getValue())),
+                                context.deleted().stream().map(name -> EntryCodec.of("deleted", "id", name)))
                         .toList());
     }
 
@@ -73,7 +82,7 @@ final class OutageCodec {
         List<Element> children = new ArrayList<>();
         Dropped dropped = service.dropped();
         if (!dropped.equals(Dropped.NONE)) {
-            Element sum = of("dropped", "until", dropped.until(), "disabled", dropped.disabledMillis())
+            Element sum = EntryCodec.of("dropped", "until", dropped.until(), "disabled", dropped.disabledMillis())
                     .and(write("unplanned", dropped.unplanned()))
                     .and(write("planned", dropped.planned()));
             children.add(dropped.lastRecovery()
@@ -84,7 +93,8 @@ final class OutageCodec {
         service.current()
                 .ifPresent(open -> children.add(write("open", open.outage())
                         .with("status", open.status().name())));
-        return of("service", "id", service.service(), "since", service.since()).withChildren(children);
+        return EntryCodec.of("service", "id", service.service(), "since", service.since())
+                .withChildren(children);
     }
 
     private static ServiceOutages service(Element e) {
@@ -106,7 +116,8 @@ final class OutageCodec {
     }
 
     private static Element write(String name, OutageTotals totals) {
-        return of(name, "count", totals.count(), "millis", totals.millis(), "longest", totals.longestMillis());
+        return EntryCodec.of(
+                name, "count", totals.count(), "millis", totals.millis(), "longest", totals.longestMillis());
     }
 
     private static OutageTotals totals(Element e) {
@@ -114,7 +125,8 @@ final class OutageCodec {
     }
 
     private static Element write(String name, OutageRecord record) {
-        Element element = of(name, "cause", record.cause(), "began", record.began(), "outcome", record.outcome())
+        Element element = EntryCodec.of(
+                        name, "cause", record.cause(), "began", record.began(), "outcome", record.outcome())
                 .with("ended", String.valueOf(record.ended()))
                 .with("node", record.node())
                 .with("target", record.target());

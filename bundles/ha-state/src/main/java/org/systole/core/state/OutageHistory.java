@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -100,7 +102,7 @@ public final class OutageHistory {
     /** The services that were added, changed or removed; costs what has changed if one history follows the other. */
     @SuppressWarnings("ReferenceEquality") // an unchanged page is the same object
     public SortedSet<String> changedSince(OutageHistory before) {
-        SortedSet<String> changed = new TreeSet<>();
+        NavigableSet<String> changed = new TreeSet<>();
         for (int i = 0; i < PAGES && pages != before.pages; i++) {
             SortedMap<String, ServiceOutages> now = pages.get(i);
             SortedMap<String, ServiceOutages> was = before.pages.get(i);
@@ -136,7 +138,7 @@ public final class OutageHistory {
 
     /** How many closed records one service keeps. */
     int limit() {
-        int services = pages.stream().mapToInt(SortedMap::size).sum();
+        int services = pages.stream().mapToInt(Map::size).sum();
         return Math.max(MIN_PER_SERVICE, Math.min(MAX_PER_SERVICE, RECORDS / Math.max(1, services)));
     }
 
