@@ -48,7 +48,8 @@ public final class TargetChecker implements NodeServices.Service {
     public static final Duration LIMIT = Duration.ofSeconds(20);
 
     private static final Logger LOG = LoggerFactory.getLogger(TargetChecker.class);
-    private static final Duration TICK = Duration.ofMillis(250);
+    private static final Duration IDLE_TICK = Duration.ofSeconds(1);
+    private static final Duration BUSY_TICK = Duration.ofMillis(250);
     /** In OCF 1.1, {@code validate-all} checks the local host only at this level. */
     private static final int HOST_CHECK_LEVEL = 10;
     /** Checks that nobody waits for take at most a tenth of the time. */
@@ -74,6 +75,7 @@ public final class TargetChecker implements NodeServices.Service {
     private Duration notBefore = Duration.ZERO;
     private Duration publishedAt = REPORT_PAUSE.negated();
     private TargetReport submitted;
+    private boolean hasDueChecks;
     private CompletableFuture<?> publishing = CompletableFuture.completedFuture(null);
 
     private record Running(ResourceId resource, CompletableFuture<?> call) {}
@@ -97,8 +99,18 @@ public final class TargetChecker implements NodeServices.Service {
 
     @Override
     public void register(NodeServices services) {
-        services.repeat("systole-failover-check", TICK, this::tick);
+        services.repeat("systole-failover-check", IDLE_TICK, this::tickWhileChecksAreDue);
         services.onStep(this::yieldToOperations);
+    }
+
+    private void tickWhileChecksAreDue() {
+        try {
+            for (tick(); hasDueChecks; tick()) {
+                TimeUnit.MILLISECONDS.sleep(BUSY_TICK.toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /** Operations of one resource run one after the other, and a start must never wait for a slow check. */
@@ -116,6 +128,7 @@ public final class TargetChecker implements NodeServices.Service {
 
     /** Runs all requested checks, or else at most one that is due. */
     void tick() {
+        hasDueChecks = false;
         boolean more = true;
         while (more && !Thread.currentThread().isInterrupted()) {
             NodeSnapshot snapshot = now.get();
@@ -127,7 +140,8 @@ public final class TargetChecker implements NodeServices.Service {
             follow(snapshot);
             Optional<Check> next = schedule.next(
                     time(), check -> isFree(snapshot, check.primitive().id()));
-            publish(snapshot, next.isPresent());
+            hasDueChecks = next.isPresent();
+            publish(snapshot, hasDueChecks);
             more = next.filter(check -> check.isRequested() || mayRunUnrequested(check, node))
                     .map(check -> {
                         boolean requested = check.isRequested();
