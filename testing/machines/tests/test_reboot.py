@@ -7,9 +7,7 @@ from cluster import cluster
 from ledger_client import LedgerClient
 from machine import Machine, host, run_on_all, wait_until
 
-# Restarting Systole is what an upgrade may do, and costs less under emulation than installing a package.
-PATCH = "sh -c '! mountpoint -q /srv/data && echo patched >>/root/patches && {restart}'"
-START = "systemd-run --unit=patch --collect /opt/systole/bin/systole reboot --return-timeout {seconds} -- {command}"
+START = "systemd-run --unit=patch --collect systole reboot --return-timeout 30 -- sh /root/guest/patch"
 WAITING = "journalctl --boot --unit=patch --output=cat"
 
 
@@ -35,8 +33,7 @@ class RebootTest(unittest.TestCase):
         )
 
     def test_1_a_node_that_does_not_come_back_halts_the_other(self) -> None:
-        command = PATCH.format(restart="if [ $(uname -n) = node2 ]; then systemctl restart systole; fi")
-        run_on_all(self.nodes, START.format(seconds=30, command=command))
+        run_on_all(self.nodes, START)
 
         wait_until("a node reboots", lambda: not all(node.is_on() for node in self.nodes))
         RebootTest.first, RebootTest.second = sorted(self.nodes, key=Machine.is_on)
