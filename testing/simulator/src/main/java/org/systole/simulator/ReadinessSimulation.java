@@ -123,8 +123,18 @@ final class ReadinessSimulation {
         }
         before.values().removeIf(List::isEmpty);
         before.replaceAll((id, nodes) -> forecast.destinations().getOrDefault(id, nodes));
+        // The forecast does not count on a target where the group has failed, but a retry there may succeed.
+        if (forecast.lostServices().contains("web") && hasGroupFailedElsewhere(status, victim)) {
+            before.remove("web");
+        }
         history.check.expect("R3 the services run as forecast " + before, 20_000, () -> places().entrySet()
                 .containsAll(before.entrySet()));
+    }
+
+    private static boolean hasGroupFailedElsewhere(StatusModel status, NodeId victim) {
+        return status.report().failures().stream()
+                .anyMatch(failure -> Site.GROUP.contains(failure.resource())
+                        && !failure.node().equals(victim.value()));
     }
 
     private static long promisedMillis(Forecast forecast) {

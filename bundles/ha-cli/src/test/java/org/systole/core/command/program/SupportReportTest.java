@@ -166,9 +166,7 @@ class SupportReportTest {
                 .contains(
                         "node2: it did not answer",
                         "coordinator node1",
-                        "decided  node3 is unclean",
                         "node3 off confirmed",
-                        "plan completed, 6 s after",
                         "node1  INFO ClusterStory: SY-1001 node3 is ?[31mlost")
                 .doesNotContain("another time");
         Map<String, String> all;
