@@ -40,7 +40,7 @@ class FailuresIT {
             NightReport night = new NightReport(cluster.bed(), coordinator);
             losePower(cluster, writer, victim);
             night.assertToldInAFewLines(victim);
-            night.assertTells(victim, "fencing  " + victim, "SY-1005 " + victim, "CURRENT STATUS");
+            night.assertTells(victim, "fencing  " + victim, " was down for ", "SY-1005 " + victim, "CURRENT STATUS");
             night.assertPlansCanBeMadeAgain();
 
             List<String> others = cluster.bed().nodes().stream()
