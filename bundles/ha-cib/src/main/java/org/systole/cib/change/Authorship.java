@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.view.RebootTurn;
+import org.systole.cib.view.Turns;
 
 /**
  * Tells who wrote an {@code nvpair} or a constraint. The answer depends only on its id and name, so it is the same for
@@ -85,11 +86,11 @@ public final class Authorship {
     }
 
     static Kind ofConstraint(Element constraint) {
-        if (constraint.id().startsWith("drbd-fence-by-handler-")) {
+        if (constraint.id().startsWith("drbd-fence-by-handler-")
+                || constraint.id().startsWith(Turns.DRILL_PREFIX)) {
             return Kind.RECORD;
         }
-        return Stream.of("cli-prefer-", "cli-ban-", "cli-standby-", "cli-drill-")
-                        .anyMatch(constraint.id()::startsWith)
+        return Stream.of("cli-prefer-", "cli-ban-", "cli-standby-").anyMatch(constraint.id()::startsWith)
                 ? Kind.TEMPORARY
                 : Kind.USER;
     }

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest.Operation;
+import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakeCluster;
@@ -169,6 +170,25 @@ class DrillCommandTest {
 
         require("resource clear server1");
         assertThat(constraints()).doesNotContain(DrillConstraint.ID);
+    }
+
+    @Test
+    void aRollbackNeitherEndsADrillNorRevivesOne() {
+        require("resource meta server2 priority=1");
+        String before = version();
+        startOtherDrill();
+        String during = version();
+
+        require("config rollback --yes " + before);
+        assertThat(constraints()).contains(DrillConstraint.ID);
+
+        require("resource clear server1");
+        require("config rollback --yes " + during);
+        assertThat(constraints()).doesNotContain(DrillConstraint.ID);
+    }
+
+    private String version() {
+        return ConfigurationHistory.name(CibVersion.of(cluster.snapshot().cib()));
     }
 
     @Test
