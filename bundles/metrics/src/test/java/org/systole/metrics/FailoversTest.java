@@ -30,7 +30,7 @@ class FailoversTest {
                 false,
                 "node2",
                 "node1",
-                "",
+                "node2 is no longer in view",
                 10_000,
                 new TreeMap<>(Map.of(Phase.FENCED, 13_000L)),
                 ended == 0 ? Outcome.OPEN : Outcome.RECOVERED,

@@ -18,7 +18,9 @@ public record NodeFailover(String node, List<OutageRecord> outages) {
     public static List<NodeFailover> in(OutageHistory history) {
         Map<String, List<OutageRecord>> groups = new LinkedHashMap<>();
         for (OutageRecord outage : history.all()) {
-            if (outage.cause() == Cause.NODE_LOST || outage.cause() == Cause.FENCED) {
+            // A planned outage can be prolonged by the loss of another node than the one that the service has left.
+            boolean ofItsNode = outage.detail().startsWith(outage.node() + " ");
+            if (ofItsNode && (outage.cause() == Cause.NODE_LOST || outage.cause() == Cause.FENCED)) {
                 // One entry gives these phases to all services of the node.
                 long at = outage.phases()
                         .getOrDefault(Phase.FENCED, outage.phases().getOrDefault(Phase.DETECTED, outage.began()));

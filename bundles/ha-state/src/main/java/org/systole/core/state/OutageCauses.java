@@ -24,15 +24,17 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
     OutageRecord outage(String service, Change change) {
         OutageRecord outage = OutageRecord.open(
                 service, Cause.FAILURE, change.after().node().value(), "", stamp.millis() - stamp.silentMillis());
-        boolean requested = entry instanceof Entry.FenceRequest request && !Demand.isCluster(request.who());
+        boolean requested =
+                entry instanceof Entry.FenceRequest request && request.reason().startsWith(OutageRecord.DRILL_REASON);
         if (change.to() == InstanceActivity.STOPPING || change.to() == InstanceActivity.DEMOTING) {
             Cause cause = ofStop(change.after());
             return outage.withCause(cause, "").asDrill(cause == Cause.MOVE && isDrill());
         }
         if (change.to() == InstanceActivity.UNKNOWN) {
+            String when = entry instanceof Entry.Joined ? " when " + outage.node() + " rejoined" : "";
             return entry instanceof Entry.SetAttribute
                     ? outage.withCause(Cause.NO_QUORUM, "")
-                    : outage.withCause(Cause.FAILURE, change.resource() + " was found stopped");
+                    : outage.withCause(Cause.FAILURE, change.resource() + " was found stopped" + when);
         }
         return change.before().drained()
                 ? outage.withCause(Cause.SHUTDOWN, "")
@@ -46,7 +48,7 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
             return outage.withCause(Cause.FENCED, shortened(node.node() + " " + node.why()));
         }
         if (entry instanceof Entry.Lost lost) {
-            return outage.withCause(Cause.NODE_LOST, shortened(node.node() + " " + lost.why()));
+            return withLoss(outage, lost);
         }
         if (entry instanceof Entry.Joined) {
             return outage.withCause(Cause.NODE_LOST, node.node() + " has rebooted");
@@ -57,6 +59,10 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
                         + (failure.reason().isBlank() ? "exit code " + failure.rc() : failure.reason()))
                 .orElse(change.resource() + " was found stopped");
         return outage.withCause(Cause.FAILURE, shortened(detail));
+    }
+
+    static OutageRecord withLoss(OutageRecord outage, Entry.Lost lost) {
+        return outage.withCause(Cause.NODE_LOST, shortened(lost.node() + " " + lost.why()));
     }
 
     private static String shortened(String text) {

@@ -33,6 +33,9 @@ public record OutageRecord(
     /** Begins the reason of a configuration change that disables a resource only in order to restart it. */
     public static final String RESTART_REASON = "restart in progress";
 
+    /** Begins the reason of each request of a drill. */
+    public static final String DRILL_REASON = "drill of ";
+
     public OutageRecord {
         phases = Collections.unmodifiableSortedMap(new TreeMap<>(phases));
     }

@@ -64,6 +64,12 @@ public final class OutageRecorder {
             findReconfigured();
         }
         findChangedRecords();
+        if (loss().isPresent()) {
+            history.services().stream()
+                    .filter(service ->
+                            service.openOutage().filter(OutageRecord::planned).isPresent())
+                    .forEach(service -> affected.putIfAbsent(service.service(), new ArrayList<>()));
+        }
         noteTriggers();
         SortedMap<String, Optional<ServiceOutages>> changes = new TreeMap<>();
         if (!affected.isEmpty()) {
@@ -153,6 +159,18 @@ public final class OutageRecorder {
         });
     }
 
+    /** The entry, if it has lost a node that was online and not shutting down. */
+    private Optional<Entry.Lost> loss() {
+        if (entry instanceof Entry.Lost lost && !lost.running()) {
+            NodeRecord was = before.node(lost.node());
+            return Optional.of(lost)
+                    .filter(any -> was.online()
+                            && !was.draining()
+                            && !after.node(lost.node()).online());
+        }
+        return Optional.empty();
+    }
+
     private void add(Change change) {
         ServiceDefinition.serviceOf(after.view(), change.resource())
                 .ifPresent(service -> affected.computeIfAbsent(service, name -> new ArrayList<>())
@@ -198,7 +216,8 @@ public final class OutageRecorder {
                     .flatMap(service -> service.runningOn(after))
                     .map(node -> ServiceOutages.firstSeen(name, stamp.millis()));
         } else if (definition.isPresent()) {
-            now = Optional.of(rules.next(was.get(), definition.get(), records, reconfigured.contains(name)));
+            ServiceOutages next = rules.next(was.get(), definition.get(), records, reconfigured.contains(name));
+            now = Optional.of(loss().map(lost -> rules.afterLoss(next, lost)).orElse(next));
         } else {
             now = Optional.of(rules.deleted(was.get()))
                     .filter(kept -> !kept.closed().isEmpty());

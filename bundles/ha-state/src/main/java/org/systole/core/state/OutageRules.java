@@ -70,6 +70,18 @@ final class OutageRules {
         return advanced(confirmedIfDown(service, definition, changes), changes);
     }
 
+    /** A service that has not begun to start has no record on its next node, which may be the one that is lost. */
+    ServiceOutages afterLoss(ServiceOutages service, Entry.Lost lost) {
+        long lostAt = now - causes.stamp().silentMillis();
+        return service.openOutage()
+                .filter(outage -> outage.planned() && !outage.phases().containsKey(Phase.STARTING))
+                .filter(outage -> outage.millis(lostAt) <= MAX_RECLASSIFIED_MILLIS)
+                .map(outage -> service.with(
+                        OutageCauses.withLoss(outage, lost).withPhaseOnce(Phase.DETECTED, now),
+                        service.current().orElseThrow().status()))
+                .orElse(service);
+    }
+
     /** The time until it is configured again, if ever, counts as disabled. */
     ServiceOutages deleted(ServiceOutages service) {
         return disabled(service, Outcome.DELETED);

@@ -82,12 +82,45 @@ class OutageRecorderTest {
         @Test
         void aRequestedFencingCountsFromTheLossOfPower() {
             story.drill();
-            cluster.apply(new Entry.FenceRequest(N1, "reboot", "ana", "test", 100));
+            cluster.apply(new Entry.FenceRequest(N1, "reboot", "ana", "drill of app", 100));
             cluster.after(100).fencing("n1", "n2").after(5000).silent(700).fenced("n1", Fencing.Outcome.CONFIRMED);
             story.startApp("n2");
 
             assertThat(story.outages("app"))
                     .containsExactly("planned drill fenced n1>n2 fenced=700 starting=700 recovered=1100");
+        }
+
+        @Test
+        void anOperatorsFencingDuringADrillIsUnplanned() {
+            story.drill();
+            cluster.apply(new Entry.FenceRequest(N1, "reboot", "ana", "it hangs", 100));
+
+            assertThat(story.outages("app")).containsExactly("unplanned fenced n1> detected=0 open");
+        }
+
+        @Test
+        void aLossBeforeTheStartMakesAPlannedOutageUnplanned() {
+            story.role("web", "Stopped", "").run("stop", "web", "n2", 100);
+            story.stopApp("n1");
+
+            cluster.after(3000).silent(3000).lost("n3");
+
+            assertThat(story.outages("app")).containsExactly("unplanned node-lost n1> stopped=200 detected=3200 open");
+            assertThat(story.history().of("app").get(0).detail()).isEqualTo("n3 is gone");
+            assertThat(NodeFailover.in(story.history())).as("n1 was not lost").isEmpty();
+            assertThat(story.outages("web")).isEmpty();
+        }
+
+        @Test
+        void aLossElsewhereLeavesALongOrEndingOutagePlanned() {
+            story.run("stop", "web", "n2", 100);
+            cluster.after(OutageRules.MAX_RECLASSIFIED_MILLIS);
+            story.stopApp("n1").run("start", "ip", "n2", 100);
+
+            cluster.lost("n3");
+
+            assertThat(story.outages("web")).containsExactly("planned move n2> stopped=100 open");
+            assertThat(story.outages("app")).containsExactly("planned move n1> stopped=200 starting=200 open");
         }
 
         @Test
