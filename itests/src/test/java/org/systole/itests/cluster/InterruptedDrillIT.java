@@ -172,6 +172,24 @@ class InterruptedDrillIT {
     }
 
     @Test
+    void theServiceCrashesOnTheTargetWhileTheFencedNodeBoots() {
+        drills.hold(target, "start");
+        drill = drills.start(CALLER, "service --yes --fence > /run/drill.out");
+        drills.awaitHeld(target, "start");
+        cluster.cutPower(source);
+        drills.release(target, "start");
+        await().atMost(TestCluster.LIMIT)
+                .until(() -> cluster.require(CALLER, "cat /run/drill.out").contains("to rejoin"));
+
+        cluster.require(target, "kill -KILL $(cat /run/daemon.pid)");
+        rejoin(source);
+
+        assertThat(drill.join().errors()).contains("has not passed", "monitor of daemon failed on " + target);
+        cluster.awaitService(source);
+        cluster.require(CALLER, "systole resource cleanup");
+    }
+
+    @Test
     void aCheckThatHangsOnTheTargetSendsTheServiceBack() {
         reach(Phase.CHECK_ON_TARGET, " --check-timeout 2");
 

@@ -25,6 +25,8 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.DrillConstraint;
+import org.systole.core.state.OutageRecord;
+import org.systole.core.state.OutageRecord.Cause;
 
 /**
  * Executes a drill, on the command's thread in the node. It deletes the constraint however it ends; if it cannot,
@@ -118,6 +120,19 @@ final class DrillRun {
                 now -> (!expectsScore || service.canBePromotedOn(now, plan.source())) && isIdle(now));
         moveBack(session.snapshot());
         await("The cluster has not become idle", this::isIdle);
+        if (failures.isEmpty()) {
+            faultSince(before).ifPresent(fault -> failures.add("It met a real failure: " + fault + "."));
+        }
+    }
+
+    /** A service can fail after it has arrived, and recover before it is moved back. */
+    private Optional<String> faultSince(Snapshot before) {
+        List<OutageRecord> known = before.outages().of(service.id());
+        return session.snapshot().outages().of(service.id()).stream()
+                .filter(outage -> outage.cause() == Cause.FAILURE || outage.cause() == Cause.NODE_LOST)
+                .filter(outage -> !known.contains(outage))
+                .map(OutageRecord::detail)
+                .findFirst();
     }
 
     private void moveBack(Snapshot now) throws Refusal {
@@ -298,7 +313,8 @@ final class DrillRun {
     }
 
     private String reason() {
-        return "drill of " + service.id()
+        return OutageRecord.DRILL_REASON
+                + service.id()
                 + session.words().value("reason").map(text -> ": " + text).orElse("");
     }
 }
