@@ -211,14 +211,22 @@ public final class StatusModel {
 
     private List<Problem> withFailedChecks() {
         return limited(
-                onlineNodes().stream()
-                        .flatMap(node -> ifLost(node).failedChecks().stream())
-                        .map(finding -> ProblemCode.FAILOVER_CHECK_FAILED.of(
-                                finding.service(),
-                                finding.resource() + " fails its check on its failover target " + finding.node()
-                                        + finding.detail())),
+                onlineNodes().stream().flatMap(this::failedCheckProblems),
                 MAX_FAILED_CHECKS,
                 "further failed checks on failover targets: ");
+    }
+
+    /** An unacknowledged failure on a target of this node's services. Unlike {@link #health}, it is never outdated. */
+    public Optional<Problem> failedCheckOnTargetOf(String node) {
+        return failedCheckProblems(node).filter(problem -> !isAcknowledged(problem)).findFirst();
+    }
+
+    private Stream<Problem> failedCheckProblems(String node) {
+        return ifLost(node).failedChecks().stream()
+                .map(finding -> ProblemCode.FAILOVER_CHECK_FAILED.of(
+                        finding.service(),
+                        finding.resource() + " fails its check on its failover target " + finding.node()
+                                + finding.detail()));
     }
 
     /** Takes problems of one code. */

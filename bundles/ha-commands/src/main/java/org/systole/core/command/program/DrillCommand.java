@@ -3,7 +3,11 @@ package org.systole.core.command.program;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Turns;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
@@ -93,16 +97,22 @@ record DrillCommand(Session session) {
         if (failure.isPresent()) {
             throw unsafe("the check fails already before the drill (" + failure.get() + ").");
         }
-        if (check.isPresent()) {
-            requireUnchanged(plan, drill);
+        List<ResourceId> services = Stream.concat(Stream.of(id), plan.others().stream())
+                .map(ResourceId::new)
+                .toList();
+        if (FailoverCheck.request(session, services)) {
+            // Most of the time must remain for the drill itself.
+            FailoverCheck.await(
+                    session, services, Collections.min(List.of(FailoverCheck.PATIENCE, timeout.dividedBy(4))));
         }
+        requireUnchanged(plan, drill);
         return Optional.of(run);
     }
 
-    /** The check may have taken a while. */
+    /** The checks may have taken a while, or found a fault on the target. */
     private void requireUnchanged(DrillPlan plan, DrillConstraint drill) throws Refusal {
         if (!DrillPlan.of(session, session.snapshot(), plan.service(), drill).equals(plan)) {
-            throw unsafe("the cluster has changed while the check ran. Repeat the command.");
+            throw unsafe("the cluster has changed while the checks ran. Repeat the command.");
         }
     }
 

@@ -17,6 +17,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.model.ClusterHealth;
+import org.systole.core.model.Problem;
 import org.systole.core.state.DrillConstraint;
 import org.systole.core.status.StatusModel;
 import org.systole.policy.Action;
@@ -39,6 +40,10 @@ record DrillPlan(
                 .orElseThrow(() -> new Refusal(
                         ExitCode.NOT_RUNNING,
                         service.id() + " is not running on one node; see systole why " + service.id()));
+        Optional<Problem> failedCheck = now.status().failedCheckOnTargetOf(source);
+        if (failedCheck.isPresent()) {
+            throw unhealthy("DEGRADED", failedCheck.get());
+        }
         StatusModel.Forecast forecast = now.status().ifLost(source);
         List<String> targets = forecast.destinations().getOrDefault(service.id(), List.of());
         if (targets.size() != 1) {
@@ -54,12 +59,16 @@ record DrillPlan(
         StatusModel status = now.status();
         ClusterHealth health = status.areForecastsCheap() ? status.healthWithForecasts() : status.health();
         if (!health.problems().isEmpty()) {
-            throw unsafe("A drill needs a HEALTHY cluster, and this one is " + health.verdict() + ": "
-                    + Status.line(health.problems().get(0)) + ". See systole diagnose.");
+            throw unhealthy(health.verdict(), health.problems().get(0));
         }
         if (!ResourceRepair.settled(session.planned(now), Set.of())) {
             throw unsafe("A drill needs an idle cluster, and this one has actions pending; first run: systole wait");
         }
+    }
+
+    private static Refusal unhealthy(String verdict, Problem problem) {
+        return unsafe("A drill needs a HEALTHY cluster, and this one is " + verdict + ": " + Status.line(problem)
+                + ". See systole diagnose.");
     }
 
     private DrillPlan byFencing(Snapshot now, StatusModel.Forecast forecast) throws Refusal {

@@ -10,19 +10,23 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
+import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.TargetChecks;
 import org.systole.core.state.TargetChecks.Finding;
 
 /** {@code systole failover check}: has the nodes validate the resources that they may take over, and waits for them. */
 final class FailoverCheck {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final long POLL_MILLIS = 200;
 
     /**
@@ -53,28 +57,30 @@ final class FailoverCheck {
                     ExitCode.ERROR,
                     "The coordinator runs an earlier version, which cannot request this check; update it first.");
         }
-        if (session.words().has("dry-run")) {
-            return session.submit(new Verb.CheckTargets(resources, session.origin()));
-        }
-        return print(session, run(session, resources, patience));
+        ExitCode code = session.submit(new Verb.CheckTargets(resources, session.origin()));
+        return session.words().has("dry-run") ? code : print(session, await(session, resources, patience));
     }
 
     /**
-     * Checks the services of these resources, or all if the list is empty. In a dry run, and under a coordinator of an
-     * earlier version, it requests nothing and returns the results of the last checks.
+     * Requests the checks of these services before a planned move, because the last results can be an hour old. Returns
+     * false if the cluster has not accepted that, as from a node with only the workers' key; the last results then apply.
      */
-    static Result run(Session session, List<ResourceId> resources, Duration patience) throws Refusal {
-        session.cibToPlan(); // refuses a caller who may read only a part
-        if (session.words().has("dry-run") || hasEarlierCoordinator(session)) {
-            Result last = result(session, resources);
-            return new Result(last.findings(), new TreeSet<>(), last.unsupported());
-        }
+    static boolean request(Session session, List<ResourceId> services) {
+        return !services.isEmpty()
+                && !hasEarlierCoordinator(session)
+                && session.cluster()
+                                .submit(new Verb.CheckTargets(services, session.origin()), REQUEST_TIMEOUT)
+                                .join()
+                        instanceof Answer.Done;
+    }
+
+    /** Waits for the requested checks of the services of these resources, or of all if the list is empty. */
+    static Result await(Session session, List<ResourceId> resources, Duration patience) throws Refusal {
         long deadline = System.nanoTime() + patience.toNanos();
-        session.submit(new Verb.CheckTargets(resources, session.origin()));
-        Result result = result(session, resources);
+        Result result = result(session.snapshot(), resources);
         while (!result.outstanding().isEmpty() && System.nanoTime() - deadline < 0) {
             pause();
-            result = result(session, resources);
+            result = result(session.snapshot(), resources);
         }
         return result;
     }
@@ -83,8 +89,8 @@ final class FailoverCheck {
         return session.snapshot().status().readiness().targetChecks().hasEarlierCoordinator();
     }
 
-    private static Result result(Session session, List<ResourceId> resources) {
-        TargetChecks checks = session.snapshot().status().readiness().targetChecks();
+    static Result result(Snapshot now, List<ResourceId> resources) {
+        TargetChecks checks = now.status().readiness().targetChecks();
         List<ResourceId> services =
                 resources.stream().flatMap(id -> checks.service(id).stream()).toList();
         List<Finding> findings = checks.findings().stream()

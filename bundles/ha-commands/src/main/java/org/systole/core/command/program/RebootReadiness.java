@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.NodeLine;
@@ -20,6 +21,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.TargetChecks;
 import org.systole.core.status.RebootDomains;
 import org.systole.core.status.StatusModel;
 
@@ -83,6 +85,15 @@ final class RebootReadiness {
         return now.report().nodes().size() == 1;
     }
 
+    /** The services that the turn would move to other nodes. */
+    List<ResourceId> servicesToMove() {
+        TargetChecks checks = status.readiness().targetChecks();
+        return now.report().resources().stream()
+                .filter(item -> !isSingleNode() && item.nodes().contains(self) && !DrillService.isFenceDevice(item))
+                .flatMap(item -> checks.service(new ResourceId(item.id())).stream())
+                .toList();
+    }
+
     /** Why waiting would not help. */
     Optional<String> refusal() {
         Optional<NodeId> older = now.agents().keySet().stream()
@@ -122,10 +133,11 @@ final class RebootReadiness {
                         .map(problem -> problem.cause() + ". " + problem.remedy()))
                 .or(() -> turns.blockerOfReboot(self, domain))
                 .or(() -> first(problem -> !isOfOtherReboot(problem) && !isOfOwnStandby(problem))
-                        .map(problem -> "the cluster is not HEALTHY: " + describe(problem)))
+                        .map(RebootReadiness::unhealthy))
                 .or(this::unmanaged)
                 .or(this::quorumLoss)
                 .or(this::withoutTarget)
+                .or(() -> status.failedCheckOnTargetOf(self).map(RebootReadiness::unhealthy))
                 .or(this::pendingActions);
     }
 
@@ -165,6 +177,10 @@ final class RebootReadiness {
 
     private Optional<Problem> first(Predicate<Problem> filter) {
         return status.health().problems().stream().filter(filter).findFirst();
+    }
+
+    private static String unhealthy(Problem problem) {
+        return "the cluster is not HEALTHY: " + describe(problem);
     }
 
     private static String describe(Problem problem) {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.change.RebootTurnChanges;
 import org.systole.cib.view.RebootTurn;
@@ -33,16 +34,18 @@ import org.systole.support.SimulatedMachine;
  *   <li>STATE is that of the previous response, and SECONDS is the time for which the response has been the same.
  * </ul>
  *
- * <p>The response is the line {@code STATE TEXT}. The states are {@code waiting} without the turn, {@code held} with
- * it, and {@code go}. The response to {@code start} is {@code TIMEOUT PROGRAM}.
+ * <p>The response is the line {@code STATE TEXT}. The states are {@code waiting} and {@code checking} without the
+ * turn, {@code held} with it, and {@code go}. The response to {@code start} is {@code TIMEOUT PROGRAM}.
  */
 final class RebootStep {
     /** An agent may choose a new primary only at its next monitor, and a failed start is retried. */
     static final Duration OUTAGE_LIMIT = Duration.ofSeconds(30);
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final String CHECKING = "checking";
 
     private final Session session;
+    private final Snapshot now;
     private final String self;
     private final String boot;
     private final String caller;
@@ -51,8 +54,8 @@ final class RebootStep {
     private final RebootTurnChanges changes;
 
     private RebootStep(Session session, String caller) throws IOException, UsageError {
-        Snapshot now = session.snapshot();
         this.session = session;
+        this.now = session.snapshot();
         this.self = now.self().value();
         this.boot = BootId.read(SimulatedMachine.proc());
         this.caller = caller;
@@ -82,17 +85,14 @@ final class RebootStep {
                                 + session.snapshot().self() + ", so it would reboot another one. Run it there.");
             }
             session.println(new RebootStep(session, operands.get(1))
-                    .respond(
-                            operands.get(2),
-                            !operands.get(3).equals("waiting"),
-                            Duration.ofSeconds(Long.parseLong(operands.get(4)))));
+                    .respond(operands.get(2), operands.get(3), Duration.ofSeconds(Long.parseLong(operands.get(4)))));
             return ExitCode.OK;
         } catch (IOException e) {
             throw new Refusal(ExitCode.UNAVAILABLE, "Cannot identify the calling process: " + e.getMessage());
         }
     }
 
-    private String respond(String goal, boolean hadTurn, Duration unchanged) throws Refusal, UsageError {
+    private String respond(String goal, String state, Duration unchanged) throws Refusal, UsageError {
         Optional<RebootTurn> own = readiness.ownTurn().filter(this::isOwn);
         if (goal.startsWith("failed:")) {
             own.ifPresent(turn -> submit(changes.store(turn.failed(goal.substring("failed:".length())))));
@@ -104,8 +104,8 @@ final class RebootStep {
                             || submit(changes.release(self, "canceled")).isEmpty()
                     ? "waiting "
                     : "held ";
-            case "command" -> approach(Phase.COMMAND, hadTurn, unchanged);
-            case "reboot" -> approach(Phase.REBOOTING, hadTurn, unchanged);
+            case "command" -> approach(Phase.COMMAND, state, unchanged);
+            case "reboot" -> approach(Phase.REBOOTING, state, unchanged);
             default -> throw new UsageError("unknown step " + goal + "; use the commands of the node's version");
         };
     }
@@ -132,7 +132,8 @@ final class RebootStep {
         return RebootCommand.timeout(session).toSeconds() + " " + RebootCommand.program(session);
     }
 
-    private String approach(Phase goal, boolean hadTurn, Duration unchanged) throws Refusal, UsageError {
+    private String approach(Phase goal, String state, Duration unchanged) throws Refusal, UsageError {
+        boolean hadTurn = !state.equals("waiting") && !state.equals(CHECKING);
         Optional<String> disconnection = readiness.disconnection();
         if (disconnection.isPresent()) {
             return waiting(hadTurn, disconnection.get());
@@ -142,7 +143,7 @@ final class RebootStep {
             throw new Refusal(ExitCode.ERROR, "An operator has released the turn of " + self + "; it does not reboot.");
         }
         if (turn.isEmpty()) {
-            return take();
+            return take(state.equals(CHECKING), unchanged);
         }
         if (turn.get().phase() == Phase.FAILED) {
             return retry(goal);
@@ -152,16 +153,27 @@ final class RebootStep {
                 : waiting(false, "an earlier systole reboot still has the turn of this node");
     }
 
-    private String take() throws Refusal, UsageError {
+    private String take(boolean checking, Duration unchanged) throws Refusal, UsageError {
         RebootCommand.requirePossible(session, readiness);
-        return readiness
-                .obstacleToTurn()
-                .or(() -> submit(changes.store(turn(Phase.MOVING))))
+        Optional<String> obstacle = readiness.obstacleToTurn();
+        if (obstacle.isEmpty() && awaitsChecks(checking, unchanged)) {
+            return CHECKING + " Checking the failover targets.";
+        }
+        return obstacle.or(() -> submit(changes.store(turn(Phase.MOVING))))
                 .map(reason -> waiting(false, reason))
                 .orElse("held " + self + " has the turn, and "
                         + (readiness.isSingleNode()
                                 ? "is the only node: its services stop until it has rebooted."
                                 : "moves its services away."));
+    }
+
+    /** Requests the checks at the first call. Their results must be in the snapshot that {@link #readiness} has. */
+    private boolean awaitsChecks(boolean requested, Duration waited) {
+        List<ResourceId> services = readiness.servicesToMove();
+        return requested
+                ? waited.compareTo(FailoverCheck.PATIENCE) < 0
+                        && !FailoverCheck.result(now, services).outstanding().isEmpty()
+                : FailoverCheck.request(session, services);
     }
 
     /** A node whose command has failed may be unfit for service, so it keeps its turn whatever happens. */

@@ -143,6 +143,7 @@ class DrillCommandTest {
         assertThat(run("drill server1 --yes --timeout 1")).as(terminal::err).isEqualTo(ExitCode.TIMEOUT);
 
         assertThat(cluster.asked())
+                .filteredOn(verb -> !(verb instanceof Verb.CheckTargets))
                 .extracting(verb -> ((Verb.ChangeConfiguration) verb).request().operation())
                 .containsExactly(Operation.CREATE, Operation.DELETE_ALL);
         assertThat(constraints()).isEqualTo(before);

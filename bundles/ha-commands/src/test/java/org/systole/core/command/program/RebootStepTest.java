@@ -131,8 +131,10 @@ class RebootStepTest {
         return terminal.out();
     }
 
+    /** The checks on the failover targets pass at once here; see FailoverCheckTest. */
     private String step(String goal) {
-        return step(goal, 0);
+        String response = step(goal, 0);
+        return response.startsWith("checking") ? step(goal, 0) : response;
     }
 
     private Optional<Phase> phase() {

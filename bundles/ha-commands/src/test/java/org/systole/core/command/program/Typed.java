@@ -1,6 +1,7 @@
 package org.systole.core.command.program;
 
 import java.util.List;
+import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
@@ -10,7 +11,7 @@ import org.systole.core.command.session.Session;
 final class Typed {
     private Typed() {}
 
-    static ExitCode on(FakeCluster cluster, FakeTerminal terminal, String... line) {
+    static ExitCode on(ClusterAccess cluster, FakeTerminal terminal, String... line) {
         Session.Surroundings surroundings = new Session.Surroundings(
                 cluster, entry -> {}, PlanForecast.withScheduler(FakeCluster.CLOCK), FakeCluster.CLOCK);
         return new Commands(surroundings, (program, bug) -> {
