@@ -300,6 +300,19 @@ class ReplayTest {
     }
 
     @Test
+    void aLinkToANodesDirectoryIsFollowedOnce(@TempDir Path node) throws IOException {
+        Files.writeString(inputs.resolve("pe-input-0"), failover().xml());
+        Files.writeString(node.resolve("pe-input-0"), failover().xml());
+        Files.createSymbolicLink(inputs.resolve("node2"), node);
+        Files.createSymbolicLink(inputs.resolve("node2-again"), node);
+        Files.createSymbolicLink(inputs.resolve("self"), inputs);
+        Files.createSymbolicLink(inputs.resolve("up"), inputs.getParent());
+
+        assertThat(replay()).isZero();
+        assertThat(output()).contains("2 inputs: 2 with the same actions");
+    }
+
+    @Test
     void randomDamageEndsInAReport() throws IOException {
         String xml = failover().xml();
         Random random = new Random(1);

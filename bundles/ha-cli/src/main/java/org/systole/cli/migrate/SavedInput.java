@@ -47,8 +47,28 @@ record SavedInput(Position position, Element cib) {
         }
     }
 
-    /** The inputs in a directory and below it, and the subdirectories that cannot be read. */
+    /**
+     * The inputs in a directory and below it, and the subdirectories that cannot be read. An entry of the directory
+     * may be a link to another one, such as a node's. Links further down are not followed.
+     */
     static List<Path> find(Path directory) throws IOException {
+        List<Path> found = below(directory);
+        List<Path> searched = new ArrayList<>(List.of(directory.toRealPath()));
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (Path entry : entries.filter(Files::isDirectory).sorted().toList()) {
+                Path target = entry.toRealPath();
+                if (!found.contains(entry)
+                        && searched.stream().noneMatch(other -> other.startsWith(target) || target.startsWith(other))) {
+                    searched.add(target);
+                    below(target).forEach(file -> found.add(entry.resolve(target.relativize(file))));
+                }
+            }
+        }
+        found.sort(Comparator.naturalOrder());
+        return found;
+    }
+
+    private static List<Path> below(Path directory) throws IOException {
         List<Path> found = new ArrayList<>();
         Files.walkFileTree(directory, new SimpleFileVisitor<>() {
             @Override
@@ -68,7 +88,6 @@ record SavedInput(Position position, Element cib) {
                 return FileVisitResult.CONTINUE;
             }
         });
-        found.sort(Comparator.naturalOrder());
         return found;
     }
 
