@@ -218,7 +218,9 @@ public final class StatusModel {
 
     /** An unacknowledged failure on a target of this node's services. Unlike {@link #health}, it is never outdated. */
     public Optional<Problem> failedCheckOnTargetOf(String node) {
-        return failedCheckProblems(node).filter(problem -> !isAcknowledged(problem)).findFirst();
+        return failedCheckProblems(node)
+                .filter(problem -> !isAcknowledged(problem))
+                .findFirst();
     }
 
     private Stream<Problem> failedCheckProblems(String node) {

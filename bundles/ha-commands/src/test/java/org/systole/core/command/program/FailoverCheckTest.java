@@ -117,10 +117,11 @@ class FailoverCheckTest {
 
     private static String status(NodeId node, String running) {
         String resources = Stream.of("web", "db")
-                .map(id -> """
+                .map(id ->
+                        """
                         <lrm_resource id="%1$s" class="lsb" type="%1$s"><lrm_rsc_op id="%1$s_last_0" operation="%2$s"
                         call-id="1" rc-code="0" op-status="0" interval="0"/></lrm_resource>"""
-                        .formatted(id, id.equals(running) ? "start" : "stop"))
+                                .formatted(id, id.equals(running) ? "start" : "stop"))
                 .collect(Collectors.joining());
         return """
                 <node_state id="%1$s" uname="%1$s" in_ccm="true" crmd="online" join="member" expected="member"
