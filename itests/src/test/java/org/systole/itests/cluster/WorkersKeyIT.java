@@ -166,8 +166,12 @@ class WorkersKeyIT {
                 new PlugInBuilder(cluster.bed().directory().resolve("flag")).flag(),
                 cluster.bed().inside("node2", "/var/tmp/flag.jar"));
         String configuration = cluster.require("node1", "cibadmin -Q --scope configuration");
+        cluster.require("node2", "systole standby node2 --dry-run");
         for (String command : List.of(
                 "systole resource disable other",
+                "systole resource disable other --dry-run",
+                "systole failover check",
+                "systole failover check --dry-run",
                 "systole property set maintenance-mode=true",
                 "systole standby node3",
                 "crm_attribute -l reboot -N node3 -n terminate -v true",

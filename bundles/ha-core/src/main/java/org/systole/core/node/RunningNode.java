@@ -295,7 +295,10 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public CompletableFuture<Answer> dryRun(Verb verb) {
-        return new DryRuns(changeCheck).answer(now(), verb);
+        Optional<Answer> refusal =
+                hasOnlyWorkersKey() ? WorkerRights.refusal(settings.self(), now().state(), verb) : Optional.empty();
+        return refusal.map(CompletableFuture::completedFuture)
+                .orElseGet(() -> new DryRuns(changeCheck).answer(now(), verb));
     }
 
     @Override

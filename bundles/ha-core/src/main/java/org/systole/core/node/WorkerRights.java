@@ -81,6 +81,14 @@ final class WorkerRights implements RequestFilter {
         };
     }
 
+    /** For a dry run on the worker: the answer of a voter that would not forward the request. */
+    static Optional<Answer> refusal(NodeId worker, ClusterState state, Verb verb) {
+        byte[] response = new WorkerRights(state::time, () -> 0)
+                .request(worker, state, verb, permitted -> answer(new Answer.Done("")))
+                .join();
+        return Optional.of(VerbCodec.answer(response)).filter(Answer.Refused.class::isInstance);
+    }
+
     private static String denied(NodeId worker) {
         return "permission denied: " + worker + " has only the workers' key, with which it can report about itself"
                 + " and set the attributes of its agents. Run the command on a voter.";

@@ -219,6 +219,14 @@ class WorkerRightsTest {
     }
 
     @Test
+    void aDryRunIsRefusedWhereTheRequestWouldBe() {
+        assertThat(WorkerRights.refusal(WORKER, state, new Verb.Drain(WORKER, "test"))).isEmpty();
+        for (Verb verb : List.of(new Verb.Drain(OTHER, "test"), new Verb.CheckTargets(List.of(), "test"))) {
+            assertThat(WorkerRights.refusal(WORKER, state, verb)).get().asString().contains("permission denied");
+        }
+    }
+
+    @Test
     void anXPathCannotTestASecret() throws IOException, Xml.Malformed {
         String set = "<instance_attributes id='s'><nvpair id='n' name='a' value='1'/></instance_attributes>";
         String target = "//node[@id='w'][//nvpair[@value='%s']]";

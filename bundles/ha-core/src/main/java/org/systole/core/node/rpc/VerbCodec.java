@@ -299,6 +299,11 @@ public final class VerbCodec {
      */
     record Answered(Answer answer, OptionalLong index) {}
 
+    /** The answer without the index. */
+    public static Answer answer(byte[] bytes) {
+        return answered(bytes).answer();
+    }
+
     static Answered answered(byte[] bytes) {
         Element e = parse(bytes);
         return new Answered(
