@@ -36,6 +36,30 @@ class LargeCloneTest {
         assertThat(changes(plan)).hasSize(3).contains("start base n1", "start web n1");
     }
 
+    /** The wish of batch is dropped for the node whose instance comes last, which is the one that web likes least. */
+    @ParameterizedTest
+    @ValueSource(ints = {30, 40})
+    void aResourceThatAvoidsTheCloneAlsoAvoidsItsDependents(int nodes) {
+        String more = "primitive batch\ncolocation batch with bases -100\nlocation web n2 -INFINITY\n";
+        Plan plan = plan(nodes, "", "offline n1\n", more);
+
+        assertThat(changes(plan)).contains("start batch n2");
+    }
+
+    /** The instance on n2 would rather be on n1, which has no capacity. */
+    @ParameterizedTest
+    @ValueSource(ints = {30, 40})
+    void withUtilizationAnInstanceMakesRoomForAResourceThatMustRunApart(int nodes) {
+        StringBuilder text = new StringBuilder("option placement-strategy=utilization\nonline n1\n");
+        text.append("primitive base uses.cpu=1\nclone bases = base\nprimitive alone\n");
+        text.append("colocation alone with bases -INFINITY\nlocation alone n2 10\nlocation alone n1 -INFINITY\n");
+        IntStream.rangeClosed(2, nodes)
+                .forEach(node -> text.append("capacity n%1$d cpu=1\nrunning base n%1$d\n".formatted(node)));
+
+        assertThat(changes(Scenario.read(text.toString()).cluster().plan()))
+                .containsExactlyInAnyOrder("stop base n2", "start alone n2");
+    }
+
     /** The clone runs on all nodes but the first, and the stopped resource web must run with it. */
     private static Plan plan(int nodes, String cloneOptions, String firstNode, String locations) {
         StringBuilder text = new StringBuilder(firstNode);

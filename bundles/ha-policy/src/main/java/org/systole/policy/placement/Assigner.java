@@ -94,6 +94,10 @@ final class Assigner {
         return Management.of(instance, health, snapshot.configuration().options());
     }
 
+    boolean countsUtilization() {
+        return capacity.counts();
+    }
+
     /** Whether the instance may be touched. */
     boolean managed(Instance instance) {
         return management(instance).managed();

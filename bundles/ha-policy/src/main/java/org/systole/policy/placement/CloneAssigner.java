@@ -47,8 +47,7 @@ final class CloneAssigner {
         int able = (int) health.nodes().stream().filter(NodeStatus::canRun).count();
         Places places = new Places(clones.config().perNode(), left / Math.max(1, able), avoided(clones));
         boolean contested = isContested(clones, left, able);
-        List<RuntimeResource> copies =
-                inTurn(clones, contested || clones.config().promotable());
+        List<RuntimeResource> copies = inTurn(clones);
         table.rank(clones, copies);
         Set<ResourceId> last = new LinkedHashSet<>();
         for (RuntimeResource copy : copies) {
@@ -88,10 +87,12 @@ final class CloneAssigner {
 
     /**
      * Whether a running instance must be compared with the other nodes. With an instance for every node, that comparison
-     * ends on its own node, after a try for each better one. Small clusters make it anyway, to show Pacemaker's scores.
+     * ends on its own node, after a try for each better one, unless utilization rules that node out. Small clusters make
+     * it anyway, to show Pacemaker's scores.
      */
     private boolean isContested(RuntimeResource.Clone clones, int instances, int ableNodes) {
         return health.nodes().size() <= Preferences.MAX_NODES_WITH_CAUSES
+                || assigner.countsUtilization()
                 || instances < (long) ableNodes * clones.config().perNode();
     }
 
@@ -186,15 +187,15 @@ final class CloneAssigner {
                 .thenComparing(t -> -t.company);
     }
 
-    private List<RuntimeResource> inTurn(RuntimeResource.Clone clones, boolean competing) {
+    private List<RuntimeResource> inTurn(RuntimeResource.Clone clones) {
         return clones.copies().stream()
-                .map(c -> turn(c, competing))
+                .map(this::turn)
                 .sorted(Turn.ORDER)
                 .map(Turn::copy)
                 .toList();
     }
 
-    private Turn turn(RuntimeResource copy, boolean competing) {
+    private Turn turn(RuntimeResource copy) {
         NodeStatus home = nodes(copy).stream().findFirst().map(health::node).orElse(null);
         boolean failed = failed(copy);
         // a group that must not be touched has its place already; any other copy takes it in its turn
@@ -208,9 +209,8 @@ final class CloneAssigner {
                         .anyMatch(i -> assigner.liking(i, home) < 0);
 
         int promise = copy.instances().findFirst().map(assigner::promise).orElse(0);
-        int company = home == null || !competing
-                ? 0
-                : assigner.company(copy.instances().findFirst().orElseThrow(), home);
+        int company =
+                home == null ? 0 : assigner.company(copy.instances().findFirst().orElseThrow(), home);
         return new Turn(copy, banned, promise, home, failed && !banned, company);
     }
 
