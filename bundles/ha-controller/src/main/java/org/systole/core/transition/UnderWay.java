@@ -59,12 +59,26 @@ public final class UnderWay {
             Plan.Step one = plan.steps().get(before.remove());
             if (one.action() instanceof Action.ResourceAction o
                     && o.resource().equals(resource)
-                    && moves(o.operation())) {
+                    && moves(o.operation())
+                    && mayHaveEnded(o)) {
                 done.add(one.id());
                 doneOn.add(List.of(o.node(), resource));
             }
             one.after().stream().filter(seen::add).forEach(before::add);
         }
+    }
+
+    /** The plan before this one may have begun a later step first, such as the start of another clone instance. */
+    private boolean mayHaveEnded(Action.ResourceAction action) {
+        NodeRecord node = now.node(action.node());
+        ResourceRecord record = record(now, node, action.resource());
+        return !Objects.equals(record(base, node, action.resource()), record)
+                && Optional.ofNullable(record)
+                        .flatMap(ResourceRecord::pending)
+                        .filter(pending -> pending.intent()
+                                .operation()
+                                .equals(action.operation().key()))
+                        .isEmpty();
     }
 
     /** Whether configuration and nodes are the same in both, whatever has become of resources. */
