@@ -220,9 +220,13 @@ class WorkerRightsTest {
 
     @Test
     void aDryRunIsRefusedWhereTheRequestWouldBe() {
-        assertThat(WorkerRights.refusal(WORKER, state, new Verb.Drain(WORKER, "test"))).isEmpty();
+        assertThat(WorkerRights.refusal(WORKER, state, new Verb.Drain(WORKER, "test")))
+                .isEmpty();
         for (Verb verb : List.of(new Verb.Drain(OTHER, "test"), new Verb.CheckTargets(List.of(), "test"))) {
-            assertThat(WorkerRights.refusal(WORKER, state, verb)).get().asString().contains("permission denied");
+            assertThat(WorkerRights.refusal(WORKER, state, verb))
+                    .get()
+                    .asString()
+                    .contains("permission denied");
         }
     }
 
