@@ -86,9 +86,9 @@ final class CloneAssigner {
     }
 
     /**
-     * Whether a running instance must be compared with the other nodes. With an instance for every node, that comparison
-     * ends on its own node, after a try for each better one, unless utilization rules that node out. Small clusters make
-     * it anyway, to show Pacemaker's scores.
+     * Whether a running instance must be compared with the other nodes. With an instance for every node, that
+     * comparison ends on its own node, after a try for each better one, unless utilization rules nodes out. Small
+     * clusters make it anyway, to show Pacemaker's scores.
      */
     private boolean isContested(RuntimeResource.Clone clones, int instances, int ableNodes) {
         return health.nodes().size() <= Preferences.MAX_NODES_WITH_CAUSES
