@@ -62,7 +62,7 @@ final class FailoverCheck {
 
     /**
      * Requests the checks of these services before a planned move, because the last results can be an hour old. Returns
-     * false if the cluster has not accepted that, as from a node with only the workers' key; the last results then apply.
+     * false if the cluster has not accepted that, as under the workers' key; the last results then apply.
      */
     static boolean request(Session session, List<ResourceId> services) {
         return !services.isEmpty()

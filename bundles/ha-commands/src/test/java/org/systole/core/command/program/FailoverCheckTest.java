@@ -98,7 +98,8 @@ class FailoverCheckTest {
                 """
                 <cib have-quorum="1"><configuration><crm_config><cluster_property_set id="options">
                 <nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
-                <nodes><node id="node1" uname="node1"/><node id="node2" uname="node2"/><node id="node3" uname="node3"/></nodes>
+                <nodes><node id="node1" uname="node1"/><node id="node2" uname="node2"/>
+                <node id="node3" uname="node3"/></nodes>
                 <resources><group id="shop"><primitive id="web" class="lsb" type="web"/></group>
                 <primitive id="db" class="lsb" type="db"/></resources><constraints>
                 <rsc_location id="home" rsc="shop" node="node1" score="20"/>
