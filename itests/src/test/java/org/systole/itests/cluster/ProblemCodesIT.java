@@ -31,10 +31,14 @@ class ProblemCodesIT {
     private static final String MAP = "systole stonith update power pcmk_host_map='node1:plug-node1;node2:plug-node2;";
     private static final String FULL_MAP = MAP + "node3:plug-node3'";
 
-    /** These need a PVFS2 set-up, further machines, a replaced Raft log, or last only for a moment. */
+    /**
+     * These need a PVFS2 set-up, further machines, a replaced Raft log, or last only for a moment.
+     * {@link FailoverTargetsIT} provokes the failed check, with a stock agent.
+     */
     private static final List<String> NOT_PROVOKED = List.of(
             "diverged-logs",
             "duplicate-name",
+            "failover-check-failed",
             "shared-file",
             "shared-file-conflict",
             "storage-creation",
