@@ -125,7 +125,7 @@ final class ReadinessSimulation {
         before.replaceAll((id, nodes) -> forecast.destinations().getOrDefault(id, nodes));
         // The forecast does not count on a target where the group has failed, but a retry there may succeed.
         if (forecast.lostServices().contains("web") && hasGroupFailedElsewhere(status, victim)) {
-            forecast.lostServices().forEach(before::remove);
+            before.keySet().removeAll(forecast.lostServices());
         }
         history.check.expect("R3 the services run as forecast " + before, 20_000, () -> places().entrySet()
                 .containsAll(before.entrySet()));
