@@ -220,14 +220,16 @@ class WorkersKeyIT {
 
     /** A worker that boots from an image has no stored token. */
     private void aRebootWithinDeadtimeIsNoLoss() {
-        cluster.require("node1", "systole timings keepalive=2s deadtime=120s");
-        cluster.require("node2", "rm /var/tmp/db.state /var/tmp/calls " + BASE + "/var/node-token");
+        cluster.require("node2", "rm /var/tmp/db.state /var/tmp/calls " + BASE + "/var/*-token");
         cluster.bed().powerCut("node2");
         cluster.startSoftware("node2");
         await().atMost(Duration.ofSeconds(90))
                 .pollInterval(Duration.ofSeconds(1))
                 .ignoreException(BedException.class)
                 .until(() -> cluster.run("node2", "cat /var/tmp/calls").text().contains("start db"));
+        assertThat(cluster.require("node1", "cat " + BASE + "/var/log/systole.log"))
+                .contains("SY-1001 node2")
+                .doesNotContain("SY-1002 node2");
     }
 
     private void aRotationStopsNothing() throws IOException {

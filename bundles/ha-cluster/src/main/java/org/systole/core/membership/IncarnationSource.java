@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +34,7 @@ public final class IncarnationSource {
     private static final String MACHINE_FILE = "node-machine";
 
     private static final String TOKEN_FILE = "node-token";
+    private static final String BOOT_TOKEN_FILE = "boot-token";
     private static final String COUNTER_FILE = "incarnation";
     private static final int RESERVED_BYTES = 512;
 
@@ -74,21 +77,30 @@ public final class IncarnationSource {
         recorded(TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()));
     }
 
-    /** The token of the incarnation's machine. It is stored with the UUID, so both outlast a new network card. */
+    /** The token of the incarnation. The machine's secret is stored with the UUID, so both outlast a new network card. */
     public synchronized MachineToken token(Incarnation incarnation) throws IOException {
-        Path file = var.resolve(TOKEN_FILE);
-        String prefix = incarnation.uuid() + " ";
+        byte[] random = new byte[32];
+        new SecureRandom().nextBytes(random);
+        String derivedSecret = MachineToken.secretOf(MachineIdentity.read(sys, incarnation.boot()));
+        return new MachineToken(
+                keepSecret(TOKEN_FILE, incarnation.uuid(), derivedSecret),
+                keepSecret(BOOT_TOKEN_FILE, incarnation.boot(), HexFormat.of().formatHex(random)));
+    }
+
+    /** Returns the secret that the file has for this owner, or else stores and returns the new one. */
+    private String keepSecret(String name, String owner, String secret) throws IOException {
+        Path file = var.resolve(name);
+        String prefix = owner + " ";
         Optional<String> stored = read(file).filter(text -> text.startsWith(prefix));
         if (stored.isPresent()) {
-            return new MachineToken(stored.get().substring(prefix.length()));
+            return stored.get().substring(prefix.length());
         }
-        MachineToken token = MachineToken.of(MachineIdentity.read(sys, incarnation.boot()));
         try {
-            reserved(file).writeText(prefix + token.secret());
+            reserved(file).writeText(prefix + secret);
         } catch (NoSpaceException e) {
-            LOG.debug("Cannot store {}; the next start derives it again.", file, e);
+            LOG.debug("Cannot store {}.", file, e);
         }
-        return token;
+        return secret;
     }
 
     /** The log has this counter for the node. The file has a lower one after a restore from a backup. Never waits. */

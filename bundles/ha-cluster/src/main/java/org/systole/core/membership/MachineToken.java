@@ -4,32 +4,44 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.NodeRecord;
 
 /**
- * The secret with which a worker proves to the voters that it is the machine that has joined under its name. It derives
- * from the hardware, so that it survives a reboot without a disk. Other workers see only its digest. See decision 0053.
+ * The secrets with which a worker proves to the voters that it is the machine that has joined under its name. Other
+ * workers see only their digests. Both are empty from version 0.2.0. See decision 0053.
  *
- * @param secret empty from version 0.2.0
+ * @param secret derives from the hardware, so that it survives a reboot without a disk
+ * @param bootSecret is random, and lasts for one boot
  */
-public record MachineToken(String secret) {
-    static MachineToken of(MachineIdentity machine) {
-        return new MachineToken(sha256("machine token\n" + machine.format()));
+public record MachineToken(String secret, String bootSecret) {
+    static String secretOf(MachineIdentity machine) {
+        return sha256("machine token\n" + machine.format());
     }
 
     /** What the worker publishes among its capabilities. */
-    public String word(Incarnation incarnation) {
-        return Capabilities.TOKEN_DIGEST + incarnation.uuid() + ":" + sha256(secret);
+    public List<String> words(Incarnation incarnation) {
+        return List.of(
+                Capabilities.TOKEN_DIGEST + incarnation.uuid() + ":" + sha256(secret),
+                Capabilities.TOKEN_DIGEST + incarnation.boot() + ":" + sha256(bootSecret));
     }
 
-    /** Whether the node may be running resources, and has published the digest of another token. */
-    public boolean isRejectedBy(NodeRecord node) {
-        return !node.isDownAndIdle()
-                && node.tokenDigest()
-                        .filter(digest -> !digest.equals(sha256(secret)))
-                        .isPresent();
+    /** Whether the node may be running resources, and has published another secret for its machine or for this boot. */
+    public boolean isRejectedBy(NodeRecord node, Incarnation claimed) {
+        Optional<Incarnation> recorded = node.incarnation().filter(any -> !node.isDownAndIdle());
+        return differs(recorded.map(Incarnation::uuid).flatMap(node::tokenDigest), secret)
+                || differs(
+                        recorded.map(Incarnation::boot)
+                                .filter(claimed.boot()::equals)
+                                .flatMap(node::tokenDigest),
+                        bootSecret);
+    }
+
+    private static boolean differs(Optional<String> digest, String text) {
+        return digest.filter(published -> !published.equals(sha256(text))).isPresent();
     }
 
     private static String sha256(String text) {

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
-import org.systole.core.membership.MachineToken;
 import org.systole.core.membership.Membership;
 import org.systole.core.membership.OutsiderWatch;
 import org.systole.core.model.Incarnation;
@@ -35,6 +34,7 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
+import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
@@ -160,6 +160,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                                     .isPresent());
             if (ended) {
                 channels.keySet().retainAll(leases.holders());
+                owners.retain(leases.holders());
             }
         }
         if (changed.getAndSet(false) || ended || refresh) {
@@ -256,7 +257,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         /** Any holder of a key can claim a name, so heartbeats do not count against the name's budget. */
         private final RequestBudget heartbeats;
 
-        private Optional<MachineToken> token = Optional.empty();
+        private Optional<Heartbeat> accepted = Optional.empty();
 
         Connection(RpcChannel channel) {
             this.channel = channel;
@@ -274,14 +275,27 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                 return heartbeats.handle(kind, body, (same, bytes) -> heartbeat(Heartbeat.decode(bytes)));
             }
             requireWorker();
-            if (restricted && (token.isEmpty() || !token.equals(owners.token(worker)))) {
-                throw new IOException("this process has no session as " + worker);
-            }
             if (restricted) {
-                requireRecordedMachine(worker, token.orElseThrow());
+                requireSession(kind);
             }
             return budgets.computeIfAbsent(new BudgetKey(worker, restricted, kind), key -> newBudget(kind))
                     .handle(kind, body, this::request);
+        }
+
+        /**
+         * A new boot gets nothing while the previous one is heard. It then needs the state, to correct its counter, but
+         * it reports nothing before it has joined: a report could name the previous boot.
+         */
+        private void requireSession(byte kind) throws IOException {
+            Heartbeat own = accepted.orElseThrow(() -> new IOException("this process has no session as " + worker));
+            NodeRecord node = state.node(worker);
+            owners.requireOwner(new Holder(worker, own.incarnation()), own.token(), node);
+            Incarnation member = membership.view().members().get(worker);
+            if (!node.isDownAndIdle()
+                    && !node.incarnation().map(own.incarnation()::sameBoot).orElse(true)
+                    && !(kind == WorkerProtocol.FETCH && member != null && member.sameBoot(own.incarnation()))) {
+                throw new IOException(worker + " has not joined in its new boot yet");
+            }
         }
 
         private void requireWorker() throws IOException {
@@ -297,7 +311,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             }
             requireWorker();
             byte[] granted = renew(channel, heartbeat);
-            token = Optional.of(heartbeat.token());
+            accepted = Optional.of(heartbeat);
             return CompletableFuture.completedFuture(granted);
         }
 
@@ -329,13 +343,6 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         }
     }
 
-    private void requireRecordedMachine(NodeId worker, MachineToken token) throws IOException {
-        if (token.isRejectedBy(state.node(worker))) {
-            throw new IOException("another machine has joined as " + worker + " and may be running resources; give each"
-                    + " machine its own host name, or fence the other one: systole fence " + worker);
-        }
-    }
-
     /** Whether the process is connected, and is the machine that the cluster has recorded, if there is one. */
     private boolean isEstablished(Holder holder) {
         RpcChannel channel = channels.get(holder);
@@ -361,17 +368,10 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());
         }
-        boolean restricted = channel.access().restricted();
-        if (restricted) {
-            requireRecordedMachine(channel.peer(), heartbeat.token());
-        }
         Holder holder = new Holder(channel.peer(), heartbeat.incarnation());
+        NodeRecord node = state.node(holder.node());
         synchronized (leases) {
-            if ((restricted && heartbeat.token().secret().isEmpty())
-                    || !owners.claim(holder, heartbeat.token(), current -> restricted && isEstablished(current))) {
-                throw new IOException(
-                        "another machine is connected as " + channel.peer() + "; give each machine its own host name");
-            }
+            owners.claim(holder, heartbeat.token(), channel.access().restricted(), node, this::isEstablished);
             channels.put(holder, channel);
             membership.workerHeard(holder.node(), holder.incarnation());
             if (leases.renew(holder)) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
+import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 
 /**
@@ -62,13 +63,23 @@ final class WorkerLeases {
         return silentMillis.keySet();
     }
 
-    /** Of two processes with one name, the recorded machine counts, and on one machine the later process. */
+    /**
+     * Of two processes with one name, the one of the recorded boot counts: while that has a lease, it may not have
+     * ended. Next comes the recorded machine, and on one machine the later process.
+     */
     static Incarnation preferred(NodeRecord record, Incarnation one, Incarnation other) {
         String recorded = record.incarnation().map(Incarnation::uuid).orElse("");
         return Collections.max(
                 List.of(one, other),
-                Comparator.comparing((Incarnation candidate) -> candidate.uuid().equals(recorded))
+                Comparator.comparing((Incarnation candidate) -> isRunningBoot(record, candidate))
+                        .thenComparing(candidate -> candidate.uuid().equals(recorded))
                         .thenComparingLong(Incarnation::counter)
                         .thenComparing(Incarnation::toString));
+    }
+
+    /** Whether the cluster has recorded this boot, and does not know that it has ended. */
+    static boolean isRunningBoot(NodeRecord record, Incarnation candidate) {
+        return record.life() != Life.DOWN
+                && record.incarnation().filter(candidate::sameBoot).isPresent();
     }
 }

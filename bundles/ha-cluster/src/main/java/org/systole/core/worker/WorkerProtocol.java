@@ -80,6 +80,7 @@ final class WorkerProtocol {
                 writeList(out, condition.keys());
                 writeList(out, condition.lostAddresses());
                 out.writeUTF(token.secret());
+                out.writeUTF(token.bootSecret());
             });
         }
 
@@ -92,7 +93,7 @@ final class WorkerProtocol {
                             ? List.of()
                             : readList(in).stream().map(ResourceId::new).toList(),
                     in.available() == 0 ? Condition.UNKNOWN : new Condition(readList(in), readList(in)),
-                    new MachineToken(in.available() == 0 ? "" : in.readUTF()));
+                    in.available() == 0 ? new MachineToken("", "") : new MachineToken(in.readUTF(), in.readUTF()));
         }
     }
 

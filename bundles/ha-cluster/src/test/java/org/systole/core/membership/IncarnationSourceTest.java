@@ -55,8 +55,9 @@ class IncarnationSourceTest {
         firmware("copy", DMI, "4c4c4544-0002\n");
         MachineToken token = tokenOn("original", "var");
 
-        assertThat(tokenOn("original", "empty")).isEqualTo(token);
-        assertThat(tokenOn("copy", "var")).isNotEqualTo(token);
+        assertThat(tokenOn("original", "empty").secret()).isEqualTo(token.secret());
+        assertThat(tokenOn("original", "empty").bootSecret()).isNotEqualTo(token.bootSecret());
+        assertThat(tokenOn("copy", "var").secret()).isNotEqualTo(token.secret());
     }
 
     @Test
@@ -66,7 +67,8 @@ class IncarnationSourceTest {
         firmware("original", "class/net/eth0/type", "1");
         firmware("original", "class/net/eth0/address", "02:00:00:00:00:01");
 
-        assertThat(tokenOn("original", "var")).isEqualTo(token).isNotEqualTo(tokenOn("original", "empty"));
+        assertThat(tokenOn("original", "var")).isEqualTo(token);
+        assertThat(tokenOn("original", "empty").secret()).isNotEqualTo(token.secret());
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -65,7 +66,8 @@ class WorkerSessionTest
     private static final NodeId WORKER = new NodeId("worker");
     private static final Incarnation INCARNATION = new Incarnation("uuid", "boot", 1);
     private static final Incarnation REBOOTED = new Incarnation("uuid", "another-boot", 2);
-    private static final MachineToken TOKEN = new MachineToken("secret");
+    private static final MachineToken TOKEN = new MachineToken("secret", "first boot");
+    private static final MachineToken SAME_HARDWARE = new MachineToken("secret", "second boot");
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final int port = TestPorts.next();
@@ -268,7 +270,7 @@ class WorkerSessionTest
     @Test
     void theWorkersKeyCannotTakeTheNameOfAConnectedWorker() throws BadSettings {
         startWithWorkersKey();
-        try (WorkerSession second = claimName(REBOOTED, new MachineToken("guess"))) {
+        try (WorkerSession second = claimName(REBOOTED, new MachineToken("guess", "guess"))) {
             awaitRefusal(second, "another machine is connected");
             assertThat(gateway.membership().view().members()).containsEntry(WORKER, INCARNATION);
         }
@@ -289,21 +291,62 @@ class WorkerSessionTest
     private void join() {
         commit(new Entry.Barrier(1, VOTER, 1));
         commit(new Entry.Joined(1, WORKER, INCARNATION, 1));
-        commit(new Entry.Agents(WORKER, INCARNATION, new TreeSet<>(List.of(TOKEN.word(INCARNATION))), 1));
+        commit(new Entry.Agents(WORKER, INCARNATION, new TreeSet<>(TOKEN.words(INCARNATION)), 1));
         awaitSameState();
     }
 
     /** After a power cut, the voter's end of the old connection stays open. */
     @Test
-    void aRebootedMachineGetsItsNameWhileTheOldLeaseLasts() throws BadSettings {
+    void aRebootedMachineReplacesItsPreviousBootWithoutBeingAbsent() throws BadSettings {
         startWithWorkersKey();
         join();
+        gateway.filterWith((worker, state, request, forward) -> forward.apply(request));
+        await().until(() -> gateway.membership().view().members().containsKey(WORKER));
+        List<View> views = new CopyOnWriteArrayList<>();
+        gateway.membership().listen(views::add);
         gateway.setDeadtime(Duration.ofHours(1));
         session.suspend();
-        try (WorkerSession second = claimName(REBOOTED, TOKEN)) {
+        await().until(() -> !session.view().members().containsKey(VOTER));
+        try (WorkerSession second = claimName(REBOOTED, SAME_HARDWARE)) {
+            await().until(() -> second.view().members().containsKey(VOTER));
+            assertThat(gateway.membership().view().members()).containsEntry(WORKER, INCARNATION);
+
+            gateway.setDeadtime(voter.deadtime());
             await().until(() ->
                     REBOOTED.equals(gateway.membership().view().members().get(WORKER)));
-            await().until(() -> second.view().members().containsKey(VOTER));
+            assertThat(views).allMatch(view -> view.members().containsKey(WORKER));
+            assertThatThrownBy(second.ask(VOTER, new byte[1], TIMEOUT)::join).hasMessageContaining("has not joined");
+
+            commit(new Entry.Joined(1, WORKER, REBOOTED, 2));
+            assertThat(second.ask(VOTER, new byte[1], TIMEOUT).join())
+                    .asString()
+                    .isEqualTo("worker");
+        }
+    }
+
+    /** The refusal lasts when the worker is cut off, because its claimed reboot would release its resources. */
+    @ParameterizedTest
+    @ValueSource(strings = {"uuid/boot/1", "uuid/boot/2", "uuid/another-boot/2"})
+    void knowingTheHardwareDoesNotDisplaceARunningWorker(String claimed) throws BadSettings {
+        startWithWorkersKey();
+        join();
+        await().until(() -> gateway.membership().view().members().containsKey(WORKER));
+        List<View> views = new CopyOnWriteArrayList<>();
+        gateway.membership().listen(views::add);
+        try (WorkerSession second = claimName(Incarnation.parse(claimed), SAME_HARDWARE)) {
+            await().untilAsserted(() -> assertThat(second.problems()).anyMatch(text -> text.contains("has joined as")));
+            assertThat(views).allMatch(view -> INCARNATION.equals(view.members().get(WORKER)));
+
+            session.close();
+            await().until(() -> !gateway.membership().view().members().containsKey(WORKER));
+        }
+    }
+
+    @Test
+    void aBootIsProtectedBeforeTheLogHasItsDigest() throws BadSettings {
+        startWithWorkersKey();
+        try (WorkerSession second = claimName(INCARNATION, SAME_HARDWARE)) {
+            awaitRefusal(second, "another machine is connected");
         }
     }
 
@@ -315,7 +358,7 @@ class WorkerSessionTest
         join();
         session.close();
         await().until(() -> !gateway.membership().view().members().containsKey(WORKER));
-        try (WorkerSession second = claimName(Incarnation.parse(claimed), new MachineToken("guess"))) {
+        try (WorkerSession second = claimName(Incarnation.parse(claimed), new MachineToken("guess", "guess"))) {
             awaitRefusal(second, "another machine has joined as worker");
             assertThat(gateway.membership().view().members()).containsOnlyKeys(VOTER);
 
@@ -332,8 +375,8 @@ class WorkerSessionTest
         await().until(() -> session.view().members().containsKey(VOTER));
         commit(new Entry.Barrier(1, VOTER, 1));
         commit(new Entry.Joined(1, WORKER, INCARNATION, 1));
-        String word = new MachineToken("other").word(INCARNATION);
-        commit(new Entry.Agents(WORKER, INCARNATION, new TreeSet<>(List.of(word)), 1));
+        List<String> words = new MachineToken("other", "other").words(INCARNATION);
+        commit(new Entry.Agents(WORKER, INCARNATION, new TreeSet<>(words), 1));
         assertThatThrownBy(session.ask(VOTER, new byte[1], TIMEOUT)::join).hasMessageContaining("another machine");
     }
 

@@ -96,7 +96,7 @@ final class WorkerLink implements ClusterLink {
 
     @Override
     public List<String> capabilities() {
-        return List.of(token.word(incarnation()));
+        return token.words(incarnation());
     }
 
     @Override

@@ -97,7 +97,7 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
         this.session = new WorkerSession(
                 settings,
                 incarnation,
-                new MachineToken(incarnation.uuid()),
+                new MachineToken(incarnation.uuid(), incarnation.boot()),
                 settings::keys,
                 () -> failed("the log has diverged"));
         this.dispatch = new Dispatch(self, session, session);

@@ -33,6 +33,7 @@ import org.systole.core.settings.AuthKeys;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.WorkerKey;
+import org.systole.core.state.Capabilities;
 import org.systole.core.transport.Ports;
 
 /** A voter and a worker with the workers' key, on the loopback device. */
@@ -67,9 +68,10 @@ class WorkerNodeTest {
                     .untilAsserted(
                             () -> assertThat(voter.submit(add, LONG).join()).isInstanceOf(Answer.Done.class));
             await().atMost(LONG).untilAsserted(() -> assertThat(
-                            worker.now().state().node(WORKER).tokenDigest())
+                            worker.now().state().node(WORKER).agents())
                     .as("problems: %s", voter.snapshot().problems())
-                    .isPresent());
+                    .filteredOn(word -> word.startsWith(Capabilities.TOKEN_DIGEST))
+                    .hasSize(2));
 
             for (int round = 0; round < 3; round++) {
                 String value = String.valueOf(round);

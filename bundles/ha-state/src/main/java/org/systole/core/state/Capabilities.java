@@ -46,7 +46,7 @@ public record Capabilities(
     /** Prefix of {@code BOOT:ID}. */
     public static final String MAILBOX = "systole:mailbox:";
 
-    /** Prefix of {@code UUID:DIGEST}. */
+    /** Prefix of {@code UUID:DIGEST} or {@code BOOT:DIGEST}. */
     public static final String TOKEN_DIGEST = "systole:token-digest:";
 
     static final String UNRECORDED = "systole:unrecorded:";

@@ -144,10 +144,10 @@ public record NodeRecord(
                 .orElseGet(TreeSet::new);
     }
 
-    /** The digest of the secret by which the recorded machine identifies itself, if it is a worker that has one. */
-    public Optional<String> tokenDigest() {
-        return incarnation.flatMap(recorded -> capabilities.values(Capabilities.TOKEN_DIGEST, recorded.uuid()).stream()
-                .findFirst());
+    /** The digest of the secret by which a worker proves that it has this UUID or this boot. */
+    public Optional<String> tokenDigest(String uuidOrBoot) {
+        return capabilities.values(Capabilities.TOKEN_DIGEST, uuidOrBoot).stream()
+                .findFirst();
     }
 
     /** What a sender may rely on. A live migration could arrive after the reset, before the node watches again. */
