@@ -49,15 +49,14 @@ class LargeCloneTest {
     /** The instance on n2 would rather be on n1, which has no capacity. */
     @ParameterizedTest
     @ValueSource(ints = {30, 40})
-    void withUtilizationAnInstanceMakesRoomForAResourceThatMustRunApart(int nodes) {
+    void anInstanceDoesNotStopForAResourceThatMustRunApart(int nodes) {
         StringBuilder text = new StringBuilder("option placement-strategy=utilization\nonline n1\n");
         text.append("primitive base uses.cpu=1\nclone bases = base\nprimitive alone\n");
         text.append("colocation alone with bases -INFINITY\nlocation alone n2 10\nlocation alone n1 -INFINITY\n");
         IntStream.rangeClosed(2, nodes)
                 .forEach(node -> text.append("capacity n%1$d cpu=1\nrunning base n%1$d\n".formatted(node)));
 
-        assertThat(changes(Scenario.read(text.toString()).cluster().plan()))
-                .containsExactlyInAnyOrder("stop base n2", "start alone n2");
+        assertThat(changes(Scenario.read(text.toString()).cluster().plan())).isEmpty();
     }
 
     /** The clone runs on all nodes but the first, and the stopped resource web must run with it. */

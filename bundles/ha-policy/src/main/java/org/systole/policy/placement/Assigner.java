@@ -195,6 +195,16 @@ final class Assigner {
             return unwanted;
         }
         boolean[] room = instance.primitive().connection() ? null : only;
+        Assignment assignment = chooseAmong(instance, room);
+        // A wish is dropped if it leaves no node. That must also hold if it leaves only nodes without capacity.
+        return assignment.assigned()
+                ? assignment
+                : capacity.narrow(instance, health, room)
+                        .map(fitting -> chooseAmong(instance, fitting))
+                        .orElse(assignment);
+    }
+
+    private Assignment chooseAmong(Instance instance, boolean[] room) {
         int[] scores = colocations.scores(instance, room);
         table.scored(instance.id(), scores);
         boolean crowded = capacity.restrict(instance, links, table, health, scores, causes);

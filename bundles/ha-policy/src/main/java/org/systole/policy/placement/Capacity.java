@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -114,6 +115,25 @@ final class Capacity {
         return need.entrySet().stream()
                 .allMatch(e -> e.getValue()
                         <= left.get(node.index()).getOrDefault(e.getKey(), e.getValue() > 0 ? 0 : e.getValue()));
+    }
+
+    /**
+     * The allowed nodes that have capacity for the instance alone; empty if that is all of them, or none.
+     *
+     * @param allowed by node index; null for all
+     */
+    Optional<boolean[]> narrow(Instance instance, NodeStatuses health, boolean[] allowed) {
+        if (!counts()) {
+            return Optional.empty();
+        }
+        List<NodeStatus> nodes = health.nodes().stream()
+                .filter(node -> node.canRun() && (allowed == null || allowed[node.index()]))
+                .toList();
+        List<NodeStatus> fitting =
+                nodes.stream().filter(node -> fits(need(instance), node)).toList();
+        boolean[] narrowed = new boolean[left.size()];
+        fitting.forEach(node -> narrowed[node.index()] = true);
+        return fitting.isEmpty() || fitting.size() == nodes.size() ? Optional.empty() : Optional.of(narrowed);
     }
 
     /**
