@@ -75,8 +75,10 @@ class RebootIT {
             assertThat(cluster.run("node1", REBOOT + wrong).exit()).as(wrong).isEqualTo(64);
         }
         cluster.require("node1", "systole standby node2 --wait");
-        assertThat(cluster.run("node1", REBOOT + "--timeout 2 -- true --help").text())
-                .contains("[node-standby:node2]", "Timed out");
+        cluster.require("node1", "mkdir /run/bin; echo 'echo disabled' >/run/bin/systemctl; chmod +x /run/bin/*");
+        assertThat(cluster.run("node1", "PATH=/run/bin:$PATH " + REBOOT + "--timeout 2 -- true --help")
+                        .text())
+                .contains("does not start at boot", "[node-standby:node2]", "Timed out");
         cluster.require("node1", "systole online node2 --wait; systole move service node2");
     }
 

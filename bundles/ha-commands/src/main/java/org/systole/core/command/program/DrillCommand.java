@@ -104,6 +104,11 @@ record DrillCommand(Session session) {
             // Most of the time must remain for the drill itself.
             FailoverCheck.await(
                     session, services, Collections.min(List.of(FailoverCheck.PATIENCE, timeout.dividedBy(4))));
+            List<String> unfinished = FailoverCheck.unfinishedTargets(session.snapshot(), services, plan.source());
+            if (!unfinished.isEmpty()) {
+                throw unsafe("the checks on " + String.join(", ", unfinished) + " have not finished, so the service"
+                        + " might not start there. Wait for them with: systole failover check " + id);
+            }
         }
         requireUnchanged(plan, drill);
         return Optional.of(run);

@@ -84,11 +84,20 @@ final class FailoverCheck {
         return result;
     }
 
+    /** The failover targets of the node's services that have not finished their checks, so that they may be unfit. */
+    static List<String> unfinishedTargets(Snapshot now, List<ResourceId> services, String node) {
+        Collection<List<String>> targets =
+                now.status().ifLost(node).destinations().values();
+        return names(result(now, services).outstanding()).stream()
+                .filter(name -> targets.stream().anyMatch(nodes -> nodes.contains(name)))
+                .toList();
+    }
+
     private static boolean hasEarlierCoordinator(Session session) {
         return session.snapshot().status().readiness().targetChecks().hasEarlierCoordinator();
     }
 
-    static Result result(Snapshot now, List<ResourceId> resources) {
+    private static Result result(Snapshot now, List<ResourceId> resources) {
         TargetChecks checks = now.status().readiness().targetChecks();
         List<ResourceId> services =
                 resources.stream().flatMap(id -> checks.service(id).stream()).toList();

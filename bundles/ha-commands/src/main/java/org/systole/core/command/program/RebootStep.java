@@ -143,7 +143,7 @@ final class RebootStep {
             throw new Refusal(ExitCode.ERROR, "An operator has released the turn of " + self + "; it does not reboot.");
         }
         if (turn.isEmpty()) {
-            return take(state.equals(CHECKING), unchanged);
+            return take(state.equals(CHECKING));
         }
         if (turn.get().phase() == Phase.FAILED) {
             return retry(goal);
@@ -153,10 +153,10 @@ final class RebootStep {
                 : waiting(false, "an earlier systole reboot still has the turn of this node");
     }
 
-    private String take(boolean checking, Duration unchanged) throws Refusal, UsageError {
+    private String take(boolean checking) throws Refusal, UsageError {
         RebootCommand.requirePossible(session, readiness);
         Optional<String> obstacle = readiness.obstacleToTurn();
-        if (obstacle.isEmpty() && awaitsChecks(checking, unchanged)) {
+        if (obstacle.isEmpty() && awaitsChecks(checking)) {
             return CHECKING + " Checking the failover targets.";
         }
         return obstacle.or(() -> submit(changes.store(turn(Phase.MOVING))))
@@ -168,11 +168,10 @@ final class RebootStep {
     }
 
     /** Requests the checks at the first call. Their results must be in the snapshot that {@link #readiness} has. */
-    private boolean awaitsChecks(boolean requested, Duration waited) {
+    private boolean awaitsChecks(boolean requested) {
         List<ResourceId> services = readiness.servicesToMove();
         return requested
-                ? waited.compareTo(FailoverCheck.PATIENCE) < 0
-                        && !FailoverCheck.result(now, services).outstanding().isEmpty()
+                ? !FailoverCheck.unfinishedTargets(now, services, self).isEmpty()
                 : FailoverCheck.request(session, services);
     }
 

@@ -182,12 +182,25 @@ class FailoverCheckTest {
     }
 
     @Test
-    void aRebootWaitsForUnfinishedChecksOnlyForAMinute() throws IOException {
+    void aRebootWaitsForUnfinishedChecksOnItsTargetsOnly() throws IOException {
         report = "6";
 
         assertThat(rebootStep("waiting", 0)).startsWith("checking");
-        assertThat(rebootStep("checking", 59)).startsWith("checking");
-        assertThat(rebootStep("checking", 60)).startsWith("held node1 has the turn");
+        assertThat(rebootStep("checking", 600)).startsWith("checking");
+
+        apply(new Entry.SetAttribute(TARGET, TargetReport.ATTRIBUTE, Optional.of("7"), 1));
+        apply(new Entry.SetAttribute(THIRD, TargetCheckRequest.ATTRIBUTE, Optional.of("7"), 1));
+        assertThat(rebootStep("checking", 601)).startsWith("held node1 has the turn");
+    }
+
+    @Test
+    void aDrillDoesNotBeginWhileTheCheckOnTheTargetHangs() {
+        report = "6";
+
+        assertThat(systole("drill", "shop", "--yes", "--timeout=4")).isEqualTo(ExitCode.UNSAFE);
+
+        assertThat(terminal.err()).contains("the checks on node2 have not finished");
+        assertThat(asked).singleElement().isInstanceOf(Verb.CheckTargets.class);
     }
 
     @Test
