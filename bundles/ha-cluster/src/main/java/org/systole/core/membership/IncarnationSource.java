@@ -77,7 +77,7 @@ public final class IncarnationSource {
         recorded(TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()));
     }
 
-    /** The token of the incarnation. The machine's secret is stored with the UUID, so both outlast a new network card. */
+    /** The machine's secret is stored with the UUID, so both outlast a new network card. */
     public synchronized MachineToken token(Incarnation incarnation) throws IOException {
         byte[] random = new byte[32];
         new SecureRandom().nextBytes(random);
