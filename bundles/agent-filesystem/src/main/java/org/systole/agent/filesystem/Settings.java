@@ -28,10 +28,15 @@ record Settings(Request request) {
         return List.of(
                 Parameter.required(
                         "device",
-                        "what to mount: /dev/..., -L LABEL, -U UUID, LABEL=..., UUID=..., HOST:/PATH or a directory"),
+                        "what to mount: /dev/..., -L LABEL, -U UUID, LABEL=, UUID=, PARTLABEL=, PARTUUID=,"
+                                + " HOST:/PATH, a directory (bind mount) or a file (loop mount)"),
                 Parameter.required("directory", "absolute path of the mount point; it is created if it is missing"),
-                Parameter.optional("fstype", "", "file system type, as for mount -t; detected by default"),
-                Parameter.optional("options", "", "mount options, as for mount -o"),
+                Parameter.optional("fstype", "", "file system type, as for mount -t; by default the detected type"),
+                Parameter.optional(
+                        "options",
+                        "",
+                        "mount options, as for mount -o. The agent itself interprets bind, rbind, loop, subvol and"
+                                + " subvolid"),
                 Parameter.optional(
                         "run_fsck",
                         "auto",
@@ -58,12 +63,17 @@ record Settings(Request request) {
                 Parameter.optional(
                         "check_read_only", "true", "false: the monitor accepts a file system that is read-only"),
                 Parameter.optional(
-                        "term_signals", "TERM", "signals that are sent first to processes that use the file system"),
+                        "term_signals",
+                        "TERM",
+                        "signals that are sent first to processes that use the file system; names or numbers,"
+                                + " separated by spaces"),
                 Parameter.optional("kill_signals", "KILL", "signals for the processes that remain after term_signals"),
                 Parameter.optional(
-                        "signal_delay", "", "seconds between term_signals and kill_signals; overrides fast_stop"),
-                Parameter.optional(
-                        "statusfile_prefix", "", "accepted for older configurations; see OCF_CHECK_LEVEL 20"));
+                        "signal_delay",
+                        "",
+                        "seconds between term_signals and kill_signals, at most a third of the stop timeout; by"
+                                + " default set by fast_stop"),
+                Parameter.optional("statusfile_prefix", "", "has no effect; see OCF_CHECK_LEVEL 20"));
     }
 
     /** What is wrong with the parameters as such, whatever the state of the machine. */

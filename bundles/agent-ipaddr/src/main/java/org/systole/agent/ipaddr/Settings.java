@@ -36,12 +36,20 @@ record Settings(Request request) {
                     "",
                     "prefix length or dotted netmask; by default that of the subnet that contains the address"),
             Parameter.optional("netmask", "", "older name of cidr_netmask"),
-            Parameter.optional("nic", "", "the network device; by default the one whose subnet contains the address"),
+            Parameter.optional(
+                    "nic",
+                    "",
+                    "the network device, by its name or an alternative name; by default the one whose subnet"
+                            + " contains the address"),
             Parameter.optional(
                     "broadcast",
                     "",
-                    "broadcast address; + (the default) is the last address of the subnet, - the first"),
-            Parameter.optional("iflabel", "", "label of the address, shown as DEVICE:LABEL; IPv4 only"),
+                    "broadcast address; + is the last address of the subnet, and - the first; by default +"),
+            Parameter.optional(
+                    "iflabel",
+                    "",
+                    "label of an IPv4 address, shown as DEVICE:LABEL. A label in nic, such as eth0:web, takes"
+                            + " precedence"),
             Parameter.optional(
                     "arp_count",
                     "5",
@@ -52,7 +60,10 @@ record Settings(Request request) {
                     "arp_bg",
                     "true",
                     "whether the announcements continue in the background after the start has returned"),
-            Parameter.optional("nodad", "false", "true: never check whether another host answers for the address"),
+            Parameter.optional(
+                    "nodad",
+                    "false",
+                    "true: never check whether another host answers for the address, in the start or the" + " monitor"),
             Parameter.optional(
                     "noprefixroute", "false", "true: do not create a route to the subnet when the address is added"),
             Parameter.optional(
@@ -61,9 +72,8 @@ record Settings(Request request) {
                     "destinations for which this node uses the address as its source: default, or networks such as"
                             + " 10.2.0.0/16, separated by commas; by default the kernel chooses"),
             Parameter.optional("preferred_lft", "forever", "seconds for which the address is preferred as a source"),
-            Parameter.optional("run_arping", "", "accepted for older configurations; announcements are always sent"),
-            Parameter.optional(
-                    "arp_sender", "", "accepted for older configurations; the sender is chosen automatically"),
+            Parameter.optional("run_arping", "", "has no effect; announcements are always sent"),
+            Parameter.optional("arp_sender", "", "has no effect; the sender is chosen automatically"),
             Parameter.optional("send_arp_opts", "", "has no effect; requests and replies are both sent"),
             Parameter.optional("mac", "", "has no effect; belongs to CLUSTERIP, which is not supported"),
             Parameter.optional("clusterip_hash", "", "has no effect; belongs to CLUSTERIP, which is not supported"),
@@ -71,21 +81,25 @@ record Settings(Request request) {
             Parameter.optional(
                     "lvs_support",
                     "false",
-                    "true: remove the address from the loopback device while the resource runs"),
+                    "true: if the address is on the loopback device, start removes it there and stop puts it"
+                            + " back"),
             Parameter.optional(
                     "lvs_ipv6_addrlabel", "false", "true: label an IPv6 address so that it is not used as a source"),
             Parameter.optional("lvs_ipv6_addrlabel_value", "99", "the number of that label"),
             Parameter.optional(
                     "unique_clone_address",
                     "false",
-                    "true: each instance of a globally unique clone adds its number to the address"),
+                    "true: each instance of a clone with globally-unique=true adds its number to the address"),
             Parameter.optional("flush_routes", "false", "true: flush the route cache after the stop"),
             Parameter.optional(
                     "check_link_status",
                     "true",
                     "false: keep the address on a node whose link is dead, even if another node has a carrier"),
             Parameter.optional("proto", "", "has no effect; the address gets no protocol mark"),
-            Parameter.optional("network_namespace", "", "the network namespace to use, as listed by ip netns"));
+            Parameter.optional(
+                    "network_namespace",
+                    "",
+                    "an existing network namespace, as listed by ip netns; by default that of the node"));
 
     /** One value that cannot be right, whatever the state of the machine. */
     private record Wrong(String parameter, Result refusal) {}

@@ -30,15 +30,16 @@ public final class ServiceNotifier implements Notifier {
             Parameter.optional(
                     "conf_dir",
                     "",
-                    "directory of the file pvfs2-notify-quiet.flag, which suppresses one message and is then removed"),
+                    "directory of the file pvfs2-notify-quiet.flag, which suppresses one message and is then"
+                            + " removed. The node that sends the alert reads it, so use a shared directory"),
             Parameter.optional("fsname", "", "name of the file system, for the alarm program"),
             Parameter.optional("title", "Resource Group", "name of the group in the message"),
             Parameter.optional("firsthost", "", "node the group normally runs on"),
-            Parameter.optional("resource", "", "group to report on; by default any that starts or stops"),
+            Parameter.optional("resource", "", "group to report on, which the import sets; by default every group"),
             Parameter.optional(
                     "alarm_program",
                     "/usr/bin/fs-instance-alarm.pl",
-                    "program to run with --fs-name --ce --type --msg on a failover, if it exists"));
+                    "program to run on a failover, if it exists, with --fs-name, --ce, --type and --msg"));
 
     private static final Logger log = LoggerFactory.getLogger(ServiceNotifier.class);
     private static final String FLAG = "pvfs2-notify-quiet.flag";

@@ -30,23 +30,28 @@ record Settings(
 
     static final List<Parameter> PARAMETERS = List.of(
             Parameter.required("fsconfig", "absolute path of the file system's configuration file"),
-            Parameter.optional("alias", "", "the Alias of this server in the configuration file (PVFS2 2.7 and later)"),
+            Parameter.optional(
+                    "alias",
+                    "",
+                    "the Alias of this server in fsconfig (PVFS2 2.7 and later); this or serverconfig is"
+                            + " required"),
             Parameter.optional(
                     "serverconfig",
                     "",
                     "absolute path of the server's own configuration file (up to PVFS2 2.6); instead of alias"),
-            Parameter.optional("port", "", "TCP port; must match the configuration file, which provides the default"),
+            Parameter.optional("port", "", "TCP port, which must match fsconfig; by default from fsconfig"),
             Parameter.optional(
                     "ip",
                     "",
-                    "address or host name of the server, which must be on the node before the server starts; by"
-                            + " default the host in the configuration file"),
+                    "address or host name of the server, which must match fsconfig and be on the node before"
+                            + " the server starts; by default from fsconfig"),
             Parameter.optional(
                     "pidfile",
                     "",
-                    "absolute path of the server's pid file; by default below /run. The agent never relies on it"),
+                    "absolute path of the server's PID file, on which the agent never relies; by default below"
+                            + " /run"),
             Parameter.optional(
-                    "fsname", "", "name of the file system that the check queries; by default the configured one"),
+                    "fsname", "", "name of the file system that the check queries; by default from fsconfig"),
             Parameter.optional(
                     "server_path",
                     "",
@@ -71,8 +76,8 @@ record Settings(
             Parameter.optional(
                     "storage_free",
                     "5",
-                    "the monitor warns when less than this percentage of the storage's file system is free; 0"
-                            + " disables the warning"),
+                    "the monitor reports degraded when less than this percentage of the storage's file system"
+                            + " is free; 0 disables the check"),
             Parameter.optional(
                     "fsconfig_version",
                     "",

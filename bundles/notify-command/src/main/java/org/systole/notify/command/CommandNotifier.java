@@ -20,7 +20,7 @@ public final class CommandNotifier implements Notifier {
     private static final List<Parameter> PARAMETERS = List.of(Parameter.required(
             "program",
             "absolute path of the program; it must exist on every node, be executable, and be writable"
-                    + " only by its owner"));
+                    + " only by its owner, who is root or the node's user"));
 
     private static final int USAGE = 64;
     private static final int TRY_LATER = 75;

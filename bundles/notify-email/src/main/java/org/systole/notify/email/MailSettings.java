@@ -22,12 +22,16 @@ record MailSettings(
             text(
                     "smtp_ca_file",
                     "",
-                    "PEM file of CA certificates to verify the server with, instead of the Java trust store"),
-            text("user", "", "user to log in as; by default no authentication is used"),
+                    "PEM file of CA certificates to verify the server with; by default the Java trust store"),
+            text("user", "", "user to log in as; by default no authentication"),
             new Parameter(
-                    "password", false, true, "", "password of the user; needs smtp_tls unless the server is local"),
+                    "password",
+                    false,
+                    true,
+                    "",
+                    "password of the user; needs starttls or ssl unless the server is local"),
             text("password_file", "", "a file of mode 0600 that holds the password"),
-            text("from", "", "sender address; by default systole@ followed by the name of the delivering node"),
+            text("from", "", "sender address; by default systole@ and the name of the delivering node"),
             text("subject_prefix", "[systole]", "prefix of every subject"));
 
     /** How the connection is sealed. */

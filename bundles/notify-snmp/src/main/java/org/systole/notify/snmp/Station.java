@@ -33,17 +33,21 @@ record Station(String host, int port, boolean confirmed, String community, Optio
 
     static final List<Parameter> PARAMETERS = List.of(
             Parameter.optional("snmp_version", "2c", "2c or 3"),
-            new Parameter("community", false, true, "", "community for SNMP 2c; public by default"),
+            new Parameter("community", false, true, "", "community for SNMP 2c; by default public"),
             Parameter.optional("community_file", "", "a file of mode 0600 that holds the community"),
             Parameter.optional("confirmed", "yes", "no: send unacknowledged traps instead of informs; SNMP 2c only"),
-            Parameter.optional("user", "", "user for SNMP 3"),
+            Parameter.optional("user", "", "user for SNMP 3, which requires one"),
             Parameter.optional("auth_protocol", "sha", "md5, sha, sha256 or sha512"),
             new Parameter("auth_password", false, true, "", "authentication passphrase"),
             Parameter.optional(
                     "auth_password_file", "", "a file of mode 0600 that holds the authentication passphrase"),
             Parameter.optional("priv_protocol", "aes", "des, aes or aes256"),
             new Parameter(
-                    "priv_password", false, true, "", "encryption passphrase; without it, messages are not encrypted"),
+                    "priv_password",
+                    false,
+                    true,
+                    "",
+                    "encryption passphrase; without it, messages are authenticated but not encrypted"),
             Parameter.optional("priv_password_file", "", "a file of mode 0600 that holds the encryption passphrase"));
 
     /**

@@ -25,7 +25,8 @@ record Target(URI url, String authorization, Format format, String chat, String 
                     false,
                     true,
                     "",
-                    "the URL, if it contains a secret; the recipient is then only a name"),
+                    "the URL, if it contains a secret, as those of chat services do; the recipient is then only"
+                            + " a name"),
             Parameter.optional("secret_url_file", "", "a file of mode 0600 that holds that URL"),
             Parameter.optional("user", "", "user to log in as"),
             new Parameter("password", false, true, "", "password of the user"),
@@ -36,7 +37,7 @@ record Target(URI url, String authorization, Format format, String chat, String 
             Parameter.optional(
                     "ca_file",
                     "",
-                    "PEM file of CA certificates to verify the server with, instead of the Java trust store"));
+                    "PEM file of CA certificates to verify the server with; by default the Java trust store"));
 
     /** @throws IllegalArgumentException naming what is wrong */
     static Target of(Request request) {

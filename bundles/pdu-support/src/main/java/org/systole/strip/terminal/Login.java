@@ -22,23 +22,32 @@ public record Login(
     /** The parameters {@link #of} reads, for metadata. */
     public static final List<Parameter> PARAMETERS = List.of(
             Parameter.optional("ssh_port", "22", "TCP port for SSH"),
-            Parameter.optional("username", "", "user to log in as (alias: login)"),
+            Parameter.optional(
+                    "username", "", "user for SSH and for the device's own login prompt (alias: login); required"),
             Parameter.optional("login", "", "older name of username"),
-            new Parameter("password", false, true, "", "password of the user (alias: passwd)"),
+            new Parameter(
+                    "password",
+                    false,
+                    true,
+                    "",
+                    "password of the user, unless a file, a program or a key is given (alias: passwd)"),
             new Parameter("passwd", false, true, "", "older name of password"),
             Parameter.optional("password_file", "", "a file of mode 0600 that holds the password"),
-            Parameter.optional("password_script", "", "a program that prints the password"),
+            Parameter.optional(
+                    "password_script",
+                    "",
+                    "a program, with its arguments, that prints the password within 10 s; it runs without a"
+                            + " shell"),
             Parameter.optional("passwd_script", "", "older name of password_script"),
-            Parameter.optional("identity_file", "", "a private key without a passphrase"),
+            Parameter.optional(
+                    "identity_file", "", "a private key without a passphrase; SSH tries it before the password"),
             Parameter.optional(
                     "ssh_host_key",
                     "",
-                    "expected fingerprint of the device's host key (SHA256:...), or the key as ssh-keyscan prints"
-                            + " it; by default any key is accepted and reported"),
+                    "one of the device's host keys, as ssh-keyscan prints it, or its fingerprint (SHA256:...);"
+                            + " by default any key"),
             Parameter.optional(
-                    "ssh_old_algorithms",
-                    "false",
-                    "true allows SHA-1, CBC and ssh-rsa, which early management cards require"));
+                    "ssh_old_algorithms", "false", "true: allow SHA-1, CBC and ssh-rsa, which old cards need"));
 
     /** By password alone. */
     public Login(String host, int port, String user, String password, String hostKey, boolean oldAlgorithms) {

@@ -56,46 +56,51 @@ record Device(
             "snmpwalk_path");
 
     private static final List<Parameter> OURS = List.of(
-            text("ip", "", "address or host name of the device (alias: ipaddr); required"),
+            text("ip", "", "address of the device, which is preferable to its host name (alias: ipaddr); required"),
             text("ipaddr", "", "older name of ip"),
             text("ipport", "161", "UDP port for SNMP (aliases: udpport, snmp_port)"),
             text("udpport", "", "alias of ipport"),
             text("snmp_port", "", "alias of ipport"),
             text("snmp_version", "1", "1, 2c or 3"),
-            secret("community", "community with write access, for SNMP 1 and 2c; private by default"),
+            secret("community", "community with write access, for SNMP 1 and 2c; by default private"),
             text("community_file", "", "a file of mode 0600 that holds the community"),
             text(
                     "transport",
                     "",
-                    "snmp, ssh, or auto (the default): SNMP first, then SSH if SNMP times out or is refused and a"
-                            + " user is set; an SNMP 3 user is not tried over SSH by default"),
+                    "snmp, ssh, or auto: SNMP first, then SSH if SNMP times out or is refused and an SSH user"
+                            + " is known; an SNMP 3 user is not tried over SSH unless that is requested; by default auto"),
             text("username", "", "user for SNMP 3; with SNMP 1 and 2c, the user for SSH (alias: login)"),
             text("login", "", "older name of username"),
             secret("password", "password of that user; with SNMP 3, 8 characters or more (alias: passwd)"),
             secret("passwd", "older name of password"),
             text("password_file", "", "a file of mode 0600 that holds that password"),
-            text("password_script", "", "a program that prints that password (alias: passwd_script)"),
+            text(
+                    "password_script",
+                    "",
+                    "a program, with its arguments, that prints that password within 10 s; it runs without a"
+                            + " shell (alias: passwd_script)"),
             text("passwd_script", "", "older name of password_script"),
-            text("identity_file", "", "a private key without a passphrase, for SSH"),
-            text("ssh_username", "", "user for SSH, if it differs from username"),
-            secret("ssh_password", "password of the SSH user"),
+            text("identity_file", "", "a private key without a passphrase; SSH tries it before the password"),
+            text("ssh_username", "", "user for SSH; by default username and its password, with SNMP 1 and 2c"),
+            secret("ssh_password", "password of ssh_username"),
             text("ssh_password_file", "", "a file of mode 0600 that holds the password of the SSH user"),
-            text("ssh_port", "", "TCP port for SSH; 22 by default"),
+            text("ssh_port", "", "TCP port for SSH; by default 22"),
             text(
                     "ssh_host_key",
                     "",
-                    "expected fingerprint of the device's host key (SHA256:...); by default any key is accepted"),
-            text("ssh_old_algorithms", "false", "true allows SHA-1, CBC and ssh-rsa, which old cards need"),
+                    "one of the device's host keys, as ssh-keyscan prints it, or its fingerprint (SHA256:...);"
+                            + " by default any key"),
+            text("ssh_old_algorithms", "false", "true: allow SHA-1, CBC and ssh-rsa, which old cards need"),
             text(
                     "ssh_login_timeout",
                     "",
-                    "SSH login timeout in seconds; 15 by default; with transport=ssh, login_timeout applies if this"
-                            + " is not set"),
-            text("snmp_auth_prot", "", "MD5, SHA, SHA224, SHA256, SHA384 or SHA512; MD5 by default"),
-            text("snmp_priv_prot", "", "DES, AES, AES192 or AES256; DES by default"),
+                    "seconds to wait for an SSH login; with transport=ssh, login_timeout is accepted too; by"
+                            + " default 15"),
+            text("snmp_auth_prot", "", "MD5, SHA, SHA224, SHA256, SHA384 or SHA512; by default MD5"),
+            text("snmp_priv_prot", "", "DES, AES, AES192 or AES256; by default DES"),
             secret("snmp_priv_passwd", "privacy password for SNMP 3, 8 characters or more"),
             text("snmp_priv_passwd_file", "", "a file of mode 0600 that holds the privacy password"),
-            text("snmp_priv_passwd_script", "", "a program that prints the privacy password"),
+            text("snmp_priv_passwd_script", "", "a program that prints the privacy password, like password_script"),
             text(
                     "snmp_sec_level",
                     "",
@@ -110,9 +115,12 @@ record Device(
                     "switch",
                     "",
                     "number of the chained unit that has the outlets; alternatively, write plugs as unit:outlet"),
-            text("login_timeout", "", "seconds to wait for the device to respond; 5 by default"),
-            text("delay", "", "seconds to wait before each power-off"),
-            text("power_timeout", "20", "seconds to wait for an outlet to change state"),
+            text(
+                    "login_timeout",
+                    "",
+                    "seconds to wait for an SNMP response; a slow device gets more time; by default 5"),
+            text("delay", "", "seconds to wait before each power-off, in addition to the timeout; by default 0"),
+            text("power_timeout", "20", "seconds from a command until the outlet must have changed state"),
             text("power_wait", "0", "seconds to wait after a command before reading the outlet state"));
 
     static final List<Parameter> PARAMETERS = Stream.concat(

@@ -24,9 +24,8 @@ record BaytechDevice(Login login, String strip, Duration loginTimeout, Duration 
                             Parameter.optional(
                                     "strip",
                                     "",
-                                    "the power strip behind a module, by the number or name in the module's menu;"
-                                            + " required if there are several and plugs are not written as"
-                                            + " strip:outlet"),
+                                    "the PDU behind a module, by its number or a part of its name in the module's menu; needed"
+                                            + " if there are several, unless plugs are written as strip:outlet"),
                             Parameter.optional(
                                     "plug",
                                     "",
@@ -34,7 +33,10 @@ record BaytechDevice(Login login, String strip, Duration loginTimeout, Duration 
                                             + " name; separated by commas (alias: port)"),
                             Parameter.optional("port", "", "older name of plug"),
                             Parameter.optional("login_timeout", "15", "seconds to wait for the power strip's prompt"),
-                            Parameter.optional("delay", "", "seconds to wait before each power-off"),
+                            Parameter.optional(
+                                    "delay",
+                                    "",
+                                    "seconds to wait before each power-off, in addition to the timeout; by default 0"),
                             Parameter.optional("power_timeout", "20", "seconds to wait for an outlet to change state"),
                             Parameter.optional(
                                     "power_wait",

@@ -25,11 +25,13 @@ final class SbdParameters {
                     Stream.of(
                             optional(
                                     "devices",
-                                    "One to three disks, separated by commas or semicolons. The default is SBD_DEVICE in /etc/default/sbd."),
-                            optional("sbd_device", "Another name for devices."),
+                                    "one to three disks, separated by commas or semicolons; by default SBD_DEVICE in"
+                                            + " /etc/default/sbd or /etc/sysconfig/sbd"),
+                            optional("sbd_device", "alias of devices"),
                             optional(
                                     "crashdump",
-                                    "If true, the fenced node's kernel crashes, so that it can write a dump.")),
+                                    "true: crash the fenced node's kernel instead of resetting it, so that it can write a dump;"
+                                            + " by default false")),
                     Stream.of(
                                     "method",
                                     "sbd_path",

@@ -84,13 +84,15 @@ final class DelegatingSubcommands {
     static void declareChecks(BiConsumer<Subcommand, Subcommands.Action> table) {
         table.accept(
                 query(
-                        "verify",
-                        "check the configuration, and show each mistake with its remedy",
-                        VIEWER,
-                        FILE,
-                        Option.value(' ', "repair", "OUT", "correct the end tags of the file, and write the result"),
-                        Option.flag(' ', "strict", "exit with 1 if there are warnings"),
-                        Common.VERBOSE),
+                                "verify",
+                                "check the configuration, and show each mistake with its remedy",
+                                VIEWER,
+                                FILE,
+                                Option.value(
+                                        ' ', "repair", "OUT", "correct the end tags of the file, and write the result"),
+                                Option.flag(' ', "strict", "exit with 1 if there are warnings"),
+                                Common.VERBOSE)
+                        .withDetails("Exits with 78 if there are errors.\n"),
                 DelegatingSubcommands::verify);
         table.accept(
                 query("simulate", "show what the cluster would do, such as after a failure", VIEWER, FILE)

@@ -26,7 +26,8 @@ final class FenceSubcommands {
 
     static void declare(BiConsumer<Subcommand, Subcommands.Action> table) {
         table.accept(
-                change("fence NODE", "power-cycle a node at once, without a shutdown", OPERATOR, NO_WAIT),
+                change("fence NODE", "power-cycle a node at once, without a shutdown", OPERATOR, NO_WAIT)
+                        .withDetails("It waits up to 120 s for the result.\n"),
                 s -> new FencingOrders(s).order(node(s, 1), "reboot"));
         table.accept(change("fence reboot NODE", "the same as fence NODE", OPERATOR, NO_WAIT), s -> new FencingOrders(s)
                 .order(node(s, 2), "reboot"));
@@ -35,11 +36,12 @@ final class FenceSubcommands {
                 s -> new FencingOrders(s).order(node(s, 2), "off"));
         table.accept(
                 change(
-                        "fence on NODE",
-                        "switch a fenced node on, or reconnect it",
-                        OPERATOR,
-                        NO_WAIT,
-                        Option.flag(' ', "rebooted", "state that the node has rebooted since it was fenced")),
+                                "fence on NODE",
+                                "switch a fenced node on, or reconnect it",
+                                OPERATOR,
+                                NO_WAIT,
+                                Option.flag(' ', "rebooted", "state that the node has rebooted since it was fenced"))
+                        .withDetails("After a fabric fencing, it needs --rebooted.\n"),
                 s -> new FencingOrders(s).order(node(s, 2), "on"));
         table.accept(
                 change(
@@ -47,7 +49,8 @@ final class FenceSubcommands {
                                 "declare a node off that could not be fenced; dangerous",
                                 OPERATOR,
                                 Option.flag(' ', "is-off", "state that you have verified that the machine is off"))
-                        .withDetails(danger("NODE").replace(". ", ".\n") + "\n"),
+                        .withDetails(danger("NODE").replace(". ", ".\n")
+                                + "\nWithout --is-off, it changes nothing and exits with 107.\n"),
                 FenceSubcommands::confirm);
         table.accept(
                 change(

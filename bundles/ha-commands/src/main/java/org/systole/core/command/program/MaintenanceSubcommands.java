@@ -17,11 +17,12 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.DidYouMean;
+import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;
 
-/** {@code systole maintenance}: maintenance mode of the cluster, of a node or of a resource. */
+/** Declares the subcommands for planned work, and runs {@code systole maintenance}. */
 final class MaintenanceSubcommands {
     private static final String DETAILS =
             """
@@ -40,6 +41,38 @@ final class MaintenanceSubcommands {
                 change("maintenance off [NODE|RESOURCE]", "let the cluster manage them again", OPERATOR)
                         .withDetails(DETAILS),
                 MaintenanceSubcommands::end);
+        table.accept(
+                change("move RESOURCE NODE", "move a resource; keeps a constraint only if one is needed", OPERATOR)
+                        .withDetails(
+                                """
+    It waits up to 120 s. If the resource would move back without the constraint, it reports where to.
+    """),
+                PlannedMove::run);
+        table.accept(
+                change("rebalance", "move resources back to their preferred nodes, one at a time", OPERATOR)
+                        .withDetails(
+                                """
+    The preferred node has the highest sum of location scores, including rules. A move that would stop another
+    resource is skipped, and one that fails ends the command.
+    """),
+                s -> new RebalanceCommand(s).run());
+        table.accept(
+                change("standby NODE", "move all resources off a node", OPERATOR),
+                s -> NodeSubcommands.standby(s, true));
+        table.accept(
+                change("online NODE", "end the standby of a node", OPERATOR), s -> NodeSubcommands.standby(s, false));
+        table.accept(
+                change(
+                                "drain NODE",
+                                "stop the resources of a node, and let it leave the cluster",
+                                OPERATOR,
+                                Option.flag('a', "all", "instead of NODE: all nodes, which shuts down the cluster"))
+                        .withDetails(
+                                """
+    With --all, all resources stop in order without moving, and then all nodes leave.
+    """),
+                NodeSubcommands::drain);
+        RebootCommand.declare(table);
     }
 
     /** The modes of the cluster, of nodes and of resources are independent, so ending one may not be enough. */

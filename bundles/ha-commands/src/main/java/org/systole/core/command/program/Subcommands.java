@@ -26,7 +26,7 @@ import org.systole.core.command.words.UsageError;
 
 /** Every subcommand of {@code systole}, with what runs it. Read-only once it is constructed. */
 final class Subcommands {
-    private static final Option EVERYTHING = Option.flag('a', "all", "all entries, not only the last 60");
+    static final Option EVERYTHING = Option.flag('a', "all", "all entries, not only the last 60");
     private static final Option YES = Option.flag('y', "yes", "proceed even if resources stop");
     private static final Option FILE = Option.value('f', "file", "FILE", "the input; - for standard input");
     private static final Option PROMOTED =
@@ -56,7 +56,7 @@ final class Subcommands {
                 LocalSubcommands.CLIENTS,
                 LocalSubcommands.ARCHIVE);
         topic = "Monitor";
-        monitoring();
+        MonitoringSubcommands.declare(this::add);
         topic = "Configure";
         ObjectCommand.declarations().forEach(declaration -> add(declaration, s -> new ObjectCommand(s).run()));
         resources();
@@ -69,7 +69,6 @@ final class Subcommands {
                 CompletionWait::untilIdle);
         topic = "Maintain";
         MaintenanceSubcommands.declare(this::add);
-        maintenance();
         DelegatingSubcommands.declareTickets(this::add);
         topic = "Nodes";
         nodes();
@@ -78,35 +77,7 @@ final class Subcommands {
         FenceSubcommands.declare(this::add);
         recovery();
         topic = "Test";
-        add(DrillCommand.DECLARATION, s -> new DrillCommand(s).run());
-        DelegatingSubcommands.declareChecks(this::add);
-        add(query("fencing drivers", "list the installed fencing drivers", VIEWER), s -> new FencingQueries(s)
-                .installed());
-        add(query("fencing check", "show which devices can fence each node", VIEWER), FencingCoverage::print);
-        add(
-                query(
-                        "fencing drill",
-                        "check the fence devices now; nothing is switched",
-                        OPERATOR,
-                        Common.DRY_RUN,
-                        Common.TIMEOUT),
-                FencingCoverage::drill);
-        add(
-                query(
-                                "failover check [RESOURCE...]",
-                                "validate services on the nodes that may take them over",
-                                OPERATOR,
-                                Common.DRY_RUN,
-                                Common.TIMEOUT)
-                        .withDetails(
-                                """
-    Each node runs the agent's validate-all for the resources that it could run, and starts nothing. A member of a
-    group stands for the whole group. It waits for 60 s unless --timeout is given. It exits with 1 if a check has
-    failed, and with 124 if a node has not finished.
-    """),
-                FailoverCheck::print);
-        add(query("notify test [RECIPIENT]", "send a test alert", ADMINISTRATOR, Common.DRY_RUN), NotifyTest::run);
-        local(LocalSubcommands.AGENT, LocalSubcommands.FENCE_DEVICE);
+        checks();
         topic = "Administer";
         administration();
         topic = "";
@@ -115,46 +86,6 @@ final class Subcommands {
                 ObjectCommand::complete);
         add(query("backup-state", "the node's part of a backup", ADMINISTRATOR), NodeSubcommands::backupState);
         add(RebootCommand.step(), RebootStep::run);
-    }
-
-    private void monitoring() {
-        add(query("status", "show cluster health and pending actions", VIEWER, ObjectCommand.FULL), Status::print);
-        add(
-                query(
-                        "why RESOURCE [NODE]",
-                        "explain where a resource runs, or why it is stopped",
-                        VIEWER,
-                        Option.flag(' ', "scores", "also list the score of every rule on every node")),
-                Why::run);
-        add(query("diagnose", "list problems and how to fix them", VIEWER), Diagnosis::print);
-        add(
-                query(
-                                "availability [SERVICE]",
-                                "show each service's availability and outages",
-                                VIEWER,
-                                Option.value(
-                                        ' ',
-                                        "since",
-                                        "TIME",
-                                        "such as 30d, 12h or \"2030-1-31 12:00\"; default: all time"))
-                        .withDetails(
-                                """
-    Only unplanned outages lower the availability. With SERVICE, it also lists the outages and their phases.
-    """),
-                s -> new AvailabilityCommand(s).run());
-        add(query("history", "show recent operations, fencing and outages", VIEWER), Chronicle::print);
-        add(query("history plans", "list the scheduler's plans", VIEWER, EVERYTHING), PlanHistory::list);
-        add(
-                query("history plan PLAN", "print the input of a plan, for systole simulate", ADMINISTRATOR),
-                PlanHistory::show);
-        add(query("history audit", "show who requested which change", VIEWER, EVERYTHING), AuditHistory::list);
-        add(
-                change(
-                        "acknowledge [PROBLEM [for=TIME]]",
-                        "accept an intended problem, or list the accepted ones",
-                        OPERATOR),
-                AcknowledgeCommand::add);
-        add(change("unacknowledge PROBLEM", "count a problem again", OPERATOR), AcknowledgeCommand::remove);
     }
 
     private void resources() {
@@ -196,7 +127,8 @@ final class Subcommands {
     private void configuration() {
         add(query("config export", "print the configuration as YAML", VIEWER), Apply::export);
         add(
-                query("config history", "list the versions of the configuration", VIEWER, EVERYTHING),
+                query("config history", "list the versions of the configuration", VIEWER, EVERYTHING)
+                        .withDetails("Each has its time, user, command, changes and reason.\n"),
                 s -> new ConfigurationHistory(s).list());
         add(query("config show VERSION", "print a version as XML", VIEWER), s -> new ConfigurationHistory(s).show());
         add(
@@ -208,16 +140,23 @@ final class Subcommands {
                 s -> new ConfigurationHistory(s).rollback());
         add(
                 change(
-                        "apply",
-                        "create or update the objects of a YAML or XML file",
-                        ADMINISTRATOR,
-                        FILE,
-                        YES,
-                        ObjectCommand.FORCE,
-                        Option.flag(' ', "prune", "remove objects that are missing from the file's sections"),
-                        Option.value(
-                                ' ', "since", "VERSION", "the file is an edited VERSION; keep later changes of others"),
-                        Option.flag(' ', "exit-code", "exit with 2 if anything differed")),
+                                "apply",
+                                "create or update the objects of a YAML or XML file",
+                                ADMINISTRATOR,
+                                FILE,
+                                YES,
+                                ObjectCommand.FORCE,
+                                Option.flag(' ', "prune", "remove objects that are missing from the file's sections"),
+                                Option.value(
+                                        ' ',
+                                        "since",
+                                        "VERSION",
+                                        "the file is an edited VERSION; keep later changes of others"),
+                                Option.flag(' ', "exit-code", "exit with 2 if anything differed"))
+                        .withDetails(
+                                """
+    Options and node attributes that the file does not name are left unchanged.
+    """),
                 Apply::run);
         add(
                 change(
@@ -275,25 +214,6 @@ final class Subcommands {
                 s -> new Pvfs2Apply(s).run());
     }
 
-    private void maintenance() {
-        add(
-                change("move RESOURCE NODE", "move a resource; keeps a constraint only if one is needed", OPERATOR),
-                PlannedMove::run);
-        add(
-                change("rebalance", "move resources back to their preferred nodes, one at a time", OPERATOR),
-                s -> new RebalanceCommand(s).run());
-        add(change("standby NODE", "move all resources off a node", OPERATOR), s -> NodeSubcommands.standby(s, true));
-        add(change("online NODE", "end the standby of a node", OPERATOR), s -> NodeSubcommands.standby(s, false));
-        add(
-                change(
-                        "drain NODE",
-                        "stop the resources of a node, and let it leave the cluster",
-                        OPERATOR,
-                        Option.flag('a', "all", "instead of NODE: all nodes, which shuts down the cluster")),
-                NodeSubcommands::drain);
-        RebootCommand.declare(this::add);
-    }
-
     private void nodes() {
         add(change("invite", "print a token with which a new machine can join", ADMINISTRATOR), Invitation::run);
         add(
@@ -304,7 +224,8 @@ final class Subcommands {
                         Option.flag(' ', "new", "they run no resources, so nothing waits for them to join")),
                 NodeRole::addWorkers);
         add(
-                query("worker key", "print the workers' key, as authkeys for a boot image", ADMINISTRATOR),
+                query("worker key", "print the workers' key, as authkeys for a boot image", ADMINISTRATOR)
+                        .withDetails("It works only in a shell on a voter.\n"),
                 Invitation::workerKey);
         add(
                 change(
@@ -315,13 +236,19 @@ final class Subcommands {
                         Option.flag(' ', "keep", "keep its constraints and fencing levels")),
                 NodeRemoval::run);
         add(
-                change("replace NODE [NEW]", "replace a node that is down; prints a join token", ADMINISTRATOR),
+                change("replace NODE [NEW]", "replace a node that is down; prints a join token", ADMINISTRATOR)
+                        .withDetails(
+                                """
+    NEW, a new machine or an existing node, takes over all references in the configuration.
+    """),
                 Replacement::run);
         add(
-                change("witness NODE [off]", "make a node that is down a witness, or a regular node", ADMINISTRATOR),
+                change("witness NODE [off]", "make a node that is down a witness, or a regular node", ADMINISTRATOR)
+                        .withDetails("The role applies from the node's next start.\n"),
                 NodeRole::run);
         add(
-                change("timings [keepalive=TIME] [deadtime=TIME]", "show or set the heartbeat timings", ADMINISTRATOR),
+                change("timings [keepalive=TIME] [deadtime=TIME]", "show or set the heartbeat timings", ADMINISTRATOR)
+                        .withDetails("A change applies to all nodes at once.\n"),
                 NodeTimings::run);
     }
 
@@ -350,26 +277,72 @@ final class Subcommands {
         add(change("set-aside dismiss", "keep the current configuration", ADMINISTRATOR), SetAsideCommand::dismiss);
     }
 
+    private void checks() {
+        add(DrillCommand.DECLARATION, s -> new DrillCommand(s).run());
+        DelegatingSubcommands.declareChecks(this::add);
+        add(query("fencing drivers", "list the installed fencing drivers", VIEWER), s -> new FencingQueries(s)
+                .installed());
+        add(
+                query("fencing check", "show which devices can fence each node", VIEWER)
+                        .withDetails("It also shows which nodes can use them, and their last device check.\n"),
+                FencingCoverage::print);
+        add(
+                query(
+                        "fencing drill",
+                        "check the fence devices now; nothing is switched",
+                        OPERATOR,
+                        Common.DRY_RUN,
+                        Common.TIMEOUT),
+                FencingCoverage::drill);
+        add(
+                query(
+                                "failover check [RESOURCE...]",
+                                "validate services on the nodes that may take them over",
+                                OPERATOR,
+                                Common.DRY_RUN,
+                                Common.TIMEOUT)
+                        .withDetails(
+                                """
+    Each node runs the agent's validate-all for the resources that it could run, and starts nothing. A member of a
+    group stands for the whole group. It waits for 60 s unless --timeout is given. It exits with 1 if a check has
+    failed, and with 124 if a node has not finished.
+    """),
+                FailoverCheck::print);
+        add(
+                query("notify test [RECIPIENT]", "send a test alert", ADMINISTRATOR, Common.DRY_RUN)
+                        .withDetails("Exits with 1 if a message was not delivered.\n"),
+                NotifyTest::run);
+        local(LocalSubcommands.AGENT, LocalSubcommands.FENCE_DEVICE);
+    }
+
     private void administration() {
         add(query("plugin list", "list the plug-ins of all nodes", VIEWER), PluginCommand::run);
         add(query("plugin show NAME", "show a plug-in on each node", VIEWER), PluginCommand::run);
         add(
                 query(
-                        "plugin inspect NAME",
-                        "show its components, settings and calls",
-                        VIEWER,
-                        Option.value(' ', "node", "NODE", "on this node instead of the local one")),
+                                "plugin inspect NAME",
+                                "show its components, settings and calls",
+                                VIEWER,
+                                Option.value(' ', "node", "NODE", "on this node instead of the local one"))
+                        .withDetails("Exits with 102 if the node does not respond.\n"),
                 PluginCommand::run);
         add(
                 change(
-                        "plugin install FILE",
-                        "install a jar or a .cfg file on all nodes",
-                        ADMINISTRATOR,
-                        Option.flag(' ', "base64", "the file is Base64 text")),
+                                "plugin install FILE",
+                                "install a jar or a .cfg file on all nodes",
+                                ADMINISTRATOR,
+                                Option.flag(' ', "base64", "the file is Base64 text"))
+                        .withDetails("If FILE is -, it reads standard input.\n"),
                 PluginCommand::run);
         add(change("plugin remove NAME", "remove a plug-in from all nodes", ADMINISTRATOR, YES), PluginCommand::run);
         add(change("plugin rollback NAME", "return to its previous version", ADMINISTRATOR), PluginCommand::run);
-        add(change("plugin resume NAME", "resume calls that a crash suspended", ADMINISTRATOR), PluginResume::run);
+        add(
+                change("plugin resume NAME", "resume calls that a crash suspended", ADMINISTRATOR)
+                        .withDetails(
+                                """
+    NAME is a plug-in, one of its types, an alert, a resource or a fence device.
+    """),
+                PluginResume::run);
         add(query("user list", "list the user accounts", ADMINISTRATOR), UserAccounts::run);
         add(change("user add NAME ROLE", "add a user; prompts for the password", ADMINISTRATOR), UserAccounts::run);
         add(change("user role NAME ROLE", "change a user's role", ADMINISTRATOR), UserAccounts::run);

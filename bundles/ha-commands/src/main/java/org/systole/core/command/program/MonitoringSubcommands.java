@@ -1,0 +1,87 @@
+package org.systole.core.command.program;
+
+import static org.systole.core.command.words.Subcommand.Access.ADMINISTRATOR;
+import static org.systole.core.command.words.Subcommand.Access.OPERATOR;
+import static org.systole.core.command.words.Subcommand.Access.VIEWER;
+import static org.systole.core.command.words.Subcommand.change;
+import static org.systole.core.command.words.Subcommand.query;
+
+import java.util.function.BiConsumer;
+import org.systole.core.command.words.Option;
+import org.systole.core.command.words.Subcommand;
+
+/** The subcommands of {@code systole} that show the cluster's state, problems and history. */
+final class MonitoringSubcommands {
+    private MonitoringSubcommands() {}
+
+    static void declare(BiConsumer<Subcommand, Subcommands.Action> table) {
+        table.accept(
+                query("status", "show cluster health and pending actions", VIEWER, ObjectCommand.FULL)
+                        .withDetails(
+                                """
+    It lists the problems, where each resource runs and why, and where it would fail over to. Exits with 1 if
+    there are problems.
+    """),
+                Status::print);
+        table.accept(
+                query(
+                                "why RESOURCE [NODE]",
+                                "explain where a resource runs, or why it is stopped",
+                                VIEWER,
+                                Option.flag(' ', "scores", "also list the score of every rule on every node"))
+                        .withDetails(
+                                """
+    If it stops, moves or does not run, it shows the deciding reason, verified by a plan without that reason. It
+    then lists what keeps it off each node, and its failures.
+    """),
+                Why::run);
+        table.accept(
+                query("diagnose", "list problems and how to fix them", VIEWER)
+                        .withDetails(
+                                """
+    It covers failures, blocked steps and the configuration. Exits with 1 if it finds anything.
+    """),
+                Diagnosis::print);
+        table.accept(
+                query(
+                                "availability [SERVICE]",
+                                "show each service's availability and outages",
+                                VIEWER,
+                                Option.value(
+                                        ' ',
+                                        "since",
+                                        "TIME",
+                                        "such as 30d, 12h or \"2030-1-31 12:00\"; default: all time"))
+                        .withDetails(
+                                """
+    Only unplanned outages lower the availability. With SERVICE, it also lists the outages and their phases.
+    Exits with 105 if nothing is recorded for the service, and with 111 if the cluster does not record outages yet.
+    """),
+                s -> new AvailabilityCommand(s).run());
+        table.accept(
+                query("history", "show recent operations, fencing and outages", VIEWER)
+                        .withDetails("It lists the last ten outages with their phases.\n"),
+                Chronicle::print);
+        table.accept(
+                query("history plans", "list the scheduler's plans", VIEWER, Subcommands.EVERYTHING)
+                        .withDetails("Each has its time, duration, reason and steps.\n"),
+                PlanHistory::list);
+        table.accept(
+                query("history plan PLAN", "print the input of a plan, for systole simulate", ADMINISTRATOR),
+                PlanHistory::show);
+        table.accept(
+                query(
+                        "history audit",
+                        "show who requested which change, and the result",
+                        VIEWER,
+                        Subcommands.EVERYTHING),
+                AuditHistory::list);
+        table.accept(
+                change(
+                        "acknowledge [PROBLEM [for=TIME]]",
+                        "accept an intended problem, or list the accepted ones",
+                        OPERATOR),
+                AcknowledgeCommand::add);
+        table.accept(change("unacknowledge PROBLEM", "count a problem again", OPERATOR), AcknowledgeCommand::remove);
+    }
+}
