@@ -30,6 +30,8 @@
     <dependency><groupId>org.systole</groupId><artifactId>ha-policy</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-cib</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <!-- Only for the declarations of the subcommands. -->
+    <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId><scope>test</scope></dependency>
     <!-- Only for its comparison of plans. -->
     <dependency><groupId>org.systole</groupId><artifactId>ha-cli</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

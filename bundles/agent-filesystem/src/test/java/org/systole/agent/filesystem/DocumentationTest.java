@@ -9,14 +9,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class DocumentationTest {
-    @Test
-    void everyParameterIsInTheReference() throws Exception {
-        String reference = Files.readString(Path.of("../../docs/reference/agents.md"));
-
-        assertThat(new WatchedFilesystemAgent().metadata().parameters())
-                .allSatisfy(parameter -> assertThat(reference).contains("`" + parameter.name() + "`"));
-    }
-
     /** crm_verify reads files without any agent at hand, so it has lists of its own. */
     @Test
     void crmVerifyKnowsEveryParameterAndTheSameShareableTypes() throws Exception {

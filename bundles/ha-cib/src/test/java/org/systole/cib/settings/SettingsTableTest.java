@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every row of the table has its evidence, and the manual shows it. */
+/** Every row of the table has its evidence. */
 class SettingsTableTest {
     private static final Path ROOT = Path.of("../..");
 
@@ -73,16 +73,5 @@ class SettingsTableTest {
             }
         });
         return found;
-    }
-
-    @Test
-    void theManualShowsTheTable() throws IOException {
-        Path page = ROOT.resolve("docs/reference/options.md");
-        String text = Files.readString(page);
-        String expected = text.substring(0, text.indexOf(OptionsPage.MARKER)) + OptionsPage.tables();
-        if (Boolean.getBoolean("page.rewrite")) {
-            Files.writeString(page, expected);
-        }
-        assertThat(Files.readString(page)).as(OptionsPage.MARKER).isEqualTo(expected);
     }
 }

@@ -1,6 +1,8 @@
 package org.systole.core.command.program;
 
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.NotAllowed;
@@ -53,6 +56,15 @@ public final class Commands {
             }
         }
         return Optional.empty();
+    }
+
+    /** The public subcommands of {@code systole}, in the order of its help. */
+    public static Map<String, List<Subcommand>> subcommandsByTopic() {
+        Map<String, List<Subcommand>> topics = new LinkedHashMap<>();
+        for (Subcommands.Entry entry : Subcommands.ALL.below(List.of())) {
+            topics.computeIfAbsent(entry.topic(), topic -> new ArrayList<>()).add(entry.declaration());
+        }
+        return topics;
     }
 
     /** Every program there is. */
