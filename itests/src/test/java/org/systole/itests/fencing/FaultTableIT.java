@@ -25,7 +25,7 @@ import org.systole.testbed.story.Workspace;
 
 /**
  * Each driver is told to switch an outlet off while something is wrong. What came of it stands in {@code
- * docs/how-to/fencing.md}; run with {@code -Dfaults.rewrite=true} to write it there, and read the difference.
+ * docs/reference/fencing.md}; run with {@code -Dfaults.rewrite=true} to write it there, and read the difference.
  */
 @Tag("slow")
 class FaultTableIT {
@@ -107,7 +107,7 @@ class FaultTableIT {
                 .append(" | ")
                 .append(cells.stream().map(Cell::text).collect(Collectors.joining(" | ")))
                 .append(" |\n"));
-        Path page = Workspace.find().root().resolve("docs/how-to/fencing.md");
+        Path page = Workspace.find().root().resolve("docs/reference/fencing.md");
         String before = Files.readString(page);
         int begin = before.indexOf(BEGIN) + BEGIN.length();
         int end = before.indexOf(END);
@@ -116,7 +116,7 @@ class FaultTableIT {
             return;
         }
         assertThat(text.toString())
-                .as("docs/how-to/fencing.md; in detail: %s", table)
+                .as("docs/reference/fencing.md; in detail: %s", table)
                 .isEqualTo(before.substring(begin, end));
     }
 }
