@@ -15,7 +15,7 @@ record Outcome(
         this(recovered, outage, fencings, ranTwice, Optional.empty());
     }
 
-    /** Two cells of a Markdown table: the outage and the number of fencings. */
+    /** Two cells of a Markdown table: the outage in whole seconds, as it is one run, and the number of fencings. */
     String cells() {
         return verdict() + " | " + fencings.size();
     }
@@ -32,6 +32,6 @@ record Outcome(
         }
         return outage.compareTo(SHORTEST_OUTAGE) < 0
                 ? "none"
-                : String.format(Locale.ROOT, "%.1f s", outage.toMillis() / 1000.0);
+                : String.format(Locale.ROOT, "%.0f s", outage.toMillis() / 1000.0);
     }
 }

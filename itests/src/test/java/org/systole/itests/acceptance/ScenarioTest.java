@@ -73,7 +73,7 @@ class ScenarioTest {
     void anUnsafeOrMissingRecoveryIsNotShownAsAnOutage() {
         Duration outage = Duration.ofMillis(4200);
 
-        assertThat(new Outcome(true, outage, List.of("node2"), false).cells()).isEqualTo("4.2 s | 1");
+        assertThat(new Outcome(true, outage, List.of("node2"), false).cells()).isEqualTo("4 s | 1");
         assertThat(new Outcome(false, outage, List.of(), false).cells()).contains("needs an operator");
         assertThat(new Outcome(true, outage, List.of(), true).cells()).contains("ran twice");
     }
