@@ -128,13 +128,13 @@ class RemedyCommandsTest {
 
     private static List<List<String>> commands(Text text) {
         return (text.isCode() ? IN_CODE : IN_SENTENCE)
-                .matcher(text.content())
+                .matcher(text.content().replace(" 2>", " >"))
                 .results()
                 .map(command -> ARGUMENT.matcher(command.group(1))
                         .results()
                         .map(MatchResult::group)
                         .map(argument -> argument.replaceAll("['\"\\[\\]]", ""))
-                        .filter(argument -> !argument.matches("\\.\\.\\.|2"))
+                        .filter(argument -> !argument.equals("..."))
                         .toList())
                 .map(arguments -> text.isCode() ? arguments : withoutRestOfSentence(arguments))
                 .filter(arguments -> !arguments.isEmpty())
