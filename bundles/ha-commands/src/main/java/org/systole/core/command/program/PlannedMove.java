@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -56,7 +57,7 @@ final class PlannedMove {
             return ExitCode.OK;
         }
         warnOfMissingAgents();
-        warnOfFailures();
+        warnIfNotPlanned();
         ResourceMoves.allow(session, id, node);
         ResourceMoves.put(session, preference(id, node));
         if (session.words().has("dry-run")) {
@@ -86,16 +87,23 @@ final class PlannedMove {
     }
 
     /** Otherwise the command would wait without a word for a start that the scheduler does not plan. */
-    private void warnOfFailures() throws Refusal {
+    private void warnIfNotPlanned() throws Refusal {
+        String ban = ResourceMoves.BAN + id + "-on-" + node;
+        Plan plan = planWith(constraints -> constraints
+                .mapChildren(c -> c.id().equals(constraint) || c.id().equals(ban) ? null : c)
+                .and(preference(id, node)));
         List<String> members = ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id));
-        boolean banned = session.planned().plan().stream()
-                .flatMap(plan -> plan.reasons().stream())
+        boolean banned = plan.reasons().stream()
                 .filter(reason ->
                         reason.rule().equals("FAIL-COUNT") && reason.node().equals(node))
                 .anyMatch(reason -> members.contains(reason.resource().value()));
+        SortedSet<String> places = places(plan);
         if (banned) {
             session.warn("Warning: " + id + " cannot run on " + node + " because of earlier failures. Fix their cause,"
                     + " then run: systole resource cleanup " + id);
+        } else if (!places.isEmpty() && !places.contains(node)) {
+            session.warn("Warning: " + id + " cannot move to " + node + " now, so it moves when that becomes possible."
+                    + " For the reason, run: systole why " + id + " " + node);
         }
     }
 
@@ -141,18 +149,26 @@ final class PlannedMove {
 
     /** Where the planner would put it without the constraint; empty where it would stay. */
     private String whereItWouldGo() throws Refusal {
+        SortedSet<String> places =
+                places(planWith(constraints -> constraints.mapChildren(c -> c.id().equals(constraint) ? null : c)));
+        places.remove(node);
+        return String.join(" ", places);
+    }
+
+    private Plan planWith(UnaryOperator<Element> constraints) throws Refusal {
         Element cib = session.cib();
         Element configuration = cib.childOrEmpty("configuration");
-        Element without = cib.replacing(configuration.replacing(
-                configuration.childOrEmpty("constraints").mapChildren(c -> c.id().equals(constraint) ? null : c)));
-        Plan plan = session.planFor(without);
+        return session.planFor(
+                cib.replacing(configuration.replacing(constraints.apply(configuration.childOrEmpty("constraints")))));
+    }
+
+    private SortedSet<String> places(Plan plan) throws Refusal {
         SortedSet<String> places = new TreeSet<>();
-        for (String member : ResourceTree.primitivesIn(new ResourceTree(cib).resource(id))) {
+        for (String member : ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id))) {
             plan.placement().getOrDefault(new ResourceId(member), new TreeSet<>()).stream()
                     .map(NodeId::value)
                     .forEach(places::add);
         }
-        places.remove(node);
-        return String.join(" ", places);
+        return places;
     }
 }

@@ -6,6 +6,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakeCluster;
@@ -99,6 +101,18 @@ class PlannedMoveTest {
 
         assertThat(terminal.err())
                 .contains("server0 is not on node5 after 1s", "systole why server0", "systole resource clear server0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"standby node5", "constraint update home0 score=INFINITY"})
+    void saysAtOnceThatTheMoveIsNotPossible(String obstacle) {
+        run("systole", "move", "server0", "node5", "--dry-run");
+        assertThat(terminal.err()).doesNotContain("cannot move");
+        assertThat(run(("systole " + obstacle).split(" "))).as(terminal::err).isEqualTo(ExitCode.OK);
+
+        run("systole", "move", "server0", "node5", "--dry-run");
+
+        assertThat(terminal.err()).contains("server0 cannot move to node5 now", "systole why server0 node5");
     }
 
     @Test
