@@ -184,6 +184,26 @@ class CausalReasonsTest {
     }
 
     @Test
+    void aWishThatWasDroppedForLackOfCapacityIsNoReason() {
+        String text =
+                """
+                option placement-strategy=utilization
+                online n1 n2
+                capacity n1 cpu=8
+                capacity n2 cpu=1
+                primitive db uses.cpu=2
+                primitive web
+                colocation web with db INFINITY
+                location web n1 -INFINITY
+                """;
+        assertThat(Scenario.read(text).cluster().plan().reasons())
+                .filteredOn(reason ->
+                        reason.resource().value().equals("db") && reason.score().equals("-INFINITY"))
+                .extracting(Plan.Reason::node)
+                .containsExactly("n2");
+    }
+
+    @Test
     void twoReasonsOfWhichEachIsEnoughAreNamedTogether() {
         Explanation why = explain(
                 """

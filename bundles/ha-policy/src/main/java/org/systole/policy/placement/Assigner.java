@@ -195,13 +195,19 @@ final class Assigner {
             return unwanted;
         }
         boolean[] room = instance.primitive().connection() ? null : only;
+        int firstCause = causes.size();
         Assignment assignment = chooseAmong(instance, room);
+        if (assignment.assigned()) {
+            return assignment;
+        }
         // A wish is dropped if it leaves no node. That must also hold if it leaves only nodes without capacity.
-        return assignment.assigned()
-                ? assignment
-                : capacity.narrow(instance, health, room)
-                        .map(fitting -> chooseAmong(instance, fitting))
-                        .orElse(assignment);
+        Assignment retried = capacity.narrow(instance, health, room)
+                .map(fitting -> chooseAmong(instance, fitting))
+                .orElse(assignment);
+        if (retried.assigned()) {
+            causes.withdrawBans(firstCause, retried.node());
+        }
+        return retried;
     }
 
     private Assignment chooseAmong(Instance instance, boolean[] room) {

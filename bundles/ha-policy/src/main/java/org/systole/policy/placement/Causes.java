@@ -52,6 +52,13 @@ final class Causes {
         }
     }
 
+    /** Removes the causes from this index on that exclude the node, because it was chosen after all. */
+    void withdrawBans(int from, NodeStatus node) {
+        String ban = Score.text(Score.MINUS_INFINITY);
+        all.subList(from, all.size())
+                .removeIf(cause -> node.id().equals(cause.node()) && ban.equals(cause.score()) && known.remove(cause));
+    }
+
     /** How many there are so far. */
     int size() {
         return all.size();
