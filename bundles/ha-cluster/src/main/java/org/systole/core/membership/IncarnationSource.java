@@ -17,6 +17,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.BootId;
+import org.systole.api.linux.KernelFile;
 import org.systole.support.NoSpaceException;
 import org.systole.support.ReservedFile;
 import org.systole.support.SimulatedMachine;
@@ -77,14 +78,33 @@ public final class IncarnationSource {
         recorded(TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()));
     }
 
-    /** The machine's secret is stored with the UUID, so both outlast a new network card. */
-    public synchronized MachineToken token(Incarnation incarnation) throws IOException {
+    /**
+     * The token of the incarnation. The machine's secret is stored with the UUID, so both outlast a new network card.
+     *
+     * @param copies a directory outside the node's that lasts for the boot. A worker that lost the boot's secret with
+     *     its {@code var} directory would be refused after a restart, and fenced.
+     */
+    public synchronized MachineToken token(Incarnation incarnation, Path copies) throws IOException {
+        String derivedSecret = MachineToken.secretOf(MachineIdentity.read(sys, incarnation.boot()));
+        Path copy = copies.resolve("boot-" + MachineToken.sha256(incarnation.boot()));
+        String bootSecret = keepSecret(
+                BOOT_TOKEN_FILE,
+                incarnation.boot(),
+                KernelFile.text(copy).orElseGet(IncarnationSource::randomSecret));
+        try {
+            Files.createDirectories(copies);
+            AtomicFile.writeOwnerOnly(
+                    copy, Path.of(copy + ".tmp"), bootSecret.getBytes(StandardCharsets.UTF_8), Durability.NONE);
+        } catch (IOException e) {
+            LOG.debug("Cannot store {}.", copy, e); // normal for a user other than root
+        }
+        return new MachineToken(keepSecret(TOKEN_FILE, incarnation.uuid(), derivedSecret), bootSecret);
+    }
+
+    private static String randomSecret() {
         byte[] random = new byte[32];
         new SecureRandom().nextBytes(random);
-        String derivedSecret = MachineToken.secretOf(MachineIdentity.read(sys, incarnation.boot()));
-        return new MachineToken(
-                keepSecret(TOKEN_FILE, incarnation.uuid(), derivedSecret),
-                keepSecret(BOOT_TOKEN_FILE, incarnation.boot(), HexFormat.of().formatHex(random)));
+        return HexFormat.of().formatHex(random);
     }
 
     /** Returns the secret that the file has for this owner, or else stores and returns the new one. */

@@ -44,7 +44,7 @@ public record MachineToken(String secret, String bootSecret) {
         return digest.filter(published -> !published.equals(sha256(text))).isPresent();
     }
 
-    private static String sha256(String text) {
+    static String sha256(String text) {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));

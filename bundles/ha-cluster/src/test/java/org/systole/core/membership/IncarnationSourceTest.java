@@ -46,7 +46,7 @@ class IncarnationSourceTest {
         IncarnationSource source =
                 new IncarnationSource(directory.resolve(var), Path.of("/proc"), directory.resolve(machine));
         source.deriveFromMachine();
-        return source.token(source.next());
+        return source.token(source.next(), directory.resolve(machine + "-run"));
     }
 
     @Test
@@ -56,8 +56,17 @@ class IncarnationSourceTest {
         MachineToken token = tokenOn("original", "var");
 
         assertThat(tokenOn("original", "empty").secret()).isEqualTo(token.secret());
-        assertThat(tokenOn("original", "empty").bootSecret()).isNotEqualTo(token.bootSecret());
+        assertThat(tokenOn("copy", "empty-too").bootSecret()).isNotEqualTo(token.bootSecret());
         assertThat(tokenOn("copy", "var").secret()).isNotEqualTo(token.secret());
+    }
+
+    @Test
+    void theBootSecretOutlastsTheLossOfEitherDirectory() throws IOException {
+        String secret = tokenOn("original", "var").bootSecret();
+        assertThat(tokenOn("original", "empty").bootSecret()).isEqualTo(secret);
+
+        Files.move(directory.resolve("original-run"), directory.resolve("lost"));
+        assertThat(tokenOn("original", "var").bootSecret()).isEqualTo(secret);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.systole.core.node;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -41,7 +42,7 @@ final class WorkerLink implements ClusterLink {
         this.incarnations = new IncarnationSource(settings.base().resolve("var"));
         incarnations.deriveFromMachine();
         Incarnation first = incarnations.next();
-        this.token = incarnations.token(first);
+        this.token = incarnations.token(first, Path.of("/run/systole-worker"));
         this.session = new WorkerSession(
                 settings,
                 first,
