@@ -2,7 +2,9 @@ package org.systole.core.worker;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -22,9 +24,12 @@ import org.systole.core.worker.WorkerLeases.Holder;
 final class NameOwners {
     private static final Logger LOG = LoggerFactory.getLogger(NameOwners.class);
 
+    /** After this many false claims that one boot has ended, a voter believes no further one. */
+    static final int MAX_FALSE_CLAIMS = 8;
+
     private final Map<NodeId, Owner> owners = new ConcurrentHashMap<>();
     private final Map<Boot, String> bootSecrets = new HashMap<>();
-    private final Map<NodeId, RebootClaim> rebootClaims = new HashMap<>();
+    private final Map<NodeId, RebootClaims> rebootClaims = new HashMap<>();
 
     private record Owner(String secret, Holder holder) {}
 
@@ -34,8 +39,12 @@ final class NameOwners {
         }
     }
 
-    /** A claim that this boot has ended. It is disproved if the boot sends another heartbeat. */
-    private record RebootClaim(String endedBoot, boolean disproved) {}
+    /** The boots that claim to follow the recorded one. Its next heartbeat disproves those that are open. */
+    private record RebootClaims(String recordedBoot, Set<String> open, Set<String> disproved) {
+        boolean refuses(String boot) {
+            return disproved.contains(boot) || disproved.size() >= MAX_FALSE_CLAIMS;
+        }
+    }
 
     /**
      * Accepts a heartbeat. A worker with the cluster key is always accepted.
@@ -48,8 +57,13 @@ final class NameOwners {
             throws IOException {
         if (restricted) {
             Owner owner = owners.get(holder.node());
-            if (token.isRejectedBy(node, holder.incarnation()) || claimsDisprovedReboot(holder, node)) {
+            if (token.isRejectedBy(node, holder.incarnation())) {
                 throw joinedByAnother(holder.node());
+            }
+            if (claimsDisprovedReboot(holder, node)) {
+                throw new IOException("another machine has joined as " + holder.node() + " with the same identifiers."
+                        + " If this is a copy, switch it off, or give it its own host name. If this is the real "
+                        + holder.node() + ", run on a voter: systole fence " + holder.node());
             }
             if (token.secret().isEmpty()
                     || (owner != null && !owner.secret().equals(token.secret()) && isEstablished.test(owner.holder()))
@@ -60,33 +74,41 @@ final class NameOwners {
         }
         owners.put(holder.node(), new Owner(token.secret(), holder));
         bootSecrets.put(new Boot(holder), token.bootSecret());
-        trackRebootClaim(holder, node);
+        claimsAgainst(node).ifPresent(claims -> trackRebootClaim(holder, node, claims));
     }
 
     private boolean claimsDisprovedReboot(Holder holder, NodeRecord node) {
-        return node.life() != Life.DOWN
-                && node.incarnation()
-                        .filter(recorded -> !recorded.sameBoot(holder.incarnation()))
-                        .filter(recorded ->
-                                new RebootClaim(recorded.boot(), true).equals(rebootClaims.get(node.node())))
+        return !WorkerLeases.isRunningBoot(node, holder.incarnation())
+                && claimsAgainst(node)
+                        .filter(claims -> claims.refuses(holder.incarnation().boot()))
                         .isPresent();
     }
 
-    private void trackRebootClaim(Holder holder, NodeRecord node) {
-        if (node.life() == Life.DOWN || node.incarnation().isEmpty()) {
-            return;
-        }
-        String boot = node.incarnation().orElseThrow().boot();
-        RebootClaim open = new RebootClaim(boot, false);
-        if (!WorkerLeases.isRunningBoot(node, holder.incarnation())) {
-            rebootClaims.merge(
-                    node.node(), open, (known, next) -> known.endedBoot().equals(boot) ? known : next);
-        } else if (rebootClaims.replace(node.node(), open, new RebootClaim(boot, true))) {
-            LOG.warn(
-                    "SY-2140 Another machine claims to be {} after a reboot, but {} is still running. Its next reboot"
-                            + " counts only after a shutdown or a fencing",
-                    node.node(),
-                    node.node());
+    /** Empty if the node has no boot that may be running. */
+    private Optional<RebootClaims> claimsAgainst(NodeRecord node) {
+        return node.incarnation()
+                .filter(recorded -> node.life() != Life.DOWN)
+                .map(recorded -> rebootClaims.compute(
+                        node.node(),
+                        (name, known) -> known != null && known.recordedBoot().equals(recorded.boot())
+                                ? known
+                                : new RebootClaims(recorded.boot(), new HashSet<>(), new HashSet<>())));
+    }
+
+    private void trackRebootClaim(Holder holder, NodeRecord node, RebootClaims claims) {
+        if (WorkerLeases.isRunningBoot(node, holder.incarnation())) {
+            if (claims.disproved().size() < MAX_FALSE_CLAIMS && claims.disproved().addAll(claims.open())) {
+                LOG.warn(
+                        "SY-2140 Another machine claims to be {} after a reboot, but {} is still running. {}",
+                        node.node(),
+                        node.node(),
+                        claims.disproved().size() < MAX_FALSE_CLAIMS
+                                ? "That machine is refused"
+                                : "Its next reboot counts only after a shutdown or a fencing");
+            }
+            claims.open().clear();
+        } else if (claims.open().size() < MAX_FALSE_CLAIMS) {
+            claims.open().add(holder.incarnation().boot());
         }
     }
 

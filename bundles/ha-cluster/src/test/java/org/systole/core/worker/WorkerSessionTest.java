@@ -310,6 +310,7 @@ class WorkerSessionTest
         try (WorkerSession second = claimName(REBOOTED, SAME_HARDWARE)) {
             await().until(() -> second.view().members().containsKey(VOTER));
             assertThat(gateway.membership().view().members()).containsEntry(WORKER, INCARNATION);
+            assertThat(second.problems()).anyMatch(text -> text.contains("its previous boot has been silent"));
 
             gateway.setDeadtime(voter.deadtime());
             await().until(() ->
@@ -339,6 +340,28 @@ class WorkerSessionTest
 
             session.close();
             await().until(() -> !gateway.membership().view().members().containsKey(WORKER));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, NameOwners.MAX_FALSE_CLAIMS})
+    void aRebootCountsAfterACopyWasRefusedUnlessThatKeptTrying(int copies) throws BadSettings {
+        startWithWorkersKey();
+        join();
+        for (int boot = 0; boot < copies; boot++) {
+            try (WorkerSession copy = claimName(new Incarnation("uuid", "copy-" + boot, 2), SAME_HARDWARE)) {
+                awaitRefusal(copy, "with the same identifiers");
+            }
+        }
+        session.close();
+        try (WorkerSession second = claimName(REBOOTED, SAME_HARDWARE)) {
+            if (copies == 1) {
+                await().until(() ->
+                        REBOOTED.equals(gateway.membership().view().members().get(WORKER)));
+            } else {
+                await().until(() -> !gateway.membership().view().members().containsKey(WORKER));
+                awaitRefusal(second, "systole fence worker");
+            }
         }
     }
 
