@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -62,6 +63,21 @@ class SurvivingWorkersIT {
 
         cluster.bed().plug("node2");
         cluster.awaitService("node1");
+        assertThat(cluster.fencings()).isEmpty();
+    }
+
+    @Test
+    void aRestoredClusterAdoptsTheServiceOfAWorkerWithTheWorkersKey() throws IOException {
+        String daemon = cluster.require("node2", "cat /run/daemon.pid");
+        Files.writeString(
+                cluster.bed().inside("node2", BASE + "/authkeys"), cluster.require(VOTER, "systole worker key"));
+        cluster.require(VOTER, "systole backup /var/tmp/backup");
+        loseVoter();
+
+        cluster.require(VOTER, "systole restore /var/tmp/backup");
+        cluster.startSoftware(VOTER);
+        awaitOutput(VOTER, "crm_resource --locate -r daemon", "running on: node2");
+        assertThat(cluster.require("node2", "cat /run/daemon.pid")).isEqualTo(daemon);
         assertThat(cluster.fencings()).isEmpty();
     }
 

@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.api.linux.KernelFile;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.BootId;
-import org.systole.api.linux.KernelFile;
 import org.systole.support.NoSpaceException;
 import org.systole.support.ReservedFile;
 import org.systole.support.SimulatedMachine;
@@ -88,9 +88,7 @@ public final class IncarnationSource {
         String derivedSecret = MachineToken.secretOf(MachineIdentity.read(sys, incarnation.boot()));
         Path copy = copies.resolve("boot-" + MachineToken.sha256(incarnation.boot()));
         String bootSecret = keepSecret(
-                BOOT_TOKEN_FILE,
-                incarnation.boot(),
-                KernelFile.text(copy).orElseGet(IncarnationSource::randomSecret));
+                BOOT_TOKEN_FILE, incarnation.boot(), KernelFile.text(copy).orElseGet(IncarnationSource::randomSecret));
         try {
             Files.createDirectories(copies);
             AtomicFile.writeOwnerOnly(

@@ -97,7 +97,8 @@ final class NameOwners {
 
     private void trackRebootClaim(Holder holder, NodeRecord node, RebootClaims claims) {
         if (WorkerLeases.isRunningBoot(node, holder.incarnation())) {
-            if (claims.disproved().size() < MAX_FALSE_CLAIMS && claims.disproved().addAll(claims.open())) {
+            if (claims.disproved().size() < MAX_FALSE_CLAIMS
+                    && claims.disproved().addAll(claims.open())) {
                 LOG.warn(
                         "SY-2140 Another machine claims to be {} after a reboot, but {} is still running. {}",
                         node.node(),

@@ -275,8 +275,9 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
         }
         List<String> problems = new ArrayList<>();
         if (lease.quorate() && !state.seeded()) {
-            problems.add(self + " reaches the voters, but has not received the cluster's state yet; after a reboot, that"
-                    + " takes until its previous boot has been silent for deadtime");
+            problems.add(
+                    self + " reaches the voters, but has not received the cluster's state yet; after a reboot, that"
+                            + " takes until its previous boot has been silent for deadtime");
         }
         for (NodeId voter : lease.members().keySet()) {
             List<String> addresses = connections.entrySet().stream()

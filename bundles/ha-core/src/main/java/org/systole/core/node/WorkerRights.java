@@ -103,6 +103,9 @@ final class WorkerRights implements RequestFilter {
         if (entry instanceof Entry.Agents e && e.node().equals(worker) && isAcceptable(e)) {
             return Optional.of(new Entry.Agents(worker, e.incarnation(), e.offered(), at));
         }
+        if (entry instanceof Entry.Intents e) {
+            return WorkerProbes.permitted(worker, state, e, at);
+        }
         if (entry instanceof Entry.Claim e && e.node().equals(worker)) {
             return Optional.of(new Entry.Claim(worker, e.incarnation(), e.resource(), e.intent(), e.identity(), at));
         }

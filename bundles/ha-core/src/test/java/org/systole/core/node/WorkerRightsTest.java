@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +21,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Xml;
+import org.systole.cib.view.Definition;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.node.rpc.Dispatch;
@@ -32,6 +35,7 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
+import org.systole.core.state.Intent;
 import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
@@ -146,6 +150,57 @@ class WorkerRightsTest {
             Entry result = new Entry.FenceResult(WORKER, attempt, executor, Fencing.Outcome.CONFIRMED, "", NOW);
             assertThat(ask(Dispatch.ENTRY, EntryCodec.encode(result))).contains("permission denied");
         }
+    }
+
+    private void publishUnrecorded(String... resources) {
+        TreeSet<String> words = new TreeSet<>(List.of(LogLevel.WORD + LogLevel.NEWEST));
+        Arrays.stream(resources).forEach(resource -> words.add("systole:unrecorded:" + resource));
+        long index = 1;
+        for (Entry entry : List.of(
+                new Entry.Barrier(1, OTHER, NOW),
+                new Entry.Joined(1, WORKER, INCARNATION, NOW),
+                new Entry.Agents(WORKER, INCARNATION, words, NOW))) {
+            state = Applier.apply(state, new Position(1, ++index), entry).state();
+        }
+    }
+
+    private String schedule(String operation, String resource, NodeId node, Definition definition) throws IOException {
+        Intent intent = new Intent(
+                operation,
+                new ResourceId(resource),
+                node,
+                INCARNATION,
+                Integer.MAX_VALUE,
+                7,
+                "forged",
+                NOW,
+                "",
+                Optional.empty(),
+                Optional.of(definition));
+        return ask(Dispatch.ENTRY, EntryCodec.encode(new Entry.Intents(1, List.of(intent), NOW)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, old", "true,"})
+    void aWorkerSchedulesOnlyProbesOfItsUnrecordedResources(boolean migrates, String expectedValue)
+            throws IOException, Xml.Malformed {
+        seed(CIB.replace("name='promotable' value='true'", "name='allow-migrate' value='" + migrates + "'"));
+        Definition own = new Definition("ocf:x:Y", new TreeMap<>(Map.of("name", "old")));
+        assertThat(schedule("monitor", "db", WORKER, own)).contains("permission denied");
+        publishUnrecorded("db", "pdu", "unknown");
+        assertThat(List.of(
+                        schedule("start", "db", WORKER, own),
+                        schedule("monitor", "db", OTHER, own),
+                        schedule("monitor", "pdu", WORKER, own),
+                        schedule("monitor", "unknown", WORKER, own)))
+                .allMatch(answer -> answer.contains("permission denied"));
+
+        assertThat(schedule("monitor", "db", WORKER, own)).isEqualTo("forwarded");
+        Intent probe =
+                ((Entry.Intents) EntryCodec.decode(forwarded.get(0))).intents().get(0);
+        assertThat(probe.definition().orElseThrow().parameters().get("name")).isEqualTo(expectedValue);
+        assertThat(probe.digest()).isNotEqualTo("forged");
+        assertThat(probe.timeoutMillis()).isLessThan(Integer.MAX_VALUE);
     }
 
     @Test
