@@ -148,10 +148,12 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
 
     private void tick() {
         boolean refresh = ticks++ % TICKS_PER_REFRESH == 0;
-        int fencingLimit = state.options().workerFencingLimit();
+        ClusterState current = state;
+        int fencingLimit = current.options().workerFencingLimit();
         boolean ended;
         synchronized (leases) {
             ended = leases.tick(TICK_MILLIS, deadtime.toMillis(), fencingLimit);
+            ended |= leases.endObsolete(current);
             ended |= leases.holders()
                     .removeIf(holder -> (!channels.get(holder).isOpen()
                                     && state.node(holder.node()).drained(holder.incarnation()))
@@ -169,7 +171,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                     .forEach(holder -> workers.merge(
                             holder.node(),
                             holder.incarnation(),
-                            (one, other) -> WorkerLeases.preferred(state.node(holder.node()), one, other)));
+                            (one, other) -> WorkerLeases.preferred(current.node(holder.node()), one, other)));
             heard = workers;
             membership.heardBy(self, workers);
             var unused = exchangePresence();

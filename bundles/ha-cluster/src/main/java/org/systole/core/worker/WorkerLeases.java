@@ -2,12 +2,14 @@ package org.systole.core.worker;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 
@@ -19,7 +21,13 @@ final class WorkerLeases {
     private static final int MANY = 16;
     private static final long MANY_SILENT_MILLIS = 30_000;
 
+    /** Shorter than the coordinator's wait for a member that makes no progress, which ends with a fencing. */
+    private static final long SUPERSEDED_MILLIS = 30_000;
+
     private final Map<Holder, Long> silentMillis = new LinkedHashMap<>();
+
+    /** The holders that wait for the recorded boot to end. */
+    private final Set<Holder> waiting = new HashSet<>();
 
     private long waitedMillis;
 
@@ -56,6 +64,37 @@ final class WorkerLeases {
                 .anyMatch(silent -> silent >= deadtimeMillis / 2 && silent < deadtimeMillis);
         return longest >= (othersFollow ? deadtimeMillis * 3 / 2 : deadtimeMillis)
                 && silentMillis.values().removeIf(silent -> silent >= deadtimeMillis);
+    }
+
+    /**
+     * Ends the leases that a reboot has made obsolete, and returns whether there was one. A recorded boot that stays
+     * silent gives way to a new one even if {@code deadtime} is long. A fencing also switches off a new boot that was
+     * waiting, which must therefore send another heartbeat before it joins.
+     */
+    boolean endObsolete(ClusterState state) {
+        Set<Holder> ended = new HashSet<>();
+        waiting.retainAll(silentMillis.keySet());
+        silentMillis.forEach((holder, silent) -> {
+            NodeRecord record = state.node(holder.node());
+            if (record.life() != Life.DOWN && !isRunningBoot(record, holder.incarnation())) {
+                waiting.add(holder);
+            } else if (waiting.remove(holder) ? record.fenced() : isSuperseded(holder, silent)) {
+                ended.add(holder);
+            }
+        });
+        return silentMillis.keySet().removeAll(ended);
+    }
+
+    private boolean isSuperseded(Holder holder, long silent) {
+        return silent >= SUPERSEDED_MILLIS
+                && silentMillis.entrySet().stream()
+                        .anyMatch(other -> other.getValue() < SUPERSEDED_MILLIS / 2
+                                && other.getKey().node().equals(holder.node())
+                                && other.getKey()
+                                        .incarnation()
+                                        .uuid()
+                                        .equals(holder.incarnation().uuid())
+                                && !other.getKey().incarnation().sameBoot(holder.incarnation()));
     }
 
     /** Removing a holder ends its lease. */

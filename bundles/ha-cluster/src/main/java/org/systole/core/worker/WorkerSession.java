@@ -277,7 +277,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
         if (lease.quorate() && !state.seeded()) {
             problems.add(
                     self + " reaches the voters, but has not received the cluster's state yet; after a reboot, that"
-                            + " takes until its previous boot has been silent for deadtime");
+                            + " takes until its previous boot has been silent for deadtime, or for 30 s");
         }
         for (NodeId voter : lease.members().keySet()) {
             List<String> addresses = connections.entrySet().stream()
