@@ -19,7 +19,8 @@ import org.systole.core.worker.WorkerLeases.Holder;
 
 /**
  * Decides on one voter which holders of the workers' key may use a worker's name. The digests of the
- * {@link MachineToken} in the Raft log decide; until it has them, the first to connect keeps the name. Thread-safe.
+ * {@link MachineToken} in the Raft log decide; until the log has them, the first to connect keeps the name.
+ * Thread-safe.
  */
 final class NameOwners {
     private static final Logger LOG = LoggerFactory.getLogger(NameOwners.class);

@@ -46,7 +46,8 @@ final class WorkerProbes {
 
     /**
      * The voter computes the digest, so that parameters other than the configured ones cause a restart. A live
-     * migration would run the worker's agent and parameters on another node, so such a resource gets the configured ones.
+     * migration would run the worker's agent and parameters on another node, so such a resource gets the
+     * configured ones.
      */
     private static Intent rebuild(Intent intent, Primitive primitive, long at) {
         Definition definition = Text.truth(primitive.meta("allow-migrate", ""), false)
