@@ -214,6 +214,12 @@
                   <name>(java-headless &gt;= 1:17 or java-17-openjdk-headless or java-21-openjdk-headless or java-25-openjdk-headless)</name>
                 </require>
                 <require>/usr/bin/perl</require>
+                <!-- Red Hat packages Perl's standard modules separately. -->
+                <require><name>perl(Cwd)</name></require>
+                <require><name>perl(POSIX)</name></require>
+                <require><name>perl(strict)</name></require>
+                <!-- Announces IPv6 service addresses. -->
+                <require>/usr/bin/python3</require>
                 <require><name>(procps-ng or procps)</name></require>
                 <require><name>(iproute or iproute2)</name></require>
                 <require>iputils</require>

@@ -84,6 +84,11 @@ public final class Main {
         write(
                 system.resolve("usr/lib/tmpfiles.d/systole.conf"),
                 Files.readString(sources.resolve("distribution/src/package/tmpfiles.conf")));
+        for (String service : List.of("systole.xml", "systole-management.xml")) {
+            write(
+                    system.resolve("usr/lib/firewalld/services").resolve(service),
+                    Files.readString(sources.resolve("distribution/src/etc/firewalld/" + service)));
+        }
     }
 
     private static void write(Path file, String text) throws IOException {
