@@ -1,15 +1,13 @@
 package org.systole.core.settings;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.systole.support.Hmac;
 
 /**
  * The cluster's keys by number, 1 to 15. A node seals what it sends with the active key and accepts all of them, so
@@ -93,14 +91,8 @@ public final class KeyRing {
     }
 
     private static String fingerprint(byte[] key) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            byte[] whole = mac.doFinal("systole fingerprint".getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(Arrays.copyOf(whole, FINGERPRINT));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks the required algorithm HmacSHA256", e);
-        }
+        byte[] whole = Hmac.sha256(key, "systole fingerprint".getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(Arrays.copyOf(whole, FINGERPRINT));
     }
 
     /** Says which numbers there are; never the keys. */

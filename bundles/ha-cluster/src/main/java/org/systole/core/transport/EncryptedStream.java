@@ -14,9 +14,9 @@ import java.security.SecureRandom;
 import java.util.concurrent.Semaphore;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.systole.support.Hmac;
 
 /**
  * Frames between two parties that share a secret, with AES-256-GCM. Each direction has its own key, derived from the
@@ -51,10 +51,7 @@ public final class EncryptedStream implements Closeable {
         private long frames;
 
         Direction(byte[] secret, String label, byte[] randoms) throws GeneralSecurityException {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-            mac.update(label.getBytes(StandardCharsets.US_ASCII));
-            key = new SecretKeySpec(mac.doFinal(randoms), "AES");
+            key = new SecretKeySpec(Hmac.sha256(secret, label.getBytes(StandardCharsets.US_ASCII), randoms), "AES");
         }
 
         byte[] apply(int mode, byte[] input) throws AuthenticationException {
@@ -88,7 +85,7 @@ public final class EncryptedStream implements Closeable {
             this.sending = new Direction(secret, purpose + (client ? " question" : " answer"), both);
             this.receiving = new Direction(secret, purpose + (client ? " answer" : " question"), both);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks HMAC-SHA256 or AES-GCM", e);
+            throw new IllegalStateException("this Java runtime lacks AES-GCM", e);
         }
     }
 

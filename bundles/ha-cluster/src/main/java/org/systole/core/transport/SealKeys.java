@@ -2,15 +2,13 @@ package org.systole.core.transport;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.systole.core.settings.KeyRing;
+import org.systole.support.Hmac;
 
 /**
  * Derives the keys that messages are sealed with from the seeds of a key ring: HKDF with HMAC-SHA256 (RFC 5869). Each
@@ -28,7 +26,7 @@ final class SealKeys {
     SealKeys(KeyRing ring, String cluster) {
         this.active = ring.active();
         this.cluster = cluster.getBytes(StandardCharsets.UTF_8);
-        ring.keys().forEach((number, seed) -> extracted.put(number, hmac(SALT, seed)));
+        ring.keys().forEach((number, seed) -> extracted.put(number, Hmac.sha256(SALT, seed)));
     }
 
     /** Number of the key to send with. */
@@ -55,9 +53,9 @@ final class SealKeys {
         if (known != null) {
             return Optional.of(known);
         }
-        byte[] first = hmac(pseudorandom, cluster, new byte[] {0}, life, new byte[] {1});
+        byte[] first = Hmac.sha256(pseudorandom, cluster, new byte[] {0}, life, new byte[] {1});
         return Optional.of(
-                new LifeKey(first, hmac(pseudorandom, first, cluster, new byte[] {0}, life, new byte[] {2})));
+                new LifeKey(first, Hmac.sha256(pseudorandom, first, cluster, new byte[] {0}, life, new byte[] {2})));
     }
 
     /**
@@ -73,18 +71,5 @@ final class SealKeys {
                         .put(life)
                         .flip(),
                 key);
-    }
-
-    private static byte[] hmac(byte[] key, byte[]... parts) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            for (byte[] part : parts) {
-                mac.update(part);
-            }
-            return mac.doFinal();
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks the required algorithm HmacSHA256", e);
-        }
     }
 }
