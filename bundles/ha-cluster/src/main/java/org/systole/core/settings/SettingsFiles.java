@@ -62,6 +62,10 @@ public final class SettingsFiles {
         if (!worker && keys.isForWorkers()) {
             throw new BadSettings(base.resolve("authkeys") + ": " + AuthKeys.VOTER_WITH_WORKER_KEY);
         }
+        Optional<String> unsupported = keys.isForWorkers() ? WorkerKey.unsupportedReason() : Optional.empty();
+        if (unsupported.isPresent()) {
+            throw new BadSettings(base.resolve("authkeys") + ": " + unsupported.get());
+        }
         if (!worker && !haCf.nodes().contains(name)) {
             throw new BadSettings(path + " does not list this node, " + name + " ("
                     + (self.isPresent() ? "as specified at startup" : "uname -n") + "); it lists "

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.SecureRandom;
+import java.security.Security;
 import java.security.spec.NamedParameterSpec;
 import java.security.spec.XECPrivateKeySpec;
 import java.security.spec.XECPublicKeySpec;
@@ -13,9 +14,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import javax.crypto.KeyAgreement;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.systole.support.Hmac;
 
 /**
  * The workers' key, which is derived from a cluster key and does not reveal it. Its text has three parts: the
@@ -46,6 +47,14 @@ public final class WorkerKey {
         return lines;
     }
 
+    /** Why this Java runtime cannot use the workers' key, and the remedy; empty if it can. */
+    public static Optional<String> unsupportedReason() {
+        return Security.getProviders("KeyAgreement.X25519") != null
+                ? Optional.empty()
+                : Optional.of("the workers' key needs X25519, which this node's Java runtime lacks, as in FIPS mode;"
+                        + " copy a voter's authkeys to the workers instead");
+    }
+
     static boolean isValid(String text) {
         return text.matches("[0-9a-f]{" + (FINGERPRINT_DIGITS + 2 * (SECRET_BYTES + PUBLIC_BYTES)) + "}");
     }
@@ -73,7 +82,7 @@ public final class WorkerKey {
         new SecureRandom().nextBytes(ephemeral);
         return new Agreement(
                 ByteBuffer.wrap(multiply(ephemeral, BASE_POINT)),
-                ByteBuffer.wrap(hmac(shared, multiply(ephemeral, voters))));
+                ByteBuffer.wrap(Hmac.sha256(shared, multiply(ephemeral, voters))));
     }
 
     /**
@@ -82,25 +91,15 @@ public final class WorkerKey {
      * @throws IllegalArgumentException if the offer is no public key
      */
     public static byte[] agreeAsVoter(byte[] clusterKey, byte[] offer) {
-        return hmac(sharedSecret(clusterKey), multiply(privateKey(clusterKey), offer));
+        return Hmac.sha256(sharedSecret(clusterKey), multiply(privateKey(clusterKey), offer));
     }
 
     private static byte[] sharedSecret(byte[] clusterKey) {
-        return hmac(clusterKey, "systole workers' secret".getBytes(StandardCharsets.US_ASCII));
+        return Hmac.sha256(clusterKey, "systole workers' secret".getBytes(StandardCharsets.US_ASCII));
     }
 
     private static byte[] privateKey(byte[] clusterKey) {
-        return hmac(clusterKey, "systole voters' private key".getBytes(StandardCharsets.US_ASCII));
-    }
-
-    private static byte[] hmac(byte[] key, byte[] message) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(message);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks the required algorithm HmacSHA256", e);
-        }
+        return Hmac.sha256(clusterKey, "systole voters' private key".getBytes(StandardCharsets.US_ASCII));
     }
 
     /** The function X25519 of RFC 7748, whose points are little-endian. */

@@ -89,6 +89,10 @@ public final class Hosting implements NodeServices.Service, Invitations, AutoClo
             throw new Refused(
                     "the workers' key needs version 0.3.0 on all voters; update them, and start each at least once");
         }
+        Optional<String> unsupported = WorkerKey.unsupportedReason();
+        if (unsupported.isPresent()) {
+            throw new Refused(unsupported.get());
+        }
         KeyRing ring = keys.get().orElse(settings.keys());
         Optional<String> weak = ring.shortKeyWarning();
         if (weak.isPresent()) {
