@@ -7,6 +7,7 @@ import com.hierynomus.sshj.transport.kex.DHGroups;
 import com.hierynomus.sshj.transport.kex.ExtInfoClientFactory;
 import com.hierynomus.sshj.transport.mac.Macs;
 import com.hierynomus.sshj.userauth.keyprovider.OpenSSHKeyV1KeyFile;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 import net.schmizz.keepalive.KeepAliveProvider;
@@ -91,6 +92,13 @@ final class Algorithms {
         List<Factory.Named<T>> all = new ArrayList<>(today);
         if (old) {
             all.addAll(weak);
+        }
+        // FIPS mode lacks these two. A server that was offered one would choose it, and the login would fail.
+        if (Security.getProviders("KeyAgreement.X25519") == null) {
+            all.removeIf(algorithm -> algorithm.getName().startsWith("curve25519"));
+        }
+        if (Security.getProviders("Signature.Ed25519") == null) {
+            all.removeIf(algorithm -> algorithm.getName().equals("ssh-ed25519"));
         }
         return all;
     }
