@@ -53,9 +53,10 @@ record BackupCommand(Path base, Terminal terminal) {
     }
 
     private int restore(Path file) throws IOException {
-        new BackupRestorer(base, Path.of("/"))
-                .restore(BackupArchive.read(file))
+        BackupRestorer restorer = new BackupRestorer(base, Path.of("/"));
+        restorer.restore(BackupArchive.read(file))
                 .forEach(kept -> terminal.out("Kept the existing " + kept + ", which differs from the backup.\n"));
+        restorer.warnings().forEach(warning -> terminal.err("Warning: " + warning + "\n"));
         if (BackupRestorer.hasWorkerSettings(base)) {
             terminal.err("Warning: ha.cf is that of a worker. " + BackupRestorer.WORKER_REMEDY + "\n");
         }

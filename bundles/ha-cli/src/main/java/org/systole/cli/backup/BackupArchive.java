@@ -19,6 +19,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
@@ -40,6 +41,11 @@ public final class BackupArchive {
     static final int VERSION = 1;
     static final long MAX_BYTES = 256 << 20;
     static final String MODES = "modes.properties";
+
+    /** Prefixes of further keys in {@link #MODES}, which earlier versions ignore. */
+    static final String OWNER = "owner";
+
+    static final String GROUP = "group";
 
     /** Leaves room for the zip headers, and for content that compression enlarges. */
     private static final long MAX_FILE_BYTES = MAX_BYTES + (64 << 20);
@@ -120,6 +126,11 @@ public final class BackupArchive {
 
     Set<PosixFilePermission> mode(String name) {
         return PosixFilePermissions.fromString(modes.getProperty(name));
+    }
+
+    /** The user or group of an entry; empty for that of the restoring process, and in backups of version 0.2.0. */
+    Optional<String> ownership(String kind, String name) {
+        return Optional.ofNullable(modes.getProperty(kind + "/" + name));
     }
 
     /** Whether the file has the content of the entry. A missing entry counts as empty. */

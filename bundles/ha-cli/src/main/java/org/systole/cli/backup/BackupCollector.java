@@ -3,18 +3,22 @@ package org.systole.cli.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.api.process.SecretFile;
+import org.systole.api.text.FileText;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.legacy.LegacyImport;
@@ -63,6 +67,7 @@ public final class BackupCollector {
                 .toList()) {
             addAll(Path.of(root + path), path.endsWith("/") ? 1 : 0, ".*");
         }
+        addCertificates();
         return archive;
     }
 
@@ -82,7 +87,7 @@ public final class BackupCollector {
         }
     }
 
-    /** A restore makes root the owner of each file, so it would activate one that this node refuses. */
+    /** A restore creates a safe directory, so it could activate a file that this node refuses. */
     private void addDeployed() throws IOException {
         TrustedWriters writers = new TrustedWriters(Set.of(Files.getOwner(base).getName()), true);
         for (Path file : find(base.resolve("deploy"), 1, "[^.].*\\.(jar|cfg)")) {
@@ -95,7 +100,7 @@ public final class BackupCollector {
         }
     }
 
-    /** The site's own agents and alert scripts, and files with secrets. */
+    /** The site's own agents and alert scripts, and files with secrets or certificates. */
     private static Stream<String> referencedFiles(Element element) {
         String value = element.attribute("value", "");
         String name = element.attribute("name", "");
@@ -105,14 +110,43 @@ public final class BackupCollector {
                     .filter(provider -> !provider.matches("heartbeat|pacemaker"))
                     .map(provider -> "/usr/lib/ocf/resource.d/" + provider + "/")
                     .stream();
-            case "alert" -> element.attribute("path").stream();
+            case "alert" -> Stream.concat(element.attribute("path").stream(), alertPrograms(element));
             case "nvpair" -> SecretFile.isReference(value)
                     ? Stream.of(value.substring("file:".length()))
                     : Stream.of(value)
-                            .filter(any -> name.equals("identity_file")
+                            .filter(any -> name.matches("identity_file|(smtp_)?ca_file")
                                     || (SecretNames.matches(name) && !SecretNames.holdsSecret(name)));
             default -> Stream.empty();
         };
+    }
+
+    /** The parameter of the notifier {@code command}. Resources use the same name for the services' own software. */
+    private static Stream<String> alertPrograms(Element alert) {
+        return alert.descendants()
+                .filter(pair -> pair.attribute("name", "").equals("program"))
+                .map(pair -> pair.attribute("value", "").strip());
+    }
+
+    /** A key may be protected only by its directory, whose mode is not restored, so other users lose their access. */
+    private void addCertificates() throws IOException {
+        Path file = base.resolve("management.conf");
+        Properties settings = new Properties();
+        try {
+            if (Files.exists(file)) {
+                settings.load(new StringReader(String.join("\n", FileText.lines(InputLimit.SETTINGS.read(file)))));
+            }
+            for (String name : settings.stringPropertyNames()) {
+                if (name.endsWith(".certificate") || name.endsWith(".key")) {
+                    for (Path found :
+                            find(base.resolve(settings.getProperty(name).strip()), 0, ".*")) {
+                        String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(found));
+                        add(found, mode.replaceFirst("...$", "---"));
+                    }
+                }
+            }
+        } catch (IllegalArgumentException e) {
+            omissions.add("the certificates of " + file + " may be missing, because it is invalid: " + e.getMessage());
+        }
     }
 
     private void addPlugins(ClusterPlugins plugins) throws IOException {
@@ -153,10 +187,22 @@ public final class BackupCollector {
     }
 
     private void add(Path file) throws IOException {
-        archive.add(
-                file.startsWith(base) ? "base/" + base.relativize(file) : "root/" + root.relativize(file),
-                PosixFilePermissions.toString(Files.getPosixFilePermissions(file)),
-                file);
+        add(file, PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    }
+
+    /** Files that belong to the node's own user or group will belong to whoever restores the node. */
+    private void add(Path file, String mode) throws IOException {
+        String name = file.startsWith(base) ? "base/" + base.relativize(file) : "root/" + root.relativize(file);
+        archive.add(name, mode, file);
+        PosixFileAttributes own = Files.readAttributes(file, PosixFileAttributes.class);
+        PosixFileAttributes usual =
+                Files.readAttributes(file.startsWith(base) ? base : root, PosixFileAttributes.class);
+        if (!own.owner().equals(usual.owner())) {
+            archive.setOwnership(BackupArchive.OWNER, name, own.owner().getName());
+        }
+        if (!own.group().equals(usual.group())) {
+            archive.setOwnership(BackupArchive.GROUP, name, own.group().getName());
+        }
     }
 
     private static List<Path> find(Path start, int depth, String names) throws IOException {

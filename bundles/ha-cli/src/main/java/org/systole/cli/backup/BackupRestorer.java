@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipalLookupService;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.systole.api.text.FileText;
 import org.systole.core.settings.BadSettings;
@@ -29,6 +33,7 @@ public final class BackupRestorer {
     private final Path base;
     private final Path root;
     private final Deque<Path> created = new ArrayDeque<>();
+    private final List<String> warnings = new ArrayList<>();
 
     public BackupRestorer(Path base, Path root) {
         this.base = base;
@@ -58,6 +63,7 @@ public final class BackupRestorer {
                         createDirectory(file.getParent());
                         BackupArchive.writeOwnerOnly(file, content);
                         created.push(file);
+                        restoreOwnership(archive, name, file);
                         Files.setPosixFilePermissions(file, archive.mode(name));
                     }
                 });
@@ -69,6 +75,32 @@ public final class BackupRestorer {
             throw e;
         }
         return kept;
+    }
+
+    /** The files whose user or group could not be restored, one sentence each. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    private void restoreOwnership(BackupArchive archive, String name, Path file) {
+        UserPrincipalLookupService accounts = file.getFileSystem().getUserPrincipalLookupService();
+        PosixFileAttributeView view =
+                Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        Optional<String> owner = archive.ownership(BackupArchive.OWNER, name);
+        Optional<String> group = archive.ownership(BackupArchive.GROUP, name);
+        try {
+            if (owner.isPresent()) {
+                view.setOwner(accounts.lookupPrincipalByName(owner.get()));
+            }
+            if (group.isPresent()) {
+                view.setGroup(accounts.lookupPrincipalByGroupName(group.get()));
+            }
+        } catch (IOException e) {
+            String principals = owner.orElse("") + group.map(":"::concat).orElse("");
+            warnings.add(file + " belonged to " + principals + ", which "
+                    + (e instanceof UserPrincipalNotFoundException ? "this machine lacks" : "could not be set")
+                    + "; when the account exists, run as root: chown " + principals + " " + file);
+        }
     }
 
     /** Whether the {@code ha.cf} in this directory is that of a worker. */

@@ -51,6 +51,11 @@ public final class BackupWriter {
         modes.setProperty(name, mode);
     }
 
+    /** The kind is {@link BackupArchive#OWNER} or {@link BackupArchive#GROUP}. */
+    void setOwnership(String kind, String name, String principal) {
+        modes.setProperty(kind + "/" + name, principal);
+    }
+
     Set<String> names() {
         return entries.keySet();
     }
