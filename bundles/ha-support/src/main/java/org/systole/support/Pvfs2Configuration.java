@@ -30,6 +30,16 @@ public record Pvfs2Configuration(List<Pvfs2Setting> lines) {
                 .filter(line -> line.server().equals(alias) || line.section().equals("defaults")));
     }
 
+    /** A warning for each line whose value the server rewrites, and this parser does not. It quotes no value. */
+    public List<String> substitutionWarnings() {
+        return lines.stream()
+                .filter(line ->
+                        line.fields().stream().skip(1).anyMatch(value -> value.contains("${") || value.contains("\\")))
+                .map(line -> line.location() + ": the server replaces ${NAME} and removes backslashes, but Systole does"
+                        + " not, so it may check the wrong value; write the value literally")
+                .toList();
+    }
+
     /** Each {@code FileSystem} section, from its start tag on. */
     public List<Pvfs2Configuration> fileSystems() {
         List<Pvfs2Configuration> sections = new ArrayList<>();

@@ -3,6 +3,8 @@ package org.systole.agent.pvfs2;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.linux.ProcessId;
@@ -10,6 +12,7 @@ import org.systole.api.process.Bounded;
 
 /** Reads the configuration files a resource names, and holds them against its parameters. */
 final class ConfigReader {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigReader.class);
     private static final Duration READ_LIMIT = Duration.ofSeconds(3);
 
     private ConfigReader() {}
@@ -27,6 +30,12 @@ final class ConfigReader {
 
     /** What a server can be started with: the files, and parameters that agree with them. */
     static Checked<ServerConfig> read(Settings settings, Checked<FsConfig> file) throws InterruptedException {
+        if (!file.isRefused()) {
+            file.value()
+                    .warnings()
+                    .forEach(warning -> LOG.warn(
+                            "SY-2180 The configuration of {} is read only in part. {}", settings.resource(), warning));
+        }
         Checked<ServerConfig> found = find(settings, file);
         return found.isRefused() ? found : agreeing(settings, found.value());
     }

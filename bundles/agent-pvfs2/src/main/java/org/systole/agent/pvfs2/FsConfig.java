@@ -37,6 +37,19 @@ final class FsConfig {
         return content.clone();
     }
 
+    /** Why the server may read something else from this file than the agent does; at most one for each kind. */
+    List<String> warnings() {
+        return Stream.concat(
+                        configuration
+                                .named("Include")
+                                .limit(1)
+                                .map(line -> line.location()
+                                        + ": Systole does not follow Include, so it may check the wrong storage; put the"
+                                        + " included lines into this file"),
+                        configuration.substitutionWarnings().stream().limit(1))
+                .toList();
+    }
+
     /** Whether any file system turns this option off. */
     boolean disables(String option) {
         return configuration.fileSystems().stream()

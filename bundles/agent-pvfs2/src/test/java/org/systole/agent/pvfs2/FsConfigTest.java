@@ -51,6 +51,21 @@ class FsConfigTest {
     }
 
     @Test
+    void warnsOfWhatOnlyTheServerInterprets() {
+        assertThat(FsConfig.parse("/fs", "StorageSpace \\\n /data$ # ${HOME}\n").warnings())
+                .isEmpty();
+        assertThat(FsConfig.parse("/fs", "Name fs\nStorageSpace /a\\ b\n").warnings())
+                .singleElement()
+                .asString()
+                .startsWith("/fs:2: the server replaces");
+        assertThat(FsConfig.parse("/fs", "include more.conf\nStorageSpace ${DATA}/a\n")
+                        .warnings())
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("/fs:1: Systole does not follow Include"),
+                        second -> assertThat(second).startsWith("/fs:2: the server replaces"));
+    }
+
+    @Test
     void hasNoServerWithoutAddressOrStorage() {
         assertThat(config.server("only_ib")).isEmpty();
         assertThat(config.server("no_storage")).isEmpty();

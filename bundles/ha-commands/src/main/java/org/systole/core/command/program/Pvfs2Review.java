@@ -15,6 +15,7 @@ record Pvfs2Review(Session session, Pvfs2File file) {
     void requireValid() throws Refusal {
         refuse(Pvfs2FileCheck.errors(file));
         Pvfs2FileCheck.ignoredLines(file).forEach(line -> session.warn("Warning: " + line));
+        file.settings().substitutionWarnings().forEach(line -> session.warn("Warning: " + line));
     }
 
     /**
