@@ -26,21 +26,23 @@ jobs:
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends git ca-certificates
           git config --system --add safe.directory '*'
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # the tests build the released versions
           persist-credentials: false
       # The run's number gives all parts the same new seed.
       - run: ./test --full --part ${{ matrix.part }}/4 --seed=${{ github.run_number }}000
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: times-${{ matrix.part }}
           path: target/test-times/full
-      - uses: actions/upload-artifact@v4
+      # The action fails on sockets, which the nodes' directories contain.
+      - name: Pack the logs
+        if: failure()
+        run: find target/test-jobs testing/testbed/target/beds -type f -size -64M -print0 | tar -czf logs.tar.gz --null -T -
+      - uses: actions/upload-artifact@v6
         if: failure()
         with:
           name: logs-${{ matrix.part }}
-          path: |
-            target/test-jobs
-            testing/testbed/target/beds
+          path: logs.tar.gz

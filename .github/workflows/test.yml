@@ -21,15 +21,17 @@ jobs:
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends git ca-certificates
           git config --system --add safe.directory '*'
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # the linters' exemptions follow renames
           persist-credentials: false
       - run: ./test
-      - uses: actions/upload-artifact@v4
+      # The action fails on sockets, which the nodes' directories contain.
+      - name: Pack the logs
+        if: failure()
+        run: find target/test-jobs testing/testbed/target/beds -type f -size -64M -print0 | tar -czf logs.tar.gz --null -T -
+      - uses: actions/upload-artifact@v6
         if: failure()
         with:
           name: node-logs
-          path: |
-            target/test-jobs
-            testing/testbed/target/beds
+          path: logs.tar.gz
