@@ -305,7 +305,6 @@ Bundle-License: Apache-2.0
           <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
           <systemPropertyVariables>
             <junit.jupiter.execution.timeout.default>300 s</junit.jupiter.execution.timeout.default>
-            <java.net.preferIPv4Stack>true</java.net.preferIPv4Stack>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -202,12 +202,6 @@ if [ "$name" = systole ]; then
             fi
             before=$word
         done
-        # Java's plain IPv4 sockets, unless a medium has an IPv6 address.
-        ipv4=-Djava.net.preferIPv4Stack=true
-        if grep -qiE '^[[:space:]]*[mu]cast[[:space:]]+[^[:space:]]+[[:space:]]+[^[:space:]]*:' \
-            "${SYSTOLE_BASE:-/var/lib/systole}/ha.cf" 2>/dev/null; then
-            ipv4=
-        fi
         # Precedence over a busy machine's services, for all threads: whenever Java stops them, heartbeats wait for the last.
         nice=${SYSTOLE_NICE:--15}
         if [ "$nice" != 0 ] && ! refused=$(renice --priority "$nice" -p $$ 2>&1 >/dev/null); then
@@ -232,7 +226,7 @@ if [ "$name" = systole ]; then
         # compiler would read the free memory from the kernel after each method.
         # shellcheck disable=SC2086
         exec "$java" $common $shared -Xms48m -Xmx512m $pages -XX:CICompilerCount=1 -XX:CompileThresholdScaling=2 \
-            -XX:-UseDynamicNumberOfCompilerThreads -XX:+ExitOnOutOfMemoryError $ipv4 -Djava.awt.headless=true \
+            -XX:-UseDynamicNumberOfCompilerThreads -XX:+ExitOnOutOfMemoryError -Djava.awt.headless=true \
             -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true -Dsun.net.httpserver.maxReqTime=60 \
             -Dsun.net.httpserver.timerMillis=10000 -Dsun.net.httpserver.maxReqHeaderSize=65536 \
             --add-opens=java.base/sun.nio.ch=ALL-UNNAMED "-XX:OnOutOfMemoryError=$no_heap" \
@@ -251,7 +245,7 @@ if [ "$name" = systole ]; then
     fence-device)
         shift
         # shellcheck disable=SC2086
-        SYSTOLE_LOG=${SYSTOLE_LOG:-ERROR} exec "$java" $common -Djava.net.preferIPv4Stack=true \
+        SYSTOLE_LOG=${SYSTOLE_LOG:-ERROR} exec "$java" $common \
             -cp "$client:$platform" org.systole.cli.device.FenceDevice "$home" "$@"
         ;;
     esac

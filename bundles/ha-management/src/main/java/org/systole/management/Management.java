@@ -28,6 +28,7 @@ import org.systole.management.access.RemoteJmx;
 import org.systole.management.bean.MBeanTree;
 import org.systole.management.event.ClusterWatch;
 import org.systole.management.login.AdminPassword;
+import org.systole.management.login.BindAddress;
 import org.systole.management.login.Listener;
 import org.systole.management.login.Logins;
 import org.systole.management.rmi.StubAddress;
@@ -143,7 +144,7 @@ public final class Management {
         }
         try {
             JolokiaEndpoint endpoint = JolokiaEndpoint.open(
-                    new InetSocketAddress(listener.address(), port),
+                    BindAddress.of(listener.address(), port, listener.base()),
                     listener.tls(true, () -> console.view().node()),
                     server,
                     logins);
@@ -168,7 +169,7 @@ public final class Management {
             Optional<SSLContext> tls = listener.tlsForAllAddresses(
                     () -> console.view().node(),
                     settings.jmxAdvertised().map(StubAddress::host).stream().toList());
-            InetSocketAddress address = new InetSocketAddress(listener.address(), settings.jmxPort());
+            InetSocketAddress address = BindAddress.of(listener.address(), settings.jmxPort(), listener.base());
             RemoteJmx endpoint = RemoteJmx.open(address, tls, settings.jmxAdvertised(), server, logins);
             open.push(endpoint);
             log.info("Remote JMX is listening at {}{}.", endpoint.url(), tls.isPresent() ? " with TLS" : "");

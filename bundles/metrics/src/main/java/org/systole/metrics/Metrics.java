@@ -1,7 +1,6 @@
 package org.systole.metrics;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.systole.boot.NodeProcess;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.console.Patience;
+import org.systole.management.login.BindAddress;
 import org.systole.management.login.Logins;
 import org.systole.support.DaemonThreads;
 
@@ -93,10 +93,12 @@ public final class Metrics {
     }
 
     private boolean open(boolean told) {
-        InetSocketAddress address = new InetSocketAddress(settings.address(), settings.port());
         try {
             endpoint = Endpoint.open(
-                    address,
+                    BindAddress.of(
+                            settings.address(),
+                            settings.port(),
+                            settings.listener().base()),
                     settings.listener().tls(!settings.guests(), () -> cluster.snapshot()
                             .self()
                             .value()),

@@ -1,11 +1,13 @@
 package org.systole.web;
 
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.systole.management.login.Listener;
 import org.systole.management.login.ManagementConfig;
 
 /**
@@ -66,16 +68,17 @@ record ConsoleSettings(
 
     /** Whether only this machine can reach it. */
     boolean loopback() {
-        return address.startsWith("127.");
+        return Listener.literal(address).filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
-    /** Only numbers: a name would have to be looked up, and may lead elsewhere. Nodes speak IPv4. */
+    /** Only numbers: a name would have to be looked up, and may lead elsewhere. */
     private static String readAddress(ManagementConfig config) {
         String value = config.text("console.address", LOOPBACK);
-        if (value.matches("((25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})(\\.(?!$)|$)){4}")) {
+        if (value.matches("((25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})(\\.(?!$)|$)){4}|.*:.*")
+                && Listener.literal(value).isPresent()) {
             return value;
         }
-        config.addProblem("console.address=" + value + " is not an IPv4 address (such as 10.0.0.1, or 0.0.0.0 for all"
+        config.addProblem("console.address=" + value + " is not an IP address (such as 10.0.0.1, or 0.0.0.0 for all"
                 + " addresses); using " + LOOPBACK);
         return LOOPBACK;
     }

@@ -2,7 +2,6 @@ package org.systole.web;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import org.systole.boot.NodeProcess;
 import org.systole.core.console.Console;
 import org.systole.core.console.Insight;
 import org.systole.management.event.ClusterWatch;
+import org.systole.management.login.BindAddress;
 import org.systole.management.login.Certificates;
 import org.systole.management.login.Listener;
 import org.systole.management.login.Logins;
@@ -62,8 +62,12 @@ public final class WebConsole {
         try {
             Optional<SSLContext> tls = plain ? Optional.empty() : Optional.of(certificate(settings, base, node));
             WebServer server = WebServer.open(
-                    new InetSocketAddress(settings.address(), settings.port()), tls, WebServer.PATIENCE, site);
-            log.info("The console is at {}://{}:{}/.", plain ? "http" : "https", settings.address(), server.port());
+                    BindAddress.of(Listener.literal(settings.address()).orElseThrow(), settings.port(), base),
+                    tls,
+                    WebServer.PATIENCE,
+                    site);
+            String host = settings.address().contains(":") ? "[" + settings.address() + "]" : settings.address();
+            log.info("The console is at {}://{}:{}/.", plain ? "http" : "https", host, server.port());
             return Optional.of(server);
         } catch (IOException e) {
             log.error(

@@ -53,6 +53,14 @@ class ConsoleSettingsTest {
     }
 
     @Test
+    void acceptsIpv6Addresses() throws IOException {
+        assertThat(of("console.address=fd77::1").problems()).isEmpty();
+        assertThat(of("console.address=::").loopback()).isFalse();
+        assertThat(of("console.address=::1").loopback()).isTrue();
+        assertThat(of("console.address=fd77:::1").problems()).hasSize(1);
+    }
+
+    @Test
     void aFileThatCannotBeReadAdmitsNoGuests() throws IOException {
         assertThat(of("console.key=C:\\users\nconsole.guests=no\n").guests()).isFalse();
         assertThat(ConsoleSettings.of(Files.createSymbolicLink(base.resolve("link"), base.resolve("unmounted")))

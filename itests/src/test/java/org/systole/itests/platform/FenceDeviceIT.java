@@ -1,7 +1,10 @@
 package org.systole.itests.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -49,6 +52,23 @@ class FenceDeviceIT {
         assertThat(reboot.out()).contains("\"state\":\"on\"", "waited with the power off");
         assertThat(strip.isOn("3")).isTrue();
         assertThat(fence("", "list").out()).contains("3,node3,on");
+    }
+
+    @Test
+    void drivesADeviceBySnmpOverIpv6() throws Exception {
+        Settings usual = Settings.rackPdu(8);
+        List<InetSocketAddress> ipv6 = List.of(new InetSocketAddress("::1", 0));
+        assumeTrue(NetworkInterface.getByInetAddress(ipv6.get(0).getAddress()) != null, "skipped: no IPv6 here");
+        try (PowerStrip other = PowerStrip.start(
+                new Settings(usual.family(), ipv6, 1, 8, usual.names(), usual.access(), usual.timing(), List.of()))) {
+            Command.Completed off = Command.of(
+                            Shipped.home().resolve("bin/systole").toString(), "fence-device", "apc")
+                    .and("--param", "ip=::1", "--param", "snmp_port=" + other.port(), "off", "3")
+                    .run(LIMIT);
+
+            assertThat(off.exit()).as(off.err()).isZero();
+            assertThat(other.isOn("3")).isFalse();
+        }
     }
 
     @Test

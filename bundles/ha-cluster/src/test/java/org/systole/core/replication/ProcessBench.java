@@ -73,7 +73,6 @@ final class ProcessBench implements LogBench {
                 "-Xmx96m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "-Djava.net.preferIPv4Stack=true",
                 "-Dorg.slf4j.simpleLogger.log.org.systole=debug",
                 "-Dorg.slf4j.simpleLogger.showDateTime=true",
                 "-cp",

@@ -32,7 +32,6 @@ class MulticastTest {
                         "-Xmx128m",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
-                        "-Djava.net.preferIPv4Stack=true",
                         "-cp",
                         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
                         MulticastChild.class.getName(),

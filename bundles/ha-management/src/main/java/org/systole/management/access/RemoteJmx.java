@@ -1,6 +1,7 @@
 package org.systole.management.access;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -77,8 +78,9 @@ public final class RemoteJmx implements AutoCloseable {
         connector.setMBeanServerForwarder(GuardedServer.forwarder(
                 user -> logins.account(user).filter(Account::readsAll).isPresent()
                         && logins.seal(user, "jmx").equals(CallingUser.passwordSeal())));
-        RemoteJmx jmx = new RemoteJmx(
-                new StubAddress(address.getAddress().getHostAddress(), address.getPort()), endpoint, connector);
+        InetAddress unmapped = InetAddress.getByAddress(address.getAddress().getAddress());
+        RemoteJmx jmx =
+                new RemoteJmx(new StubAddress(unmapped.getHostAddress(), address.getPort()), endpoint, connector);
         try {
             connector.start();
             endpoint.open();

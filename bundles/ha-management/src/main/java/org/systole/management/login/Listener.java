@@ -47,7 +47,7 @@ public record Listener(String name, InetAddress address, String certificate, Str
     }
 
     /** No name: looking it up may take long, and may give another address tomorrow. */
-    private static Optional<InetAddress> literal(String value) {
+    public static Optional<InetAddress> literal(String value) {
         if (!value.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*")) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package org.systole.core.command.program;
 
+import java.util.Comparator;
 import java.io.File;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -30,6 +31,10 @@ record Pvfs2Installation(
         Function<String, Optional<Set<String>>> resolver) {
     static final String SERVER = "pvfs2-server";
     static final String CHECK = "pvfs2-check-server";
+
+    /** A remedy suggests the first address of a host. */
+    private static final Comparator<String> IPV4_FIRST =
+            Comparator.comparing((String address) -> address.contains(":")).thenComparing(Comparator.naturalOrder());
 
     private static final Duration LIMIT = Duration.ofSeconds(3);
 
@@ -94,7 +99,7 @@ record Pvfs2Installation(
         try {
             return Stream.of(InetAddress.getAllByName(host))
                     .map(InetAddress::getHostAddress)
-                    .collect(Collectors.toCollection(TreeSet::new));
+                    .collect(Collectors.toCollection(() -> new TreeSet<>(IPV4_FIRST)));
         } catch (UnknownHostException e) {
             return Set.of();
         }
