@@ -65,12 +65,12 @@
     <bnd.version>7.3.0</bnd.version>
     <felix.framework.version>7.0.5</felix.framework.version>
     <felix.scr.version>2.2.18</felix.scr.version>
-    <jgroups.version>5.5.7.Final</jgroups.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <jgroups.version>5.5.9.Final</jgroups.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
-    <snmp4j.version>3.13.1</snmp4j.version>
+    <snmp4j.version>3.13.2</snmp4j.version>
     <snmp4j-agent.version>3.8.3</snmp4j-agent.version>
-    <sshj.version>0.40.0</sshj.version>
+    <sshj.version>0.41.2</sshj.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jolokia.version>2.6.5</jolokia.version>
     <slf4j.version>2.0.20</slf4j.version>
