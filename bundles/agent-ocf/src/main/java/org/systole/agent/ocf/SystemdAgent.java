@@ -3,7 +3,6 @@ package org.systole.agent.ocf;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -213,15 +212,9 @@ final class SystemdAgent implements AgentTemplate {
         if (state.isRefused() || !state.value().exists()) {
             return state.isRefused() ? steps.refused(state) : missing(steps);
         }
-        List<String> starters = new ArrayList<>(List.of(unit));
-        starters.addAll(state.value().triggeredBy());
-        for (String starter : starters) {
-            if (systemd.run("is-enabled", starter).out().strip().equals("enabled")) {
-                return steps.failed(
-                        starter + " is enabled, so systemd starts it at boot regardless of where the cluster runs "
-                                + unit + "; let only the cluster start it: systemctl disable " + starter);
-            }
-        }
-        return steps.ok();
+        return new BootCheck(systemd, unit)
+                .finding(state.value().triggeredBy())
+                .map(steps::failed)
+                .orElseGet(steps::ok);
     }
 }

@@ -32,11 +32,7 @@ record UnitState(
 
     /** Reads the output of {@code systemctl show}; empty if it names no state. */
     static Optional<UnitState> parse(String shown, ProcessTable processes) {
-        Map<String, String> values = new TreeMap<>();
-        shown.lines().filter(line -> line.contains("=")).forEach(line -> {
-            int equals = line.indexOf('=');
-            values.put(line.substring(0, equals), line.substring(equals + 1).strip());
-        });
+        Map<String, String> values = properties(shown);
         String active = values.getOrDefault("ActiveState", "");
         if (active.isEmpty()) {
             return Optional.empty();
@@ -56,6 +52,16 @@ record UnitState(
                 names(values.getOrDefault("TriggeredBy", ""))));
     }
 
+    /** The output of {@code systemctl show} by property name. */
+    static Map<String, String> properties(String shown) {
+        Map<String, String> values = new TreeMap<>();
+        shown.lines().filter(line -> line.contains("=")).forEach(line -> {
+            int equals = line.indexOf('=');
+            values.put(line.substring(0, equals), line.substring(equals + 1).strip());
+        });
+        return values;
+    }
+
     private static List<Long> members(String group, ProcessTable processes) {
         return processes.pids().stream()
                 .filter(pid -> processes
@@ -68,7 +74,7 @@ record UnitState(
     }
 
     /** systemctl quotes a name that contains a backslash, and doubles the backslash. */
-    private static List<String> names(String list) {
+    static List<String> names(String list) {
         return Arrays.stream(list.split(" "))
                 .filter(name -> !name.isEmpty())
                 .map(name -> name.startsWith("\"") ? name.replace("\"", "").replace("\\\\", "\\") : name)

@@ -253,6 +253,33 @@ class RealSystemdTest {
         assertThat(runs("db")).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "systemd:db, Wants=db.service, remove the dependency of boot.target on it",
+        "systemd:db, Wants=app.service, remove the dependency of app.service on it",
+        "systemd:db, Wants=db.timer, remove the dependency of db.timer on it",
+        "systemd:alias, Wants=db.service, 'through boot.target, regardless'",
+        "systemd:db, Wants=alias.service, 'through boot.target, regardless'",
+        "systemd:db, After=db.service app.service db.timer, ''"
+    })
+    void validationReportsAUnitThatStartsAtBootWithoutBeingEnabled(String type, String dependency, String reason)
+            throws Exception {
+        unit("boot.target", dependency);
+        Files.createSymbolicLink(units.resolve("default.target"), Path.of("boot.target"));
+        unit("db.service", daemon("db"));
+        Files.createSymbolicLink(units.resolve("alias.service"), Path.of("db.service"));
+        unit("app.service", "Requires=db.service", daemon("app"));
+        unit("db.timer", "[Timer]", "OnActiveSec=1h");
+        // As on a real machine, the active default target keeps the units that it names loaded.
+        systemctl("daemon-reload");
+        systemctl("start", "default.target");
+
+        Result result = agent(type).validate();
+
+        assertThat(result.status()).isEqualTo(reason.isEmpty() ? Status.OK : Status.GENERIC_ERROR);
+        assertThat(result.reason()).contains(reason);
+    }
+
     @Test
     void mountsAndUnmounts() throws Exception {
         unit("run-my\\x2ddata.mount", "[Mount]", "What=tmpfs", "Where=/run/my-data", "Type=tmpfs");
