@@ -35,6 +35,7 @@
     <module>bundles/ha-cli</module>
     <module>bundles/agent-ipaddr</module>
     <module>bundles/agent-filesystem</module>
+    <module>bundles/agent-podman</module>
     <module>bundles/agent-pvfs2</module>
     <module>bundles/agent-ocf</module>
     <module>bundles/pdu-support</module>
@@ -118,6 +119,7 @@
       <dependency><groupId>org.systole</groupId><artifactId>ha-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>agent-ipaddr</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>agent-filesystem</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>agent-podman</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>agent-pvfs2</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>agent-ocf</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>pdu-support</artifactId><version>${project.version}</version></dependency>

@@ -42,6 +42,7 @@
 
     <dependency><groupId>org.systole</groupId><artifactId>agent-ipaddr</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>agent-filesystem</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>agent-podman</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>agent-pvfs2</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>agent-ocf</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>stonith-apc</artifactId></dependency>

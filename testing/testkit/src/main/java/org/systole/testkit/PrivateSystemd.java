@@ -22,8 +22,8 @@ public final class PrivateSystemd implements AutoCloseable {
     private static final long STOP_SECONDS = 60;
     private static final String SCRIPT =
             """
-            export XDG_RUNTIME_DIR="$1" HOME="$1" SYSTEMD_UNIT_PATH="$2"
-            export SYSTEMD_GENERATOR_PATH=/nonexistent SYSTEMD_ENVIRONMENT_GENERATOR_PATH=/nonexistent
+            export XDG_RUNTIME_DIR="$1" HOME="$1" SYSTEMD_UNIT_PATH="$2:$1/systemd/generator"
+            export SYSTEMD_GENERATOR_PATH="$2/generators" SYSTEMD_ENVIRONMENT_GENERATOR_PATH=/nonexistent
             mkdir -p /run/systemd/system "$1"
             printf '[Unit]\\n' > "$2/basic.target"
             mount -t cgroup2 cgroup2 /sys/fs/cgroup
@@ -73,7 +73,7 @@ public final class PrivateSystemd implements AutoCloseable {
      * @param enter a command prefix that enters a mount namespace with a private {@code /run} and {@code /sys}, such as
      *     {@link #NEW_NAMESPACES}
      * @param runtime its {@code XDG_RUNTIME_DIR}; with {@code /run}, a plain {@code systemctl} there reaches it
-     * @param units the existing directory of its unit files and drop-ins
+     * @param units the existing directory of its unit files and drop-ins, and of an optional {@code generators}
      */
     public static PrivateSystemd start(List<String> enter, String runtime, String units) throws IOException {
         List<String> command = new ArrayList<>(enter);

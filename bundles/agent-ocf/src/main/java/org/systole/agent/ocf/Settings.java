@@ -44,8 +44,9 @@ record Settings(
                             + " /usr/lib/systemd/system /lib/systemd/system /run/systemd/generator.late",
             "systemd_runtime", "/run/systemd/system",
             "native",
-                    "ocf:heartbeat:IPaddr ocf:heartbeat:IPaddr2 ocf:heartbeat:Filesystem ocf:external:Filesystem"
-                            + " ocf:external:Filesystem-qla-monitor ocf:external:PVFS2 ocf:external:PVFS2-notify");
+                    "ocf:heartbeat:IPaddr ocf:heartbeat:IPaddr2 ocf:heartbeat:Filesystem ocf:heartbeat:podman"
+                            + " ocf:external:Filesystem ocf:external:Filesystem-qla-monitor ocf:external:PVFS2"
+                            + " ocf:external:PVFS2-notify");
 
     Settings {
         systemdUnits = List.copyOf(systemdUnits);

@@ -1,0 +1,93 @@
+package org.systole.agent.podman;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.systole.api.agent.ResourceAgent;
+import org.systole.api.agent.ShowsLife;
+import org.systole.api.agent.Steps;
+import org.systole.api.linux.ProcessId;
+import org.systole.api.linux.ProcessTable;
+import org.systole.api.process.CommandRunner;
+import org.systole.api.process.Deadline;
+import org.systole.api.process.Ticker;
+
+/**
+ * Runs a podman container. It takes the parameters of the script with the same name, and each can stop the other's
+ * containers. Unlike the script, it needs no program inside the container, and the kernel confirms every stop.
+ */
+@Component(service = ResourceAgent.class, property = ResourceAgent.TYPE + "=ocf:heartbeat:podman")
+public final class PodmanAgent implements ResourceAgent, ShowsLife {
+    private static final Metadata METADATA = new Metadata(
+            "A podman container",
+            ContainerSettings.PARAMETERS,
+            Map.of(
+                    Operation.START, Duration.ofSeconds(90),
+                    Operation.STOP, Duration.ofSeconds(90),
+                    Operation.MONITOR, Duration.ofSeconds(30),
+                    Operation.VALIDATE, Duration.ofSeconds(30)));
+
+    private final CommandRunner commands;
+    private final Ticker ticker;
+    private final Path transientUnits;
+    private final ProcessTable table = ProcessTable.local();
+
+    /** Creates the agent for this machine. */
+    @Activate
+    public PodmanAgent() {
+        this(CommandRunner.local(), Ticker.system(), Path.of("/run/systemd/transient"));
+    }
+
+    PodmanAgent(CommandRunner commands, Ticker ticker, Path transientUnits) {
+        this.commands = commands;
+        this.ticker = ticker;
+        this.transientUnits = transientUnits;
+    }
+
+    @Override
+    public Metadata metadata() {
+        return METADATA;
+    }
+
+    @Override
+    public Result run(Request request) throws InterruptedException {
+        ContainerSettings settings = ContainerSettings.of(request);
+        Operation operation = request.operation();
+        // The name is sufficient to find a container.
+        Optional<Result> refusal = operation == Operation.STOP || request.probe()
+                ? Optional.empty()
+                : METADATA.refusal(settings.request());
+        if (refusal.isEmpty() && (operation == Operation.START || operation == Operation.VALIDATE)) {
+            refusal = settings.refusal();
+        }
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        Container container = new Container(
+                new Podman(commands, settings, new Steps(ticker)),
+                table,
+                Deadline.in(request.timeout().minus(request.timeout().dividedBy(20)), ticker));
+        return switch (operation) {
+            case START -> new ContainerStart(container, transientUnits).start();
+            case STOP -> new ContainerStop(container).stop();
+            case MONITOR -> container.monitor();
+            case VALIDATE -> new ContainerStart(container, transientUnits).validate();
+            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
+                    Status.UNIMPLEMENTED, "the podman agent does not support " + operation.key());
+        };
+    }
+
+    @Override
+    public BooleanSupplier signOfLife(Request request) {
+        List<ProcessId> main = new ContainerProcesses(
+                        table, ContainerSettings.of(request).name())
+                .read()
+                .main();
+        return () -> main.stream().allMatch(table::lives);
+    }
+}
