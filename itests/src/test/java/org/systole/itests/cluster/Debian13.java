@@ -32,6 +32,11 @@ public record Debian13(Path root) {
         return build(List.of(script(), "--java"));
     }
 
+    /** With podman and its Quadlet generator. */
+    public static Debian13 buildWithPodman() {
+        return build(List.of(script(), "--podman"));
+    }
+
     private static String script() {
         return Workspace.find().root().resolve(".ci/build-debian-13").toString();
     }

@@ -92,7 +92,10 @@ final class ContainerProcesses {
         for (ProcessTable.Stat process : processes) {
             long pid = process.id().pid();
             boolean isMain = !conmons.isEmpty() && conmons.contains(parent(pid));
-            if (process.name().equals("podman") && (isMain || startsContainer(pid))) {
+            // The program in the container may be podman too.
+            if (process.name().equals("podman")
+                    && containerId(pid, idByNamespace).filter(ids::contains).isEmpty()
+                    && (isMain || startsContainer(pid))) {
                 seen.add(process.id());
             } else if (isMain) {
                 main.add(process.id());

@@ -320,6 +320,17 @@ class PodmanAgentTest implements ResourceAgentContract {
     }
 
     @Test
+    void theProgramInTheContainerMayBeNamedPodman() throws Exception {
+        podman.require("printf '#!/bin/busybox sh\\nexec 3<> /run/fifo; read x <&3' > /run/podman"
+                + "; chmod +x /run/podman; mkfifo /run/fifo");
+        AgentCalls web = calls.with("run_opts", "-v /run/podman:/podman -v /run/fifo:/run/fifo")
+                .with("run_cmd", "/podman");
+
+        assertResult(web.start(), Status.OK);
+        assertResult(web.monitor(), Status.OK);
+    }
+
+    @Test
     void aNameIsNotTheBeginningOfAnotherContainersId() throws Exception {
         assertResult(calls.start(), Status.OK);
 
