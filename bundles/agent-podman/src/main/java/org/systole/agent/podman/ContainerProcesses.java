@@ -152,7 +152,7 @@ final class ContainerProcesses {
                 .flatMap(String::lines)
                 .filter(line -> line.startsWith(field + ":"))
                 .findFirst()
-                .map(line -> line.split("\\s+")[1]);
+                .map(line -> line.split("\\s+", -1)[1]);
     }
 
     private static String option(List<String> words, String option) {

@@ -81,8 +81,9 @@ final class ContainerStop {
         ContainerProcesses.Snapshot first = container.processes();
         first.inside().forEach(container.table()::kill);
         deadline.earlierBy(deadline.left().dividedBy(2)).within(CONMON_GRACE).await(POLL, () -> areGone(first.all()));
-        // One pass over the process table can miss a process that forks and exits meanwhile.
-        return deadline.await(POLL, () -> killRemaining() && killRemaining());
+        // One pass over the process table can miss a process that forks and exits meanwhile, so there are two.
+        return deadline.await(
+                POLL, () -> killRemaining() && container.processes().all().isEmpty());
     }
 
     /** Returns whether nothing was left to kill. */
