@@ -21,7 +21,7 @@ public final class PrivatePodman implements AutoCloseable {
     /** The same with {@code /bin/true}, which the script agent needs. */
     public static final String FULL_IMAGE = "localhost/full:1";
 
-    /** Configures podman in a private {@code /etc}. Control groups would need privileges that test machines may lack. */
+    /** Configures podman in a private {@code /etc}. Test machines may lack the privileges for control groups. */
     public static final String CONFIGURE =
             """
             mkdir -p /etc/containers

@@ -22,14 +22,14 @@ import org.systole.support.SecretNames;
 record ContainerSettings(Request request) {
     static final List<Parameter> PARAMETERS = List.of(
             Parameter.required("image", "The image from which the container is created."),
-            Parameter.optional("name", "", "The container's name. The default is the resource's ID."),
+            Parameter.optional("name", "", "The container's name; by default the resource's ID."),
             Parameter.optional("allow_pull", "false", "Whether a start pulls an image that the node does not have."),
             Parameter.optional("run_opts", "", "Options for podman run, separated by spaces and without quoting."),
-            Parameter.optional("run_cmd", "", "The container's command. The default is that of the image."),
+            Parameter.optional("run_cmd", "", "The container's command; by default that of the image."),
             Parameter.optional("mount_points", "", "Directories that a start creates, separated by commas."),
             Parameter.optional("monitor_cmd", "", "A health check that runs in the container and must exit with 0."),
             Parameter.optional("force_kill", "false", "Whether a stop kills the container immediately."),
-            Parameter.optional("reuse", "false", "Whether a stopped container is kept and started again."),
+            Parameter.optional("reuse", "false", "Whether a stopped container is started again, unchanged."),
             Parameter.optional(
                     "drop_in_dependency", "false", "Whether systemd leaves the container to the node at shutdown."));
 
@@ -99,6 +99,11 @@ record ContainerSettings(Request request) {
                     Status.NOT_CONFIGURED,
                     "several instances on one node cannot share the container name " + name() + "; remove name"));
         }
+        return Optional.empty();
+    }
+
+    /** A flag that is neither true nor false. It counts as false. */
+    Optional<Result> invalidFlag() {
         return Stream.of("allow_pull", "force_kill", "reuse", "drop_in_dependency")
                 .filter(flag ->
                         !isSet(flag) && !FALSE.contains(request.parameter(flag).toLowerCase(Locale.ROOT)))

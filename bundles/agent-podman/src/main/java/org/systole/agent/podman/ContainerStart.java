@@ -130,14 +130,15 @@ final class ContainerStart {
 
     private Result awaitHealth(State first) throws InterruptedException {
         Deadline lastCheck = deadline.earlierBy(deadline.left().dividedBy(5));
+        Optional<String> failure = Optional.empty();
         for (State state = first; ; state = container.state()) {
             if (!state.isRunning()) {
                 return steps.failed(
                         state.answer().isRefused()
-                                ? state.answer().refusal().reason()
+                                ? failure.orElse(state.answer().refusal().reason())
                                 : container.describe(state) + " after its start; check run_cmd and the image");
             }
-            Optional<String> failure = container.healthFailure(state.own().orElseThrow());
+            failure = container.healthFailure(state.own().orElseThrow());
             if (failure.isEmpty() || lastCheck.passed()) {
                 return failure.map(steps::failed).orElseGet(steps::ok);
             }

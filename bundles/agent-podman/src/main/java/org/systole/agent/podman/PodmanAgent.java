@@ -58,13 +58,7 @@ public final class PodmanAgent implements ResourceAgent, ShowsLife {
     public Result run(Request request) throws InterruptedException {
         ContainerSettings settings = ContainerSettings.of(request);
         Operation operation = request.operation();
-        // The name is sufficient to find a container.
-        Optional<Result> refusal = operation == Operation.STOP || request.probe()
-                ? Optional.empty()
-                : METADATA.refusal(settings.request());
-        if (refusal.isEmpty() && (operation == Operation.START || operation == Operation.VALIDATE)) {
-            refusal = settings.refusal();
-        }
+        Optional<Result> refusal = refusal(settings);
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -80,6 +74,19 @@ public final class PodmanAgent implements ResourceAgent, ShowsLife {
             case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
                     Status.UNIMPLEMENTED, "the podman agent does not support " + operation.key());
         };
+    }
+
+    /** Only validation refuses what the script ignores: a resource that ran under the script must still start. */
+    private static Optional<Result> refusal(ContainerSettings settings) {
+        Request request = settings.request();
+        if (request.operation() == Operation.STOP || request.probe()) {
+            return Optional.empty(); // the name is sufficient to find a container
+        }
+        if (request.operation() == Operation.VALIDATE) {
+            return METADATA.refusal(request).or(settings::refusal).or(settings::invalidFlag);
+        }
+        return METADATA.refusal(request.with(Map.of("image", settings.image())))
+                .or(() -> request.operation() == Operation.START ? settings.refusal() : Optional.empty());
     }
 
     @Override

@@ -51,7 +51,9 @@ class ContainerSettingsTest {
         "reuse, maybe, use true or false"
     })
     void refusesInvalidValues(String name, String value, String reason) {
-        assertThat(settings(name, value, Map.of()).refusal()).hasValueSatisfying(refusal -> {
+        ContainerSettings settings = settings(name, value, Map.of());
+
+        assertThat(settings.refusal().or(settings::invalidFlag)).hasValueSatisfying(refusal -> {
             assertThat(refusal.status()).isEqualTo(Status.INVALID_PARAMETER);
             assertThat(refusal.reason()).contains(reason);
         });

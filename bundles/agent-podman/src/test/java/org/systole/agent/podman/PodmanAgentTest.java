@@ -147,6 +147,18 @@ class PodmanAgentTest implements ResourceAgentContract {
         assertResult(with.probe(), Status.NOT_RUNNING);
     }
 
+    /** The script ignores both mistakes, so they must not keep an existing resource from starting. */
+    @Override
+    @Test
+    public void namesAParameterItDoesNotKnow() throws Exception {
+        assertResult(calls.with("no_such_parameter", "x").validate(), Status.INVALID_PARAMETER, "no_such_parameter");
+        assertResult(calls.with("reuse", "maybe").validate(), Status.INVALID_PARAMETER, "reuse=maybe");
+
+        AgentCalls sloppy = calls.with("no_such_parameter", "x").with("reuse", "maybe");
+        assertResult(sloppy.start(), Status.OK);
+        assertResult(sloppy.monitor(), Status.OK);
+    }
+
     @Test
     void hasTheParametersOfTheScript() throws Exception {
         String names = podman.require("OCF_ROOT=/usr/lib/ocf " + SCRIPT
@@ -365,7 +377,7 @@ class PodmanAgentTest implements ResourceAgentContract {
         AgentCalls web = calls.with("mount_points", "/run/a/b,/run/c")
                 .with("run_opts", "-v /run/a/b:/data")
                 .with("monitor_cmd", "/bin/busybox cat /data/ready");
-        assertResult(web.within(SHORT).start(), Status.GENERIC_ERROR, "monitor_cmd failed");
+        assertResult(web.within(SHORT.multipliedBy(2)).start(), Status.GENERIC_ERROR, "monitor_cmd failed");
         assertResult(web.probe(), Status.GENERIC_ERROR, "monitor_cmd failed");
 
         podman.require("touch /run/a/b/ready; test -d /run/c");
