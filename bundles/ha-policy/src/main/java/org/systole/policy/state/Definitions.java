@@ -35,7 +35,7 @@ public enum Definitions {
                     && begun.probe()
                     && begun.callId() == entry.callId()
                     && begun.element().id().endsWith("_last_failure_0");
-            if (renewed || !duplicate && entry.probe() && (entry.rc() == 0 || entry.rc() == 8)) {
+            if (renewed || !duplicate && entry.probe() && (entry.code() == 0 || entry.code() == 8)) {
                 begun = entry;
             }
         }
