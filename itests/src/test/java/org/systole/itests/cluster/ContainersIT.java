@@ -138,11 +138,11 @@ class ContainersIT {
     }
 
     private void theNodeRunsTheContainerAgainAfterItsPowerCut() {
-        cluster.require("node1", "systole standby node2");
+        cluster.require("node1", "systole resource update web meta resource-stickiness=100");
         cluster.restorePower("node2");
         cluster.status().awaitAllOnline();
         cluster.require("node2", MOUNT_CGROUPS + "; podman container exists web");
-        cluster.require("node1", "systole online node2 --wait; systole move web node2");
+        cluster.require("node1", "systole move web node2");
         awaitContainer(instance -> instance.node().equals("node2"));
     }
 
