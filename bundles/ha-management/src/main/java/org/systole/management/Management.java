@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodeProcess;
 import org.systole.core.console.Accounts;
+import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
 import org.systole.core.console.Instruments;
 import org.systole.core.console.Patience;
@@ -30,6 +31,7 @@ import org.systole.management.event.ClusterWatch;
 import org.systole.management.login.AdminPassword;
 import org.systole.management.login.BindAddress;
 import org.systole.management.login.Listener;
+import org.systole.management.login.LoginProviders;
 import org.systole.management.login.Logins;
 import org.systole.management.rmi.StubAddress;
 import org.systole.support.DaemonThreads;
@@ -70,17 +72,35 @@ public final class Management {
     private final Offer offer;
 
     /** What the core offers of the node. */
-    record Node(Console console, Accounts accounts, Instruments instruments) {}
+    record Node(Console console, Accounts accounts, Instruments instruments, LoginProviders providers) {
+        Node(Console console, Accounts accounts, Instruments instruments) {
+            this(console, accounts, instruments, new LoginProviders());
+        }
+    }
+
+    /** Runs each command of an external user with that user's role. */
+    private record RoleConsole(Console console, LoginProviders providers) implements Console {
+        @Override
+        public ClusterView view() {
+            return console.view();
+        }
+
+        @Override
+        public Reply run(Call call) {
+            return console.run(providers.withRole(call));
+        }
+    }
 
     @Activate
     public Management(
             @Reference Console console,
             @Reference Accounts accounts,
             @Reference Instruments instruments,
+            @Reference LoginProviders providers,
             @Reference NodeProcess process,
             BundleContext context) {
         this(
-                new Node(console, accounts, instruments),
+                new Node(console, accounts, instruments, providers),
                 process.base(),
                 ManagementFactory::getPlatformMBeanServer,
                 new Calm(instruments::isStarting, LOOK_EVERY, Patience.of(LONGEST_WAIT)),
@@ -119,14 +139,15 @@ public final class Management {
         ManagementSettings settings = ManagementSettings.of(base.resolve("management.conf"));
         settings.problems().forEach(p -> log.warn("SY-1802 {}", p));
         ClusterWatch watch = new ClusterWatch(node.console());
-        MBeanTree tree = new MBeanTree(server, watch, node.console(), node.instruments());
+        MBeanTree tree =
+                new MBeanTree(server, watch, new RoleConsole(node.console(), node.providers()), node.instruments());
         open.push(tree);
         tree.open();
         open.push(watch);
         watch.start(LOOK_EVERY);
         try {
             AdminPassword password = AdminPassword.in(base.resolve("var/admin.password"));
-            Logins logins = new Logins(password, node.accounts(), System::nanoTime);
+            Logins logins = new Logins(password, node.accounts(), node.providers(), System::nanoTime);
             openJolokia(settings.jolokiaPort(), settings.jolokia(), server, node.console(), logins);
             openJmx(settings, server, node.console(), logins);
             open.push(offer.of(ClusterWatch.class, watch));

@@ -37,6 +37,7 @@ class JolokiaTest {
 
     private final FakeConsole console = new FakeConsole();
     private final HttpClient http = HttpClient.newHttpClient();
+    private final FakeAccounts accounts = new FakeAccounts().with("vic", Role.VIEWER, "pw");
     private Management management;
     private int port;
 
@@ -47,7 +48,7 @@ class JolokiaTest {
         }
         Files.writeString(base.resolve("management.conf"), "jmx.port=0\njolokia.port=" + port);
         management = new Management(
-                new Management.Node(console, new FakeAccounts().with("vic", Role.VIEWER, "pw"), new FakeInstruments()),
+                new Management.Node(console, accounts, new FakeInstruments()),
                 base,
                 ManagementFactory::getPlatformMBeanServer,
                 new Calm(() -> false, Duration.ofMillis(1), Patience.of(10)));
@@ -114,6 +115,20 @@ class JolokiaTest {
             loseNode2();
             assertThat(lines.filter(line -> line.startsWith("data:")).findFirst())
                     .hasValueSatisfying(line -> assertThat(line).contains("org.systole.node.lost"));
+        }
+    }
+
+    @Test
+    void serverSentEventsEndWhenTheirUserIsRemoved() throws Exception {
+        String client = field(post("{'type':'notification','command':'register'}"), "id");
+        subscribe(client, "sse", "org.systole:type=Events");
+
+        try (Stream<String> lines = http.send(
+                        request("notification/open/" + client + "/sse").build(), HttpResponse.BodyHandlers.ofLines())
+                .body()) {
+            accounts.remove("vic");
+            loseNode2();
+            assertThat(lines.filter(line -> line.startsWith("data:")).findFirst()).isEmpty();
         }
     }
 

@@ -327,6 +327,22 @@ class ManagementTest {
     }
 
     @Test
+    void aRemovedUserReceivesNoMoreNotifications() throws Exception {
+        accounts.with("vic", Role.VIEWER, "secret");
+        ObjectName events = name("org.systole:type=Events");
+        List<String> heard = Collections.synchronizedList(new ArrayList<>());
+        try (JMXConnector removed = jmx("vic", "secret");
+                JMXConnector admin = jmx("admin", password)) {
+            removed.getMBeanServerConnection().addNotificationListener(events, (n, h) -> heard.add("vic"), null, null);
+            admin.getMBeanServerConnection().addNotificationListener(events, (n, h) -> heard.add("admin"), null, null);
+            accounts.remove("vic");
+            console.show(FakeConsole.view(
+                    List.of(FakeConsole.node("node1", "online"), FakeConsole.node("node2", "OFFLINE")), List.of()));
+            await().during(Duration.ofMillis(500)).until(() -> heard.contains("admin") && !heard.contains("vic"));
+        }
+    }
+
+    @Test
     void remoteJmxAllowsNothingDangerous() throws Exception {
         try (JMXConnector connector = jmx("admin", password)) {
             MBeanServerConnection server = connector.getMBeanServerConnection();

@@ -28,7 +28,7 @@ final class Endpoint implements AutoCloseable {
     private static final String GROUP = "/health/group/";
 
     /** So many may read slowly before others are turned away. */
-    private static final int THREADS = 16;
+    private static final int THREADS = 16 + Logins.MAX_WAITING;
 
     private static final String INDEX =
             """

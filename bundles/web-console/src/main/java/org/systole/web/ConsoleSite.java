@@ -39,6 +39,7 @@ final class ConsoleSite implements WebServer.Site {
     private final Insight insight;
     private final Live live;
     private final EventLog events;
+    private final Logins logins;
     private final Entrance entrance;
     private final ConsoleSettings settings;
     private final Screens screens;
@@ -59,6 +60,7 @@ final class ConsoleSite implements WebServer.Site {
         this.insight = insight;
         this.live = live;
         this.events = events;
+        this.logins = logins;
         this.settings = settings;
         this.screens = new Screens(insight);
         this.entrance = new Entrance(logins, this::isOwnName, Clock.systemUTC());
@@ -192,8 +194,8 @@ final class ConsoleSite implements WebServer.Site {
     }
 
     private Response ordered(Request request, Account account) throws IOException {
-        Screens.Runner runner = (words, input) -> console.run(
-                new Console.Call(words, account.name(), "web", request.from().getHostAddress(), input));
+        Screens.Runner runner = (words, input) -> console.run(logins.withRole(
+                new Console.Call(words, account.name(), "web", request.from().getHostAddress(), input)));
         if (request.path().equals("/api/order")) {
             return order(request.form(), runner);
         }

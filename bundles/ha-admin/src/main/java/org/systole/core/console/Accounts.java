@@ -20,6 +20,9 @@ public interface Accounts {
     /** The user as he is now; costs nothing. */
     Optional<Account> account(String name);
 
+    /** The account of a user whom a login provider has authenticated, under the current ACLs. */
+    Account external(String name, Role role);
+
     /**
      * A seal under the text that only nodes of this cluster can make. It breaks when the user gets another password,
      * or is removed.

@@ -2,7 +2,9 @@ package org.systole.core.console;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
+import org.systole.core.model.Role;
 
 /**
  * The cluster as this node knows it, and every operator's command. An OSGi service of the node; thread-safe.
@@ -28,14 +30,25 @@ public interface Console {
      * @param way by which way, such as {@code jmx}; for the audit
      * @param from the address it came from; empty for this process. For the audit
      * @param input what stands on its standard input; empty for nothing
+     * @param role of a user whom a login provider has authenticated; empty for the users that the cluster knows
      */
-    record Call(List<String> words, String user, String way, String from, String input) {
+    record Call(List<String> words, String user, String way, String from, String input, Optional<Role> role) {
         public Call {
             words = List.copyOf(words);
             Objects.requireNonNull(user);
             Objects.requireNonNull(way);
             Objects.requireNonNull(from);
             Objects.requireNonNull(input);
+            Objects.requireNonNull(role);
+        }
+
+        /** By a user that the cluster knows. */
+        public Call(List<String> words, String user, String way, String from, String input) {
+            this(words, user, way, from, input, Optional.empty());
+        }
+
+        public Call withRole(Role external) {
+            return new Call(words, user, way, from, input, Optional.of(external));
         }
 
         /** Without input. */

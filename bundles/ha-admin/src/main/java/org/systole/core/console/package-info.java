@@ -4,7 +4,7 @@
  * Start reading at {@link org.systole.core.console.Console}.
  */
 @Export
-@Version("1.3.0")
+@Version("1.4.0")
 package org.systole.core.console;
 
 import org.osgi.annotation.bundle.Export;

@@ -32,7 +32,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
     /** Proxy mode: it would let every user have this process connect to a JMX address of their choice. */
     private static final String PROXY = "org.jolokia.service.jsr160.Jsr160RequestHandler";
 
-    private static final int THREADS = 4;
+    private static final int THREADS = LimitedBodyHandler.CONCURRENT + Logins.MAX_WAITING;
     private static final int WAITING = 64;
 
     private final HttpServer http;
@@ -53,13 +53,14 @@ public final class JolokiaEndpoint implements AutoCloseable {
     public static JolokiaEndpoint open(
             InetSocketAddress address, Optional<SSLContext> tls, MBeanServer server, Logins logins) throws IOException {
         HttpServer http = Listener.server(address, tls);
-        ExecutorService workers = new ThreadPoolExecutor(
+        ThreadPoolExecutor workers = new ThreadPoolExecutor(
                 THREADS,
                 THREADS,
                 10,
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(WAITING),
                 DaemonThreads.factory("systole-jolokia"));
+        workers.allowCoreThreadTimeOut(true);
         http.setExecutor(workers);
         JolokiaServer jolokia = new Server(http, server, logins);
         jolokia.start(false);

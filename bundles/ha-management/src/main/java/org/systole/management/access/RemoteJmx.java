@@ -72,12 +72,13 @@ public final class RemoteJmx implements AutoCloseable {
                 advertised.or(() -> ofProperty),
                 environment,
                 user -> user.getPrincipals(JMXPrincipal.class).stream()
-                        .anyMatch(name -> logins.isAdministrator(name.getName())));
+                        .anyMatch(name -> logins.isAdministrator(name.getName())),
+                user -> user.getPrincipals(JMXPrincipal.class).stream()
+                        .anyMatch(name -> mayRead(logins, name.getName(), CallingUser.passwordSeal(user))));
         JMXConnectorServer connector = new RMIConnectorServer(
                 new JMXServiceURL("rmi", LOOPBACK, address.getPort()), environment, endpoint.server(), server);
-        connector.setMBeanServerForwarder(GuardedServer.forwarder(
-                user -> logins.account(user).filter(Account::readsAll).isPresent()
-                        && logins.seal(user, "jmx").equals(CallingUser.passwordSeal())));
+        connector.setMBeanServerForwarder(
+                GuardedServer.forwarder(user -> mayRead(logins, user, CallingUser.passwordSeal())));
         InetAddress unmapped = InetAddress.getByAddress(address.getAddress().getAddress());
         RemoteJmx jmx =
                 new RemoteJmx(new StubAddress(unmapped.getHostAddress(), address.getPort()), endpoint, connector);
@@ -89,6 +90,11 @@ public final class RemoteJmx implements AutoCloseable {
             jmx.close();
             throw e;
         }
+    }
+
+    private static boolean mayRead(Logins logins, String user, Optional<String> seal) {
+        return logins.account(user).filter(Account::readsAll).isPresent()
+                && logins.seal(user, "jmx").equals(seal);
     }
 
     /** Where clients find it. */
@@ -107,8 +113,7 @@ public final class RemoteJmx implements AutoCloseable {
             String seal = logins.seal(pair[0], "jmx").orElse("");
             Logins.Attempt attempt = logins.logIn(pair[0], pair[1], from, "JMX");
             if (attempt.seconds() > 0) {
-                String cause = attempt.busy() ? "too many logins are waiting" : "a previous login failed";
-                throw new SecurityException(cause + "; try again in " + attempt.seconds() + " s");
+                throw new SecurityException(attempt.delay().cause() + "; try again in " + attempt.seconds() + " s");
             }
             Account account =
                     attempt.account().orElseThrow(() -> new SecurityException("invalid user name or password"));
@@ -116,7 +121,13 @@ public final class RemoteJmx implements AutoCloseable {
                 throw new SecurityException(account.name()
                         + " may read only part of the cluster, but JMX requires read access to all of it");
             }
-            return CallingUser.subject(account.name(), from, seal);
+            // An external user has a name and a seal only after the login.
+            return CallingUser.subject(
+                    account.name(),
+                    from,
+                    account.name().equals(pair[0])
+                            ? seal
+                            : logins.seal(account.name(), "jmx").orElse(""));
         }
     }
 

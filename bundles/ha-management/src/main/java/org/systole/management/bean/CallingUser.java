@@ -41,8 +41,11 @@ public final class CallingUser {
     }
 
     public static Optional<String> passwordSeal() {
-        return subject().flatMap(user -> user.getPublicCredentials(String.class).stream()
-                .findFirst());
+        return subject().flatMap(CallingUser::passwordSeal);
+    }
+
+    public static Optional<String> passwordSeal(Subject user) {
+        return user.getPublicCredentials(String.class).stream().findFirst();
     }
 
     /** The name; {@code local} for a client that attached to the process, which only its own user can. */

@@ -15,6 +15,7 @@ public final class HttpLogin extends Authenticator {
     private static final int UNKNOWN = 401;
     private static final int FORBIDDEN = 403;
     private static final int TOO_MANY = 429;
+    private static final int UNAVAILABLE = 503;
 
     private final Logins logins;
     private final String entrance;
@@ -39,16 +40,16 @@ public final class HttpLogin extends Authenticator {
         if (given.isEmpty()) {
             return ask(exchange);
         }
-        String user = given.get()[0];
         String from = exchange.getRemoteAddress().getAddress().getHostAddress();
-        Logins.Attempt attempt = logins.logIn(user, given.get()[1], from, entrance);
+        Logins.Attempt attempt = logins.logIn(given.get()[0], given.get()[1], from, entrance);
         if (attempt.seconds() > 0) {
             exchange.getResponseHeaders().set("Retry-After", String.valueOf(attempt.seconds()));
-            return new Failure(TOO_MANY);
+            return new Failure(attempt.delay() == Logins.Delay.UNAVAILABLE ? UNAVAILABLE : TOO_MANY);
         }
         if (attempt.account().isEmpty()) {
             return ask(exchange);
         }
+        String user = attempt.account().get().name();
         if (!attempt.account().get().readsAll()) {
             return forbid(exchange, user); // beans and metrics show everything
         }

@@ -4,7 +4,7 @@
  * {@link org.systole.management.login.Logins}.
  */
 @Export
-@Version("1.4.0")
+@Version("1.5.0")
 package org.systole.management.login;
 
 import org.osgi.annotation.bundle.Export;

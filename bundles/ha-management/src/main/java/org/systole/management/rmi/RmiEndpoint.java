@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import javax.management.remote.NotificationResult;
+import javax.management.remote.TargetedNotification;
 import javax.management.remote.rmi.RMIConnection;
 import javax.management.remote.rmi.RMIConnectionImpl;
 import javax.management.remote.rmi.RMIConnectionImpl_Stub;
@@ -56,13 +58,17 @@ public final class RmiEndpoint implements AutoCloseable {
     private final Map<String, LoginServer> bound = new LinkedHashMap<>(16, 0.75f, true);
     private Optional<Registry> registry = Optional.empty();
 
-    /** @param environment of the JMX connector server */
+    /**
+     * @param environment of the JMX connector server
+     * @param readers whether a user may still receive notifications, which do not pass the MBean server's guard
+     */
     public RmiEndpoint(
             InetSocketAddress address,
             Optional<SSLContext> tls,
             Optional<StubAddress> advertised,
             Map<String, ?> environment,
-            Predicate<Subject> administrators)
+            Predicate<Subject> administrators,
+            Predicate<Subject> readers)
             throws IOException {
         this.port = address.getPort();
         this.tls = tls.isPresent();
@@ -71,7 +77,18 @@ public final class RmiEndpoint implements AutoCloseable {
         this.server = new RMIJRMPServerImpl(port, null, sockets, environment) {
             @Override
             protected RMIConnection makeClient(String id, Subject user) throws IOException {
-                RMIConnection client = new RMIConnectionImpl(this, id, getDefaultClassLoader(), user, environment);
+                RMIConnection client = new RMIConnectionImpl(this, id, getDefaultClassLoader(), user, environment) {
+                    @Override
+                    public NotificationResult fetchNotifications(long next, int max, long timeout) throws IOException {
+                        NotificationResult result = super.fetchNotifications(next, max, timeout);
+                        return result == null || readers.test(user)
+                                ? result
+                                : new NotificationResult(
+                                        result.getEarliestSequenceNumber(),
+                                        result.getNextSequenceNumber(),
+                                        new TargetedNotification[0]);
+                    }
+                };
                 UnicastRemoteObject.exportObject(
                         client, port, null, sockets, new RequestFilter(() -> administrators.test(user)));
                 return client;

@@ -50,6 +50,11 @@ class ConcurrentLoginsTest {
         }
 
         @Override
+        public Account external(String name, Role role) {
+            return new Account(name, role, true);
+        }
+
+        @Override
         public Optional<String> seal(String name, String text) {
             return users.seal(name, text);
         }
@@ -104,7 +109,7 @@ class ConcurrentLoginsTest {
 
         Attempt busy = logIn("ola", PASSWORD);
         assertThat(busy.account()).isEmpty();
-        assertThat(busy.busy()).isTrue();
+        assertThat(busy.delay()).isEqualTo(Logins.Delay.BUSY);
         assertThat(busy.seconds()).isPositive();
 
         release();
@@ -123,7 +128,12 @@ class ConcurrentLoginsTest {
     }
 
     private void open(Duration queueTimeout) throws IOException {
-        logins = new Logins(AdminPassword.in(directory.resolve("admin.password")), accounts, () -> 0, queueTimeout);
+        logins = new Logins(
+                AdminPassword.in(directory.resolve("admin.password")),
+                accounts,
+                new LoginProviders(),
+                () -> 0,
+                queueTimeout);
     }
 
     private Attempt logIn(String user, String password) {

@@ -45,7 +45,7 @@ class RmiEndpointTest {
             port = socket.getLocalPort();
         }
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        endpoint = new RmiEndpoint(address, tls, Optional.empty(), environment, user -> false);
+        endpoint = new RmiEndpoint(address, tls, Optional.empty(), environment, user -> false, user -> true);
         connector = new RMIConnectorServer(
                 new JMXServiceURL("rmi", "127.0.0.1", port),
                 Map.of(),

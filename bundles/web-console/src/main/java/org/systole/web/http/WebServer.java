@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.management.login.Logins;
 import org.systole.support.DaemonThreads;
 
 /**
@@ -30,7 +31,7 @@ public final class WebServer implements AutoCloseable {
     public static final Duration PATIENCE = Duration.ofSeconds(15);
 
     private static final int STREAMS = 32;
-    private static final int OTHERS = 8;
+    private static final int OTHERS = 8 + Logins.MAX_WAITING;
     private static final int WAITING = 200;
 
     private final HttpServer http;

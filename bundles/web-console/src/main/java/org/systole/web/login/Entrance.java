@@ -2,7 +2,6 @@ package org.systole.web.login;
 
 import java.io.IOException;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,8 +19,6 @@ public final class Entrance {
     private static final int FORBIDDEN = 403;
     private static final int MISDIRECTED = 421;
     private static final int TOO_MANY = 429;
-
-    private static final long LONGEST_SECONDS = Duration.ofHours(12).toSeconds();
 
     private final Logins logins;
     private final Predicate<String> ownName;
@@ -118,13 +115,21 @@ public final class Entrance {
         }
         Logins.Attempt attempt = logins.logIn(user, given, request.from().getHostAddress(), "the console");
         if (attempt.seconds() > 0) {
-            String cause = attempt.busy() ? "Too many logins are waiting." : "A previous login failed.";
-            return says(TOO_MANY, cause + " Try again in " + attempt.seconds() + " s.")
+            String cause = attempt.delay().cause();
+            return says(
+                            TOO_MANY,
+                            Character.toUpperCase(cause.charAt(0)) + cause.substring(1) + ". Try again in "
+                                    + attempt.seconds() + " s.")
                     .with("Retry-After", String.valueOf(attempt.seconds()));
         }
         return attempt.account()
                 .map(account -> letIn(
-                        request, new Ticket(account.name(), clock.instant().getEpochSecond() + LONGEST_SECONDS)))
+                        request,
+                        new Ticket(
+                                account.name(),
+                                clock.instant()
+                                        .plus(logins.sessionLifetime(account.name()))
+                                        .getEpochSecond())))
                 .orElseGet(() -> says(FORBIDDEN, "Login as '" + user + "' failed: invalid user name or password."));
     }
 

@@ -42,6 +42,11 @@ public final class FakeAccounts implements Accounts {
     }
 
     @Override
+    public Account external(String name, Role role) {
+        return new Account(name, role, true);
+    }
+
+    @Override
     public synchronized Optional<String> seal(String name, String text) {
         return Optional.ofNullable(users.get(name))
                 .map(u -> Integer.toHexString((name + u.password() + text).hashCode()));

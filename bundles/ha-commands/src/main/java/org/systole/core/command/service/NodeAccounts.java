@@ -15,6 +15,7 @@ import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.password.PasswordDigest;
 import org.systole.core.console.Accounts;
+import org.systole.core.model.Role;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Rights;
@@ -57,10 +58,12 @@ public final class NodeAccounts implements Accounts {
 
     @Override
     public Optional<Account> account(String name) {
-        return cluster.users()
-                .user(name)
-                .map(User::role)
-                .map(role -> new Account(name, role, readsAll(Caller.of(name, role))));
+        return cluster.users().user(name).map(User::role).map(role -> external(name, role));
+    }
+
+    @Override
+    public Account external(String name, Role role) {
+        return new Account(name, role, readsAll(Caller.of(name, role)));
     }
 
     private boolean readsAll(Caller caller) {

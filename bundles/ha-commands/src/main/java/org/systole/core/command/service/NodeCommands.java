@@ -121,9 +121,9 @@ public final class NodeCommands implements Console {
     public Reply run(Call call) {
         Caller caller = ADMINISTRATORS.contains(call.user())
                 ? Caller.administrator(call.user())
-                : cluster.users()
-                        .user(call.user())
-                        .map(user -> Caller.of(call.user(), user.role()))
+                : call.role()
+                        .or(() -> cluster.users().user(call.user()).map(user -> user.role()))
+                        .map(role -> Caller.of(call.user(), role))
                         .orElseGet(() -> Caller.user(call.user(), List.of()));
         CapturedTerminal terminal = new CapturedTerminal(caller, call.way(), call.from(), call.input(), archives);
         int code = commands.run(call.words(), terminal).number();
