@@ -47,6 +47,7 @@
     <module>bundles/notify-webhook</module>
     <module>bundles/notify-snmp</module>
     <module>bundles/notify-command</module>
+    <module>bundles/login-pam</module>
     <module>testing/testkit</module>
     <module>testing/simulator</module>
     <module>testing/pdu-simulator</module>
@@ -131,6 +132,7 @@
       <dependency><groupId>org.systole</groupId><artifactId>notify-webhook</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>notify-snmp</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>notify-command</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>login-pam</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>testbed</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>pdu-simulator</artifactId><version>${project.version}</version></dependency>

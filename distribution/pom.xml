@@ -53,6 +53,7 @@
     <dependency><groupId>org.systole</groupId><artifactId>notify-webhook</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>notify-snmp</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>notify-command</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>login-pam</artifactId></dependency>
 
     <!-- Not shipped: it makes what packages have besides. -->
     <dependency><groupId>org.systole</groupId><artifactId>packaging</artifactId></dependency>

@@ -75,6 +75,7 @@
         <include>org.systole:agent-*</include>
         <include>org.systole:stonith-*</include>
         <include>org.systole:notify-*</include>
+        <include>org.systole:login-*</include>
       </includes>
     </dependencySet>
     <!-- What authors of plug-ins compile and test against, as a Maven repository of files. -->

@@ -51,7 +51,7 @@ class ShippedBundlesIT {
         for (ServiceReference<?> service :
                 bundle.getRegisteredServices() == null ? new ServiceReference<?>[0] : bundle.getRegisteredServices()) {
             for (String key : service.getPropertyKeys()) {
-                if (key.matches("org\\.systole\\.(agent|fencing|notify)\\.type")) {
+                if (key.matches("org\\.systole\\.((agent|fencing|notify)\\.type|login\\.source)")) {
                     types.add(key);
                 }
             }

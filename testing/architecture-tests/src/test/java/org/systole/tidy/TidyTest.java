@@ -154,7 +154,7 @@ class TidyTest {
     @Test
     void plugInsStandOnThePlugInApiAlone() {
         holds(imports(
-                main().filter(s -> s.in("bundles/agent-", "bundles/stonith-", "bundles/notify-")),
+                main().filter(s -> s.in("bundles/agent-", "bundles/stonith-", "bundles/notify-", "bundles/login-")),
                 "org\\.systole\\.(core|cib|policy|boot|launcher)\\..*",
                 "a plug-in sees org.systole.api only"));
     }
