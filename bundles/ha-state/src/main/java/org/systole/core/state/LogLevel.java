@@ -206,6 +206,9 @@ public final class LogLevel {
     /** A node validates the resources that it may take over. No entry depends on it. */
     public static final int FAILOVER_CHECKS = 6;
 
+    /** A witness is not fenced on request, or before it has published its role; and it publishes a due restart. */
+    public static final int UNFENCED_WITNESSES = 6;
+
     /** Voters accept the workers' key. No entry depends on it. */
     public static final int WORKERS_KEY = 6;
 
