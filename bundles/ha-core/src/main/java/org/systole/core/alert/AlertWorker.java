@@ -423,6 +423,12 @@ public final class AlertWorker implements AutoCloseable {
 
     private Attempt attempt(ClusterEvent event, Destination destination, long number) {
         try {
+            Optional<Attempt> elsewhere = destination.isAgent()
+                    ? remote.runAgent(destination.name(), destination.request(event), number)
+                    : Optional.empty();
+            if (elsewhere.isPresent()) {
+                return elsewhere.get();
+            }
             return destination.isAgent()
                     ? Attempt.local(AlertAgents.run(destination.alert().path(), destination.recipient(), event, number))
                     : callNotifier(event, destination);
@@ -432,10 +438,18 @@ public final class AlertWorker implements AutoCloseable {
         }
     }
 
+    /** Makes one attempt for a witness. What is run depends only on this node's configuration. */
+    public Delivery attemptFor(Element configuration, String destination, ClusterEvent event, long number) {
+        return destinations(configuration, Instant.now()).stream()
+                .filter(known -> known.name().equals(destination))
+                .findFirst()
+                .map(known -> attempt(event, known, number).delivery())
+                .orElseGet(() -> new Delivery.TryAgain("the recipient is not in that node's configuration"));
+    }
+
     private Attempt callNotifier(ClusterEvent event, Destination destination) throws InterruptedException {
         String type = destination.alert().notifierType();
-        Alert.Recipient recipient = destination.recipient();
-        Request request = new Request(event, recipient.value(), recipient.parameters(), recipient.timeout());
+        Request request = destination.request(event);
         Optional<Delivery> local = notifiers.deliver(destination.name(), type, request);
         if (local.isPresent()) {
             return Attempt.local(local.get());

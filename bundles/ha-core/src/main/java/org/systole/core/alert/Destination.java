@@ -3,6 +3,7 @@ package org.systole.core.alert;
 import java.util.List;
 import java.util.Set;
 import org.systole.api.notify.ClusterEvent;
+import org.systole.api.notify.Notifier.Request;
 import org.systole.cib.view.Alert;
 
 /**
@@ -25,6 +26,10 @@ record Destination(Alert alert, Alert.Recipient recipient, boolean isAgent) {
     /** The same on every node and in every version; {@link Marks} are stored under it. */
     String name() {
         return alert.id() + " " + recipient.id();
+    }
+
+    Request request(ClusterEvent event) {
+        return new Request(event, recipient.value(), recipient.parameters(), recipient.timeout());
     }
 
     boolean isEnabled() {

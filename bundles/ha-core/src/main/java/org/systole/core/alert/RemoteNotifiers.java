@@ -18,6 +18,16 @@ public interface RemoteNotifiers {
     Optional<Attempt> deliver(String destination, String type, Request request) throws InterruptedException;
 
     /**
+     * On a witness, has another node run an alert agent, because the programs are installed where the resources are.
+     *
+     * @param number the event's sequence number
+     * @return empty if this node is to run it
+     */
+    default Optional<Attempt> runAgent(String destination, Request request, long number) throws InterruptedException {
+        return Optional.empty();
+    }
+
+    /**
      * The result of one attempt to deliver a message.
      *
      * @param node the other node that made it; empty for this node

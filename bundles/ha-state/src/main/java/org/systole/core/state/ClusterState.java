@@ -124,6 +124,14 @@ public record ClusterState(
         return roll.workers().contains(node);
     }
 
+    /** The nodes that only vote, by an operator's decision or by their own declaration. */
+    public List<NodeId> witnesses() {
+        return nodes.values().stream()
+                .filter(node -> node.witness() || roll.witnesses().contains(node.node()))
+                .map(NodeRecord::node)
+                .toList();
+    }
+
     /** The nodes that store the Raft log: all except the workers. */
     public List<NodeId> fullMembers() {
         return nodes.keySet().stream().filter(node -> !isWorker(node)).toList();

@@ -33,6 +33,7 @@ public final class AlertForwarding implements RemoteNotifiers, TestMessages {
 
     private static final String HAS_NOTIFIER = "has";
     private static final String DELIVER = "deliver";
+    private static final String RUN_AGENT = "agent";
     private static final String TEST = "test";
 
     /** How long a node may take to answer, beyond the time of the work itself. */
@@ -46,6 +47,9 @@ public final class AlertForwarding implements RemoteNotifiers, TestMessages {
 
         /** The other reachable nodes that understand these messages, by name. */
         List<NodeId> others();
+
+        /** On a witness, the reachable nodes that run alert agents in its place, by name. Otherwise none. */
+        List<NodeId> agentHosts();
 
         Element configuration();
 
@@ -72,7 +76,11 @@ public final class AlertForwarding implements RemoteNotifiers, TestMessages {
         for (Map.Entry<NodeId, CompletableFuture<byte[]>> answer : answers.entrySet()) {
             try {
                 if (new Reader(answer.getValue().get()).flag()) {
-                    return Optional.of(deliverOn(answer.getKey(), destination, type, request));
+                    byte[] message = new Writer()
+                            .text(DELIVER, destination, type)
+                            .request(request)
+                            .bytes();
+                    return Optional.of(deliverOn(answer.getKey(), message, request));
                 }
             } catch (ExecutionException e) {
                 unanswered = Optional.of(Attempt.local(new Delivery.TryAgain("cannot find out whether "
@@ -82,10 +90,20 @@ public final class AlertForwarding implements RemoteNotifiers, TestMessages {
         return unanswered;
     }
 
-    private Attempt deliverOn(NodeId node, String destination, String type, Request request)
-            throws InterruptedException {
-        byte[] message =
-                new Writer().text(DELIVER, destination, type).request(request).bytes();
+    @Override
+    public Optional<Attempt> runAgent(String destination, Request request, long number) throws InterruptedException {
+        List<NodeId> hosts = peers.agentHosts();
+        if (hosts.isEmpty()) {
+            return Optional.empty();
+        }
+        byte[] message = new Writer()
+                .text(RUN_AGENT, destination, number)
+                .request(request)
+                .bytes();
+        return Optional.of(deliverOn(hosts.get(0), message, request));
+    }
+
+    private Attempt deliverOn(NodeId node, byte[] message, Request request) throws InterruptedException {
         try {
             byte[] answer =
                     peers.ask(node, message, request.timeout().plus(MARGIN)).get();
@@ -141,24 +159,32 @@ public final class AlertForwarding implements RemoteNotifiers, TestMessages {
             case HAS_NOTIFIER -> CompletableFuture.completedFuture(new Writer()
                     .text(worker.notifiers().types().contains(reader.text()))
                     .bytes());
-            case DELIVER -> deliverHere(reader.text(), reader.text(), reader.request())
-                    .thenApply(delivery -> new Writer().delivery(delivery).bytes());
+            case DELIVER -> deliverHere(reader.text(), reader.text(), reader.request());
+            case RUN_AGENT -> runAgentHere(reader.text(), Long.parseLong(reader.text()), reader.request());
             case TEST -> onNewThread(
                     () -> new Writer().results(test(reader.text(), true)).bytes());
             default -> CompletableFuture.failedFuture(new IllegalArgumentException("unknown alert request " + verb));
         };
     }
 
+    private CompletableFuture<byte[]> deliverHere(String destination, String type, Request request) {
+        return exclusively(destination, () -> worker.notifiers()
+                .deliver(destination, type, request)
+                .orElseGet(() -> new Delivery.TryAgain("the notifier '" + type + "' was just removed")));
+    }
+
+    private CompletableFuture<byte[]> runAgentHere(String destination, long number, Request request) {
+        return exclusively(
+                destination, () -> worker.attemptFor(peers.configuration(), destination, request.event(), number));
+    }
+
     /** One call at a time for each destination, even if the sender has stopped waiting. */
-    private CompletableFuture<Delivery> deliverHere(String destination, String type, Request request) {
-        if (!busy.add(destination)) {
-            return CompletableFuture.completedFuture(
-                    new Delivery.TryAgain("the notifier is still busy with an earlier message"));
-        }
-        return onNewThread(() -> worker.notifiers()
-                        .deliver(destination, type, request)
-                        .orElseGet(() -> new Delivery.TryAgain("the notifier '" + type + "' was just removed")))
-                .whenComplete((delivery, failure) -> busy.remove(destination));
+    private CompletableFuture<byte[]> exclusively(String destination, Supplier<Delivery> call) {
+        CompletableFuture<Delivery> result = busy.add(destination)
+                ? onNewThread(call).whenComplete((delivery, failure) -> busy.remove(destination))
+                : CompletableFuture.completedFuture(
+                        new Delivery.TryAgain("the notifier is still busy with an earlier message"));
+        return result.thenApply(delivery -> new Writer().delivery(delivery).bytes());
     }
 
     private static <T> CompletableFuture<T> onNewThread(Supplier<T> work) {

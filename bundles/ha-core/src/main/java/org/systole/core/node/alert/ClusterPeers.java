@@ -9,6 +9,8 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.SecretReferences;
 
@@ -34,6 +36,18 @@ record ClusterPeers(Supplier<NodeSnapshot> now, Dispatch dispatch) implements Al
                 .filter(node -> !node.equals(present.self()))
                 .filter(node -> !isOlder(present.state().node(node)))
                 .toList();
+    }
+
+    @Override
+    public List<NodeId> agentHosts() {
+        ClusterState state = now.get().state();
+        List<NodeId> witnesses = state.witnesses();
+        return witnesses.contains(self())
+                ? others().stream()
+                        .filter(node -> !witnesses.contains(node))
+                        .filter(node -> state.node(node).level() >= LogLevel.UNFENCED_WITNESSES)
+                        .toList()
+                : List.of();
     }
 
     /** A node that has not published its level yet is asked. */

@@ -45,6 +45,7 @@ class AlertForwardingTest {
         final AlertForwarding forwarding = new AlertForwarding(worker, this);
         volatile boolean silent;
         volatile boolean older;
+        volatile boolean witness;
 
         Node(String name) {
             id = new NodeId(name);
@@ -92,6 +93,11 @@ class AlertForwardingTest {
         }
 
         @Override
+        public List<NodeId> agentHosts() {
+            return witness ? others() : List.of();
+        }
+
+        @Override
         public Element configuration() {
             return configuration;
         }
@@ -136,6 +142,22 @@ class AlertForwardingTest {
         List.of("1", "2", "3").forEach(this::happen);
 
         await().untilAsserted(() -> assertThat(sent).containsExactly("n2 ding 1", "n2 ding 2", "n2 ding 3"));
+    }
+
+    @Test
+    void aWitnessHasAnotherNodeRunAnAlertAgent() throws Xml.Malformed {
+        configuration = Xml.parse(
+                "test",
+                "<configuration><alerts><alert id='a' path='/usr/bin/true'><recipient id='r' value='ana'/></alert></alerts></configuration>");
+        assertThat(n1.test().outcome()).doesNotContain("n2");
+
+        n1.witness = true;
+
+        assertThat(n1.test())
+                .matches(Told::delivered)
+                .extracting(Told::outcome)
+                .asString()
+                .contains("n2");
     }
 
     @Test
