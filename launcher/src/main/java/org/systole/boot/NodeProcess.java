@@ -23,6 +23,11 @@ public interface NodeProcess {
     /** Whether the node only votes and never runs a resource. */
     boolean witness();
 
+    /** Whether the process is a witness that runs neither plug-ins nor the management bundles. */
+    default boolean minimal() {
+        return false;
+    }
+
     /** What is wrong with the files in the plug-in directories at present, one sentence each; never blocks. */
     List<String> deploymentProblems();
 

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -77,11 +78,14 @@ final class ForegroundProcess implements NodeProcess {
     }
 
     private void startNode(Path cache) throws Refusal {
-        platform.startBundles(Levels.of(options.home().resolve("bundle")));
+        SortedMap<Integer, List<Path>> levels = Levels.of(options.home().resolve("bundle"));
+        platform.startBundles(options.minimal() ? levels.headMap(Levels.MANAGEMENT) : levels);
         platform.onBundleStopped(this::exitBecauseOfPlugIn);
         Deployer started = new Deployer(
                 platform.context(),
-                PlugInDirectories.ofNode(options.base(), ShippedPlugIns.copy(options.home(), cache)),
+                PlugInDirectories.ofNode(
+                        options.base(),
+                        options.minimal() ? ShippedPlugIns.none(cache) : ShippedPlugIns.copy(options.home(), cache)),
                 options.plugInLimit());
         deployer = Optional.of(started);
         started.start();
@@ -198,6 +202,11 @@ final class ForegroundProcess implements NodeProcess {
     @Override
     public boolean witness() {
         return options.witness();
+    }
+
+    @Override
+    public boolean minimal() {
+        return options.minimal();
     }
 
     @Override

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** The distribution's bundles by start level: {@code bundle/20-core/*.jar} starts at level 20. */
 public final class Levels {
+    /** The first level that a node can run without. */
+    static final int MANAGEMENT = 30;
+
     private static final Pattern DIRECTORY = Pattern.compile("(\\d+)-\\w+");
 
     private Levels() {}

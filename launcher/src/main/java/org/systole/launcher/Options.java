@@ -17,17 +17,27 @@ import org.systole.launcher.deploy.Deployer;
  * @param base the node's directory
  * @param nodeName the node's name if it is not the machine's
  * @param witness whether the node only votes
+ * @param minimal whether it loads only the core
  * @param drainLimit how long stopping in peace may take; after it the process ends with everything it still runs
  * @param plugInLimit how long a plug-in may take to start or to stop
  */
 record Options(
-        Path home, Path base, Optional<String> nodeName, boolean witness, Duration drainLimit, Duration plugInLimit) {
+        Path home,
+        Path base,
+        Optional<String> nodeName,
+        boolean witness,
+        boolean minimal,
+        Duration drainLimit,
+        Duration plugInLimit) {
     private static final Duration DRAIN_LIMIT = Duration.ofMinutes(20);
 
     /** @param words what stands behind {@code systole node} */
     static Options parse(Path home, List<String> words, Map<String, String> environment) throws Refusal {
         try {
             Parsed parsed = LocalSubcommands.NODE.parse(words);
+            if (parsed.has("minimal") && !parsed.has("witness")) {
+                throw new Refusal(Refusal.USAGE, "--minimal requires --witness, because resources need plug-ins");
+            }
             String base = parsed.has("base")
                     ? parsed.need("base")
                     : environment.getOrDefault("SYSTOLE_BASE", "/var/lib/systole");
@@ -36,6 +46,7 @@ record Options(
                     Path.of(base).toAbsolutePath().normalize(),
                     Optional.ofNullable(parsed.has("node") ? parsed.need("node") : environment.get("SYSTOLE_NODE")),
                     parsed.has("witness"),
+                    parsed.has("minimal"),
                     drainLimit(environment),
                     plugInLimit(environment));
         } catch (UsageError e) {

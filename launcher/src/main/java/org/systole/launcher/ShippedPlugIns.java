@@ -33,6 +33,18 @@ final class ShippedPlugIns {
         }
     }
 
+    /** An empty directory, for a node that runs none of them. */
+    static Path none(Path cache) throws Refusal {
+        Path empty = cache.resolve("no-plugins");
+        try {
+            return Files.createDirectories(empty);
+        } catch (IOException e) {
+            throw new Refusal(
+                    Refusal.CANNOT_CREATE,
+                    "cannot create " + empty + ": " + e + "; free disk space or repair the file system");
+        }
+    }
+
     private static List<Path> files(Path directory) throws IOException {
         try (Stream<Path> all = Files.list(directory)) {
             return all.filter(Files::isRegularFile).toList();

@@ -44,7 +44,7 @@ class OptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--frob", "node1", "--base", "--node"})
+    @ValueSource(strings = {"--frob", "node1", "--base", "--node", "--minimal"})
     void refusesWhatItDoesNotUnderstand(String word) {
         Refusal refusal = catchThrowableOfType(Refusal.class, () -> parse(Map.of(), word));
 

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
@@ -52,8 +53,8 @@ class PlansAgainTest {
         }
 
         @Override
-        public Edited edit(Element cib, CibRequest request) {
-            return brain.edit(cib, request);
+        public Edited edit(Element cib, CibRequest request, List<NodeId> witnesses) {
+            return brain.edit(cib, request, witnesses);
         }
 
         @Override

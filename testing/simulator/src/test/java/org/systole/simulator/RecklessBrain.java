@@ -103,7 +103,7 @@ final class RecklessBrain implements Brain {
     }
 
     @Override
-    public Edited edit(Element cib, CibRequest request) {
+    public Edited edit(Element cib, CibRequest request, List<NodeId> witnesses) {
         return new Edited(1, cib, "not simulated");
     }
 

@@ -51,6 +51,11 @@ public final class CibChanges {
 
     /** What the request makes of the document. */
     public static Outcome apply(Element cib, CibRequest request) {
+        return apply(cib, request, Verifier.witnessesIn(cib));
+    }
+
+    /** The same for a document without a status section, which would name the witnesses. */
+    public static Outcome apply(Element cib, CibRequest request, List<String> witnesses) {
         Edit edit = edit(cib, request);
         if (edit instanceof Edit.No no) {
             return new Outcome.Refused(no.exitCode(), no.sentence());
@@ -60,7 +65,7 @@ public final class CibChanges {
         }
         Edit.Done done = (Edit.Done) edit;
         if (!Secrets.addsStars(cib, done.cib())) {
-            return judged(cib, done.cib(), request, done.note());
+            return judged(cib, done.cib(), request, done.note(), witnesses);
         }
         Element edited = Secrets.restored(cib, done.cib());
         Optional<String> lost = Secrets.lost(cib, edited);
@@ -70,7 +75,7 @@ public final class CibChanges {
                         "the value " + Secrets.STARS + " of " + lost.get()
                                 + " is a placeholder for a hidden secret, but no secret is stored there; specify the"
                                 + " actual secret")
-                : judged(cib, edited, request, done.note());
+                : judged(cib, edited, request, done.note(), witnesses);
     }
 
     /** The document as the request would leave it, unjudged, which is much quicker; the same one if it does not fit. */
@@ -221,7 +226,8 @@ public final class CibChanges {
         return new Edit.Done(out);
     }
 
-    private static Outcome judged(Element before, Element after, CibRequest request, String note) {
+    private static Outcome judged(
+            Element before, Element after, CibRequest request, String note, List<String> witnesses) {
         if (!before.childOrEmpty("status").equals(after.childOrEmpty("status"))
                 || after.children("status").count() != before.children("status").count()) {
             Edit.No no = (Edit.No) statusRefused();
@@ -242,7 +248,7 @@ public final class CibChanges {
         if (busy.isPresent()) {
             return new Outcome.Refused(Turns.TAKEN, "drills and reboots take turns, and " + busy.get());
         }
-        List<Finding> found = Verifier.addedBy(before, after);
+        List<Finding> found = Verifier.exceptForWitnesses(Verifier.addedBy(before, after), witnesses);
         List<Finding> errors = found.stream().filter(Finding::isError).toList();
         if (!errors.isEmpty()) {
             return new Outcome.Refused(

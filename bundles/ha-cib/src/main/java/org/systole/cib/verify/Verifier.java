@@ -9,7 +9,7 @@ import org.systole.cib.Element;
 
 /**
  * Looks at a whole CIB in the modern dialect and says what is wrong with it. Older dialects are imported first
- * ({@code org.systole.cib.legacy}). The status section belongs to the cluster and is not looked at.
+ * ({@code org.systole.cib.legacy}). The status section belongs to the cluster, and only says which nodes are witnesses.
  */
 public final class Verifier {
     /** Whether the document has the shape of a CIB; the other rules rely on these. */
@@ -54,7 +54,23 @@ public final class Verifier {
 
     /** The same, which ends at this number of errors. */
     public static List<Finding> verify(Element cib, Known known, int maxErrors) {
-        return verify(cib, known, maxErrors, cib);
+        return exceptForWitnesses(verify(cib, known, maxErrors, cib), witnessesIn(cib));
+    }
+
+    /** The nodes that the status section marks as witnesses. */
+    public static List<String> witnessesIn(Element cib) {
+        return cib.childOrEmpty("status")
+                .children("node_state")
+                .filter(node -> node.attribute("witness", "").equals("true"))
+                .map(node -> node.attribute("uname", ""))
+                .toList();
+    }
+
+    /** The findings without those that ask for a fence device for one of these nodes. */
+    public static List<Finding> exceptForWitnesses(List<Finding> findings, List<String> witnesses) {
+        return findings.stream()
+                .filter(f -> !(f.code().equals("node-without-fencing") && witnesses.contains(f.object())))
+                .toList();
     }
 
     /** @param whole the document of which {@code cib} is an excerpt, or that one itself */

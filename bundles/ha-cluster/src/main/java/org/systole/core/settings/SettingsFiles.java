@@ -17,7 +17,7 @@ import org.systole.support.InputLimit;
 /** Makes a node's settings of {@code ha.cf} and {@code authkeys} in its directory and of the machine it is on. */
 public final class SettingsFiles {
     /** The file with this node's name, which is read if ha.cf does not list the host name. */
-    static final String NODE_NAME = "node-name";
+    public static final String NODE_NAME = "node-name";
 
     private final Path base;
     private final LocalNetwork network;
@@ -54,6 +54,11 @@ public final class SettingsFiles {
      * @param self the name given at the start; empty for the machine's own
      */
     public Loaded load(Optional<String> self) throws BadSettings {
+        return load(self, false);
+    }
+
+    /** The same for a node that may be a witness, which ignores the watchdog: nobody waits for its reset. */
+    public Loaded load(Optional<String> self, boolean witness) throws BadSettings {
         Path path = base.resolve("ha.cf");
         HaCf haCf = HaCf.parse(path.toString(), lines(path));
         KeyRing keys = AuthKeys.read(base.resolve("authkeys"));
@@ -79,7 +84,7 @@ public final class SettingsFiles {
         NodeSettings settings = new NodeSettings(
                 name, haCf.nodes(), base, haCf.keepalive(), haCf.deadtime(), haCf.initdead(), all.get(0), keys);
         settings = settings.with(new NodeSettings.Networks(all.subList(1, all.size()), haCf.physical()));
-        if (haCf.watchdog().isPresent()) {
+        if (haCf.watchdog().isPresent() && !witness) {
             HaCf.Watchdog dog = haCf.watchdog().get();
             settings = settings.with(WatchdogSettings.of(path + ": ", Path.of(dog.device()), dog.timeout()));
         }

@@ -2,6 +2,7 @@ package org.systole.core.controller;
 
 import java.util.List;
 import java.util.Optional;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
@@ -34,7 +35,7 @@ public interface Brain extends Walk.Digests {
     List<Recurring> monitorsWhileStopped(Configuration configuration, ResourceId resource);
 
     /** Evaluates an operator's change against the whole document. */
-    Edited edit(Element cib, CibRequest request);
+    Edited edit(Element cib, CibRequest request, List<NodeId> witnesses);
 
     /** The configuration that {@link #of} looks parameters up in, until the next call. */
     void configuration(Configuration configuration);

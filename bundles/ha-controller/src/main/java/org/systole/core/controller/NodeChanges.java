@@ -55,15 +55,34 @@ final class NodeChanges {
             return;
         }
         afterRollCall(ticket, () -> {
-            boolean covered = covers(known.state, verb.node());
+            boolean covered = verb.witness() || covers(known.state, verb.node());
             Entry entry =
                     new Entry.AddNode(verb.node(), verb.addresses(), !covered, verb.user(), verb.client(), known.at());
-            put(ticket, entry, verb.node() + " may join" + (covered ? "" : uncovered(verb.node())));
+            if (verb.witness()) {
+                addWitness(ticket, verb, entry);
+            } else {
+                put(ticket, entry, verb.node() + " may join" + (covered ? "" : uncovered(verb.node())));
+            }
+        });
+    }
+
+    /** The machine gets the cluster key only after the second entry, so it never joins as a regular node. */
+    private void addWitness(long ticket, Verb.AddNode verb, Entry addition) {
+        known.submit(addition, said -> {
+            if (said.how() == How.ACCEPTED) {
+                put(
+                        ticket,
+                        new Entry.ChangeNodes(new Witness(verb.node(), true), verb.user(), verb.client(), known.at()),
+                        verb.node() + " may join as a witness");
+            } else {
+                known.effect(new Effect.Reply(ticket, Requests.answer(said, "")));
+            }
         });
     }
 
     private static boolean covers(ClusterState state, NodeId node) {
         return !state.fencingEnabled()
+                || state.roll().witnesses().contains(node)
                 || !FencingTopology.of(FencingDevices.of(state), state.fencing().reports())
                         .of(node)
                         .levels()

@@ -3,6 +3,7 @@ package org.systole.core.controller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
@@ -59,8 +60,9 @@ public final class PolicyBrain implements Brain {
     }
 
     @Override
-    public Edited edit(Element cib, CibRequest request) {
-        Outcome outcome = CibChanges.apply(cib, request);
+    public Edited edit(Element cib, CibRequest request, List<NodeId> witnesses) {
+        Outcome outcome = CibChanges.apply(
+                cib, request, witnesses.stream().map(NodeId::value).toList());
         if (outcome instanceof Outcome.Changed changed) {
             return new Edited(0, changed.cib(), changed.sentence());
         }

@@ -102,6 +102,18 @@ class NodeChangesTest {
     }
 
     @Test
+    void aWitnessIsAddedAsSuchAndNeedsNoFenceDevice() {
+        members = new Members(OPTIONS.formatted("true"), LogLevel.WORD + LogLevel.NEWEST);
+        changes = new NodeChanges(members.known);
+        Verb.AddNode verb = new Verb.AddNode(NODE4, List.of("10.0.0.4"), true, "root", "test");
+
+        assertThat(answer(ask(() -> changes.add(1, verb)))).isInstanceOf(Answer.Done.class);
+
+        assertThat(state().witnesses()).containsExactly(NODE4);
+        assertThat(state().configuration().toString()).doesNotContain("standby");
+    }
+
+    @Test
     void onlyWhoIsCertainlyDownIsRemoved() {
         Verb.RemoveNode verb = new Verb.RemoveNode(NODE2, "root", "test");
         assertThat(answer(ask(() -> changes.remove(1, verb)))).isInstanceOf(Answer.Refused.class);

@@ -44,8 +44,14 @@ public final class Join {
     private final InputStream in;
     private final PrintStream out;
     private final PrintStream err;
+    private final WitnessInstances instances;
 
     public Join(LocalNetwork network, InputStream in, PrintStream out, PrintStream err) {
+        this(network, WitnessInstances.LOCAL, in, out, err);
+    }
+
+    Join(LocalNetwork network, WitnessInstances instances, InputStream in, PrintStream out, PrintStream err) {
+        this.instances = instances;
         this.network = network;
         this.in = in;
         this.out = out;
@@ -70,7 +76,15 @@ public final class Join {
             return 0;
         }
         try {
-            JoinWords asked = JoinWords.parse(words);
+            JoinWords asked = JoinWords.parse(words, instances);
+            if (asked.witness().isPresent()) {
+                instances.requireNew(asked.witness().get());
+            }
+            for (String address : asked.addresses()) {
+                if (network.deviceOf(address).isEmpty()) {
+                    throw new Stop(JoinWords.USAGE, address + " is not an address of this machine; see: ip -br addr");
+                }
+            }
             NewNode directory = new NewNode(asked.base(), asked.again());
             directory.refuseIfNode();
             Token token = token(asked.token());
@@ -106,12 +120,13 @@ public final class Join {
 
     private void join(JoinWords asked, Token token, NewNode directory) throws Stop {
         String name = asked.node().isPresent() ? asked.node().get() : hostName();
-        try (Socket socket = connect(token);
+        try (Socket socket = connect(token, asked.addresses());
                 SealedTalk talk = new SealedTalk(socket, token, true)) {
             tryLargeMessages(talk, token);
             Element hello = Element.of("hello", "name", name, "level", String.valueOf(LogLevel.NEWEST))
                     .with("time", String.valueOf(System.currentTimeMillis() / 1000));
             hello = asked.workersKey() ? hello.with("workers-key", "true") : hello;
+            hello = asked.witness().isPresent() ? hello.with("witness", "true") : hello;
             talk.say(asked.worker() ? hello.with("worker", "true") : hello);
             Element welcome = answer(talk);
             if (asked.worker()) {
@@ -127,11 +142,16 @@ public final class Join {
                             + ". A token is valid for one machine and a limited time; create a new one with 'systole invite'");
         }
         out.println(name + " has joined the cluster; " + asked.base() + " is ready.");
-        out.println("Next: start the node: "
-                + (asked.base().equals(JoinWords.BASE)
-                        ? "systemctl start systole"
-                        : "systole node --base " + asked.base())
-                + (asked.node().isPresent() ? " --node " + name : ""));
+        out.println("Next: start the node: " + startCommand(asked));
+    }
+
+    private static String startCommand(JoinWords asked) {
+        if (asked.witness().isPresent()) {
+            return "systemctl enable --now "
+                    + WitnessInstances.unit(asked.witness().get());
+        }
+        return (asked.base().equals(JoinWords.BASE) ? "systemctl start systole" : "systole node --base " + asked.base())
+                + asked.node().map(name -> " --node " + name).orElse("");
     }
 
     private void writeWorkerFiles(JoinWords asked, Element files, NewNode directory) throws Stop {
@@ -152,10 +172,17 @@ public final class Join {
         String own = Addresses.text(socket.getLocalAddress());
         Map<String, String> devices = devices(asked.devices(), Reception.lines(welcome), own);
         HaCf settings = parse(NodeLines.renamed(Reception.lines(welcome), devices));
+        if (!asked.addresses().isEmpty()
+                && settings.media().stream().anyMatch(HaCf.Medium.Multicast.class::isInstance)) {
+            throw new Stop(JoinWords.USAGE, "--address needs ucast lines, but this cluster uses multicast; omit it");
+        }
+        List<String> addresses = addresses(settings, own, asked.addresses());
+        if (asked.witness().isPresent()) {
+            instances.requireFreePorts(settings, addresses);
+        }
         hearTheCluster(settings);
         Doors doors = new Doors(own, welcome.attribute("ports", ""));
         Element files;
-        List<String> addresses = addresses(settings, own);
         try (DatagramSocket udp = settings.medium() instanceof HaCf.Medium.Unicast unicast
                 ? UdpCheck.respond(addresses.get(0), unicast.port())
                 : null) {
@@ -168,6 +195,9 @@ public final class Join {
         directory.write(
                 NodeLines.renamed(Reception.lines(files.childOrEmpty("ha.cf")), devices),
                 Reception.lines(files.childOrEmpty("authkeys")));
+        if (asked.witness().isPresent() && asked.node().isPresent()) {
+            directory.writeName(asked.node().get());
+        }
     }
 
     /** Small ones have come through by now. Of the node's files nothing would, after the cluster has taken it. */
@@ -184,9 +214,12 @@ public final class Join {
         }
     }
 
-    private static Socket connect(Token token) throws IOException {
+    private static Socket connect(Token token, List<String> from) throws IOException {
         Socket socket = new Socket();
         try {
+            if (!from.isEmpty()) {
+                socket.bind(new InetSocketAddress(from.get(0), 0));
+            }
             socket.connect(new InetSocketAddress(token.address(), token.port()), CONNECT_MILLIS);
             return socket;
         } catch (IOException e) {
@@ -241,11 +274,14 @@ public final class Join {
         }
     }
 
-    private List<String> addresses(HaCf settings, String own) {
+    private List<String> addresses(HaCf settings, String own, List<String> given) {
         List<String> all = new ArrayList<>();
         for (HaCf.Medium medium : settings.media()) {
             List<String> here = own(medium, medium.device());
-            all.add(here.contains(own) ? own : here.get(0));
+            all.add(
+                    here.contains(own)
+                            ? own
+                            : given.stream().filter(here::contains).findFirst().orElse(here.get(0)));
         }
         return all;
     }

@@ -16,6 +16,8 @@ import org.systole.core.joining.Join.Stop;
  * @param token as written: itself, {@code -} or {@code @FILE}
  * @param node a name other than the machine's own
  * @param again whether the machine may have been a node, whose settings are set aside
+ * @param witness the instance of the witness unit that will run the node
+ * @param addresses the local addresses to use; empty to choose them by the routes
  * @param devices by which names this machine has the devices of the cluster's nodes
  */
 record JoinWords(
@@ -25,6 +27,8 @@ record JoinWords(
         boolean again,
         boolean worker,
         boolean workersKey,
+        Optional<String> witness,
+        List<String> addresses,
         Map<String, String> devices) {
     static final int USAGE = 64;
     static final int CANNOT_READ = 66;
@@ -34,7 +38,7 @@ record JoinWords(
 
     static final Path BASE = Path.of("/var/lib/systole");
 
-    static JoinWords parse(List<String> words) throws Stop {
+    static JoinWords parse(List<String> words, WitnessInstances instances) throws Stop {
         try {
             Parsed parsed = LocalSubcommands.JOIN.parse(words);
             Map<String, String> devices = new LinkedHashMap<>();
@@ -53,17 +57,40 @@ record JoinWords(
                     .filter(name -> !name.isEmpty())
                     .map(name -> Path.of(name).toAbsolutePath().normalize())
                     .orElse(BASE);
+            Optional<String> witness = witness(parsed);
+            if (parsed.has("address") && parsed.has("worker")) {
+                throw wrong("--address does not apply to a worker, which listens on no port");
+            }
             return new JoinWords(
                     parsed.operand(0, "the token"),
-                    base,
+                    witness.map(instances::directory).orElse(base),
                     parsed.value("node"),
                     parsed.has("again"),
                     parsed.has("worker"),
                     parsed.has("workers-key"),
+                    witness,
+                    parsed.values("address"),
                     devices);
         } catch (UsageError e) {
             throw wrong(e.withoutHelpHint());
         }
+    }
+
+    private static Optional<String> witness(Parsed parsed) throws Stop {
+        Optional<String> instance = parsed.value("witness");
+        if (instance.isEmpty()) {
+            return instance;
+        }
+        // The name becomes part of a user name, which has at most 31 characters.
+        if (!instance.get().matches("[a-z0-9][a-z0-9-]{0,22}")) {
+            throw wrong("--witness takes a name for the instance, of at most 23 lowercase letters, digits and hyphens");
+        }
+        for (String other : List.of("base", "worker", "again")) {
+            if (parsed.has(other)) {
+                throw wrong("--witness and --" + other + " cannot be combined");
+            }
+        }
+        return instance;
     }
 
     private static Stop wrong(String why) {

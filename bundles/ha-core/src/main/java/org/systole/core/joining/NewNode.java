@@ -11,6 +11,7 @@ import org.systole.core.joining.Join.Stop;
 import org.systole.core.membership.IncarnationSource;
 import org.systole.core.replication.Newcomer;
 import org.systole.core.settings.NodeDirectory;
+import org.systole.core.settings.SettingsFiles;
 import org.systole.support.BootId;
 import org.systole.support.SimulatedMachine;
 
@@ -74,6 +75,15 @@ final class NewNode {
                 Files.copy(before, base.resolve("ha.cf.before"), StandardCopyOption.REPLACE_EXISTING);
             }
             new NodeDirectory(base).write(text(haCf), text(authKeys), Newcomer.mark(base));
+        } catch (IOException e) {
+            throw new Stop(JoinWords.CANNOT_WRITE, base + " cannot be prepared: " + e);
+        }
+    }
+
+    /** For a unit that does not pass the node's name. */
+    void writeName(String name) throws Stop {
+        try {
+            Files.writeString(base.resolve(SettingsFiles.NODE_NAME), name + "\n");
         } catch (IOException e) {
             throw new Stop(JoinWords.CANNOT_WRITE, base + " cannot be prepared: " + e);
         }

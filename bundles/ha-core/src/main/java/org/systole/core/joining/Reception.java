@@ -52,7 +52,7 @@ public final class Reception implements AutoCloseable {
         List<Integer> ports();
 
         /** Has the cluster take it; empty when that is done, else why not. */
-        Optional<String> add(NodeId name, List<String> addresses);
+        Optional<String> add(NodeId name, List<String> addresses, boolean witness);
 
         /** The same for a worker. */
         Optional<String> addWorker(NodeId name);
@@ -165,7 +165,7 @@ public final class Reception implements AutoCloseable {
         Optional<String> silence = unreachable(addresses.get(0)).or(() -> ready.attribute("udp-port")
                 .flatMap(port -> UdpCheck.problem(addresses.get(0), Integer.parseInt(port))));
         if (silence.isEmpty()) {
-            silence = household.add(name, addresses);
+            silence = household.add(name, addresses, hello.attribute("witness").isPresent());
         }
         if (silence.isPresent()) {
             return refuse(talk, called, silence.get());

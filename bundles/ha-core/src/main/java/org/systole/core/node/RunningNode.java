@@ -206,11 +206,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     }
 
     /** Publishes the launcher's plug-ins, and follows those of the cluster. Call it before {@link #start}. */
-    void manage(NodePlugins launcher) {
+    void manage(NodePlugins launcher, boolean runsPlugins) {
         pluginFiles = launcher::list;
         launcher.checkUpdatesWith(plugIns.updateTrial(settings.self(), () -> now().state()), () -> now().quorate());
-        bundles = Optional.of(services.add(
-                new PluginService(settings.base(), launcher, this::now, dispatch, plugIns.callStatistics())));
+        bundles = Optional.of(services.add(new PluginService(
+                settings.base(), launcher, this::now, dispatch, plugIns.callStatistics(), runsPlugins)));
     }
 
     /** Begins to take part. */

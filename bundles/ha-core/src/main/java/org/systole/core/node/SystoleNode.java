@@ -103,16 +103,21 @@ public final class SystoleNode implements ClusterAccess, Drainable {
 
     private Optional<RunningNode> begin(Function<OperationLedger, PlugIns> plugIns) {
         try {
-            SettingsFiles.Loaded loaded =
-                    new SettingsFiles(process.base(), LocalNetwork.system()).load(process.nodeName());
+            SettingsFiles.Loaded loaded = new SettingsFiles(process.base(), LocalNetwork.system())
+                    .load(process.nodeName(), process.witness());
             loaded.notes().forEach(n -> log.warn("SY-1217 {}", n));
             NodeSettings settings = loaded.settings();
             lookAtSeed(settings);
-            if (KernelFile.text(Path.of("/sys/fs/selinux/enforce")).orElse("").startsWith("1")) {
+            if (!process.witness()
+                    && KernelFile.text(Path.of("/sys/fs/selinux/enforce"))
+                            .orElse("")
+                            .startsWith("1")) {
                 log.warn(
                         "SY-2044 SELinux is enforcing, but Systole has no policy for it; test a failover of each service.");
             }
-            RunningPacemaker.refuse(ProcessTable.local());
+            if (!process.witness()) {
+                RunningPacemaker.refuse(ProcessTable.local());
+            }
             TakenPort.refuse(settings.transport());
             NodeNames.writeAtStart(settings.base(), List.copyOf(settings.nodes()));
             OperationLedger ledger = OperationLedger.ofNode(settings.base());
@@ -126,7 +131,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
                     process.witness(),
                     process::deploymentProblems);
             running.left().thenAccept(left -> process.exit(left.code(), settings.self() + " left: " + left.why()));
-            running.manage(bundles);
+            running.manage(bundles, !process.minimal());
             running.start();
             reporter = Optional.of(new ProcessReporter(running, process.home(), settings.deadtime()));
             reporter.get().start();

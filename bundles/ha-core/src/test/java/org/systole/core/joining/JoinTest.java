@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
@@ -105,6 +107,68 @@ class JoinTest implements Reception.Household {
         assertThat(join("-", "--again", "--worker")).as(said()).isZero();
         assertThat(Files.readString(keys, StandardCharsets.ISO_8859_1)).contains("1 sha1 ");
         assertThat(said()).doesNotContain("Warning");
+    }
+
+    private int joinAsWitness(String... more) throws IOException {
+        reception.close();
+        reception = Reception.open(this, "127.0.0.1", 0, Duration.ofMinutes(1));
+        List<String> words = new ArrayList<>(List.of(reception.token().text(), "--node", "n4", "--witness"));
+        words.addAll(List.of(more));
+        PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        WitnessInstances instances = new WitnessInstances(directory.resolve("witnesses"), directory.resolve("base"));
+        return new Join(NETWORK, instances, InputStream.nullInputStream(), out, out).run(words);
+    }
+
+    @Test
+    void aWitnessGetsTheDirectoryOfItsInstance() throws IOException {
+        assertThat(joinAsWitness("shop")).as(said()).isZero();
+
+        assertThat(added).containsExactly("n4 at [127.0.0.1] as a witness");
+        assertThat(directory.resolve("witnesses/shop/node-name")).hasContent("n4");
+        assertThat(said()).contains("systemctl enable --now systole-witness@shop");
+        assertThat(joinAsWitness("shop")).isEqualTo(73);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "witnesses/mail, 0, 127.0.0.1, 77",
+        "witnesses/mail, 300, 127.0.0.1, 77",
+        "base, 100, 127.0.0.1, 77",
+        "witnesses/mail, 1, 127.0.0.1, 0",
+        "witnesses/mail, 0, 127.0.0.2, 0"
+    })
+    void aWitnessKeepsClearOfThePortsOfAStoppedNode(String other, int distance, String address, int exit)
+            throws IOException {
+        Files.write(
+                Files.createDirectories(directory.resolve(other)).resolve("ha.cf"),
+                List.of("udpport " + (port - distance), "ucast lo " + address, "node n4"));
+
+        assertThat(joinAsWitness("shop")).as(said()).isEqualTo(exit);
+        assertThat(added).hasSize(exit == 0 ? 1 : 0);
+    }
+
+    @Test
+    void aWitnessCannotUseAPrivilegedPort() throws IOException {
+        port = 694;
+
+        assertThat(joinAsWitness("shop")).isEqualTo(77);
+        assertThat(said()).contains("694 needs root", "port to 3335");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "../shop",
+                "Shop",
+                "a-name-of-24-characters0",
+                "shop --again",
+                "shop --worker",
+                "shop --base /tmp",
+                "shop --address 192.0.2.1"
+            })
+    void refusesWrongArgumentsForAWitness(String words) throws IOException {
+        assertThat(joinAsWitness(words.split(" ", -1))).isEqualTo(64);
+        assertThat(added).isEmpty();
     }
 
     private String said() {
@@ -263,14 +327,14 @@ class JoinTest implements Reception.Household {
     }
 
     @Override
-    public Optional<String> add(NodeId name, List<String> addresses) {
-        added.add(name + " at " + addresses);
+    public Optional<String> add(NodeId name, List<String> addresses, boolean witness) {
+        added.add(name + " at " + addresses + (witness ? " as a witness" : ""));
         return Optional.empty();
     }
 
     @Override
     public Optional<String> addWorker(NodeId name) {
-        return add(name, List.of());
+        return add(name, List.of(), false);
     }
 
     @Override

@@ -307,10 +307,15 @@ public sealed interface Verb {
      * Lets a machine become a node.
      *
      * @param addresses where it is reached, one for each network in the order of {@code ha.cf}
+     * @param witness whether it only votes; version 0.2.0 ignores this
      */
-    record AddNode(NodeId node, List<String> addresses, String user, String client) implements Verb {
+    record AddNode(NodeId node, List<String> addresses, boolean witness, String user, String client) implements Verb {
         public AddNode {
             addresses = List.copyOf(addresses);
+        }
+
+        public AddNode(NodeId node, List<String> addresses, String user, String client) {
+            this(node, addresses, false, user, client);
         }
 
         @Override

@@ -130,7 +130,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             boolean dangerous = (mayBeActive && state.isWorker(entry.node()))
                     || (state.fencingEnabled() && (mayBeActive || AppliedOption.STARTUP_FENCING.in(state)));
             NodeRecord after;
-            if (node.harmless()) {
+            if (NodesChanges.isIdleWitness(state, node)) {
                 after = node.down("", entry.why() + "; it is a witness and ran nothing, so it need not be fenced");
             } else if (dangerous) {
                 after = node.withLife(Life.UNCLEAN, entry.why());

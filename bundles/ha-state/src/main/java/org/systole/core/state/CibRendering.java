@@ -186,7 +186,8 @@ public final class CibRendering {
     /** Which agents the node lacks of those that the cluster needs. A witness runs nothing and has none. */
     private Element equipment(Element element, NodeRecord node) {
         if (node.life() != Life.ONLINE || node.agents().isEmpty()) {
-            return element;
+            boolean down = node.isDownAndIdle() && state.roll().witnesses().contains(node.node());
+            return down ? element.with("witness", "true") : element;
         }
         SortedSet<String> missing = new TreeSet<>(state.facts().agents());
         missing.addAll(ResourceRecords.of(node.resources()).agents());

@@ -136,6 +136,11 @@ final class FencingRules {
             return demanded(state, demand);
         }
         refuseIf(node.isDownAndIdle(), entry.node() + " need not be fenced: it is " + node.life());
+        refuseIf(
+                state.level() >= LogLevel.UNFENCED_WITNESSES
+                        && node.online()
+                        && NodesChanges.isIdleWitness(state, node),
+                entry.node() + " is a witness, which is never fenced; to stop it, run: systole drain " + entry.node());
         refuseIf(!state.fencingEnabled(), "fencing is disabled (stonith-enabled=false); set it to true first");
         Optional<String> ambiguous = DuplicateMachines.fencingObstacle(state, entry.node());
         refuseIf(ambiguous.isPresent(), ambiguous.orElse(""));

@@ -67,8 +67,16 @@ public final class NodesChanges {
     public static SortedSet<String> counting(ClusterState state, NodeId node, SortedSet<String> offered) {
         return state.level() >= LogLevel.NODES_CHANGE
                         && state.roll().witnesses().contains(node)
-                ? Capabilities.ofWitness(offered)
+                ? Capabilities.ofWitness(offered, state.level() >= LogLevel.UNFENCED_WITNESSES)
                 : offered;
+    }
+
+    /** Whether the node needs no fencing. A member publishes its role only some time after it has joined. */
+    static boolean isIdleWitness(ClusterState state, NodeRecord node) {
+        boolean designated = state.level() >= LogLevel.UNFENCED_WITNESSES
+                && node.online()
+                && state.roll().witnesses().contains(node.node());
+        return node.harmless() || (designated && node.idle());
     }
 
     /** Whether all nodes that may run go by the cluster's times. */

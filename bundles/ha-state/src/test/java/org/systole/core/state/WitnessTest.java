@@ -8,7 +8,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.model.NodeId;
+import org.systole.cib.change.NodesChange;
+import org.systole.cib.verify.Verifier;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.SnapshotInput;
 
@@ -92,5 +96,48 @@ class WitnessTest {
         cluster.apply(says(cluster, "n3", "systole:node", Capabilities.WITNESS)).lost("n3");
 
         assertThat(cluster.node("n3").life()).isEqualTo(Life.UNCLEAN);
+    }
+
+    /** n3 was made a witness while it was down, and has joined again without having published anything. */
+    private static StateBuilder withDesignatedWitness(int level) {
+        StateBuilder cluster =
+                cluster("n1", "n2", "n3").joined("n1").joined("n2").joined("n3").knowing(level);
+        return cluster.apply(says(cluster, "n3", Capabilities.WITNESS, LogLevel.WORD + level))
+                .lost("n3")
+                .apply(new Entry.ChangeNodes(new NodesChange.Witness(new NodeId("n3"), true), "root", "test", 100))
+                .joined("n3", life("n3", 1, 2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, UNCLEAN", "6, DOWN"})
+    void isNotFencedIfItIsLostBeforeItHasPublishedItsRole(int level, Life expected) {
+        assertThat(withDesignatedWitness(level).lost("n3").node("n3").life()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, UNCLEAN", "6, ONLINE"})
+    void isNotFencedOnRequest(int level, Life expected) {
+        StateBuilder cluster = withDesignatedWitness(level);
+
+        cluster.apply(new Entry.FenceRequest(new NodeId("n3"), "reboot", "root", "a test", 100));
+
+        assertThat(cluster.node("n3").life()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 0", "6, 1"})
+    void publishesADueRestart(int level, int products) {
+        StateBuilder cluster = withDesignatedWitness(level);
+
+        cluster.apply(says(cluster, "n3", LogLevel.WORD + level, Capabilities.RESTART_DUE + "Systole"));
+
+        assertThat(cluster.node("n3").capabilities().updatedProducts()).hasSize(products);
+    }
+
+    @Test
+    void isKnownToTheVerifierWhileItIsDown() {
+        ClusterState state = withDesignatedWitness(LogLevel.NEWEST).lost("n3").state();
+
+        assertThat(Verifier.witnessesIn(CibRendering.cib(state, true))).containsExactly("n3");
     }
 }

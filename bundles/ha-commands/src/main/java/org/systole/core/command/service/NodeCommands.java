@@ -76,7 +76,10 @@ public final class NodeCommands implements Console {
                         cluster.clock()),
                 (program, bug) -> log.error("SY-1701 Command {} failed with an internal error.", program, bug));
         this.server = new CommandServer(
-                Conversation.chooseSocket(process.base()), Caller.MEMBERS, commands, CommandServer.Limits.USUAL);
+                Conversation.chooseSocket(process.base()),
+                process.minimal() ? "" : Caller.MEMBERS,
+                commands,
+                CommandServer.Limits.USUAL);
         try {
             server.start();
         } catch (IOException e) {

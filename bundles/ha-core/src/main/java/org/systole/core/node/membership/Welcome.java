@@ -121,12 +121,19 @@ final class Welcome implements Reception.Household {
     }
 
     @Override
-    public Optional<String> add(NodeId name, List<String> addresses) {
+    public Optional<String> add(NodeId name, List<String> addresses, boolean witness) {
         ClusterState state = now.get().state();
+        Optional<NodeId> regular = place.map(Replace::old)
+                .filter(old -> state.nodes().containsKey(old)
+                        && !state.roll().witnesses().contains(old));
+        if (witness && regular.isPresent()) {
+            return Optional.of("this invitation replaces " + regular.get() + ", which is not a witness; first run on"
+                    + " another node: systole witness " + regular.get());
+        }
         boolean taken = state.node(name).isAwaited(); // who was cut off after that comes once more
         Verb verb = place.filter(p -> !taken || state.nodes().containsKey(p.old()))
                 .<Verb>map(p -> new Verb.ChangeNodes(new Replace(p.old(), name, addresses, false), USER, CLIENT))
-                .orElseGet(() -> new Verb.AddNode(name, addresses, USER, CLIENT));
+                .orElseGet(() -> new Verb.AddNode(name, addresses, witness, USER, CLIENT));
         return request(verb);
     }
 

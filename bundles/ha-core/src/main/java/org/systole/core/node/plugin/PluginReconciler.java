@@ -60,6 +60,7 @@ final class PluginReconciler {
     private final Jars jars;
     private final Proposals proposals;
     private final LongSupplier nanos;
+    private final boolean runsPlugins;
     private final LocalInventory inventory = new LocalInventory();
     private final SortedMap<String, Failure> failures = new TreeMap<>();
     private List<NodePlugins.Plugin> localSettings = List.of();
@@ -68,7 +69,14 @@ final class PluginReconciler {
 
     /** @param directory for the records of {@link JarActivator} */
     PluginReconciler(
-            NodeId self, NodePlugins launcher, Path directory, Jars jars, Proposals proposals, LongSupplier nanos) {
+            NodeId self,
+            NodePlugins launcher,
+            Path directory,
+            Jars jars,
+            Proposals proposals,
+            LongSupplier nanos,
+            boolean runsPlugins) {
+        this.runsPlugins = runsPlugins;
         this.activator = new JarActivator(launcher, directory);
         this.self = self;
         this.launcher = launcher;
@@ -97,7 +105,7 @@ final class PluginReconciler {
             takeTurn(ownTurn.get(), wanted, incarnation);
             return false;
         }
-        boolean attempted = catchUp(wanted);
+        boolean attempted = runsPlugins && catchUp(wanted);
         if (!attempted) {
             publish(wanted, incarnation);
         }
@@ -121,6 +129,9 @@ final class PluginReconciler {
     /** Empty if the log did not confirm the turn. */
     private Optional<PluginChange.Progress> execute(Rollout rollout, Optional<PluginJar> jar)
             throws InterruptedException {
+        if (!runsPlugins) {
+            return Optional.of(progress(rollout, PluginChange.Step.SUCCEEDED, ""));
+        }
         Optional<Path> file;
         try {
             file = fetch(jar);

@@ -66,13 +66,17 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     /** Used by the reconciler's thread. */
     private Instant prunedAt = Instant.EPOCH;
 
-    /** @param base the node's directory */
+    /**
+     * @param base the node's directory
+     * @param runsPlugins whether it activates the cluster's plug-ins
+     */
     public PluginService(
             Path base,
             NodePlugins launcher,
             Supplier<NodeSnapshot> now,
             Dispatch dispatch,
-            PluginCallStatistics statistics) {
+            PluginCallStatistics statistics,
+            boolean runsPlugins) {
         NodeId self = now.get().self();
         this.launcher = launcher;
         this.now = now;
@@ -94,7 +98,8 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
                 base.resolve("var/cluster-activations"),
                 transfer::fetch,
                 this::submit,
-                System::nanoTime);
+                System::nanoTime,
+                runsPlugins);
     }
 
     public void start() {

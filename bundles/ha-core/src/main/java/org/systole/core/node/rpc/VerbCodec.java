@@ -158,9 +158,11 @@ public final class VerbCodec {
 
         @Override
         public Element addNode(Verb.AddNode v) {
-            return Element.of("add-node", "node", v.node().value(), "reached-at", String.join(" ", v.addresses()))
+            Element added = Element.of(
+                            "add-node", "node", v.node().value(), "reached-at", String.join(" ", v.addresses()))
                     .with("user", v.user())
                     .with("client", v.client());
+            return v.witness() ? added.with("witness", "true") : added;
         }
 
         @Override
@@ -261,6 +263,7 @@ public final class VerbCodec {
             case "add-node" -> new Verb.AddNode(
                     node(e),
                     List.of(e.attribute("reached-at", "").split(" ")),
+                    e.attribute("witness").isPresent(),
                     e.attribute("user", ""),
                     e.attribute("client", ""));
             case "remove-node" -> new Verb.RemoveNode(node(e), e.attribute("user", ""), e.attribute("client", ""));

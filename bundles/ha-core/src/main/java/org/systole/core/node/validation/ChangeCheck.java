@@ -207,7 +207,7 @@ public final class ChangeCheck {
             return Map.of();
         }
         Element cib = cib(now);
-        Brain.Edited edited = new PolicyBrain().edit(cib, request);
+        Brain.Edited edited = new PolicyBrain().edit(cib, request, now.state().witnesses());
         boolean same = edited.code() != 0
                 || (secrets.all().isEmpty()
                         && edited.cib().childOrEmpty("configuration").equals(cib.childOrEmpty("configuration")));

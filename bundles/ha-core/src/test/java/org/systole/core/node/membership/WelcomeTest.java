@@ -107,12 +107,14 @@ class WelcomeTest {
 
     @Test
     void whoWasCutOffComesOnceMore() {
-        assertThat(welcome(Optional.of(PLACE)).add(C, List.of("10.0.0.3"))).isEmpty();
+        assertThat(welcome(Optional.of(PLACE)).add(C, List.of("10.0.0.3"), false))
+                .isEmpty();
         Verb.ChangeNodes first = (Verb.ChangeNodes) asked.get(0);
         assertThat(first.change()).isEqualTo(new Replace(B, C, List.of("10.0.0.3"), false));
         after(new Entry.ChangeNodes(first.change(), "root", "test", 100));
 
-        assertThat(welcome(Optional.of(PLACE)).add(C, List.of("10.0.0.4"))).isEmpty();
+        assertThat(welcome(Optional.of(PLACE)).add(C, List.of("10.0.0.4"), false))
+                .isEmpty();
         assertThat(asked.get(1)).isEqualTo(new Verb.AddNode(C, List.of("10.0.0.4"), "root", "systole join"));
         after(new Entry.AddNode(C, List.of("10.0.0.4"), false, "root", "test", 100));
         assertThat(state.nodes()).containsOnlyKeys(A, C);

@@ -52,7 +52,8 @@ class PluginReconcilerTest {
 
     @BeforeEach
     void startProcess() {
-        reconciler = new PluginReconciler(SELF, new FakeLauncher(), directory, this::fetch, this::submit, () -> nanos);
+        reconciler =
+                new PluginReconciler(SELF, new FakeLauncher(), directory, this::fetch, this::submit, () -> nanos, true);
     }
 
     private void dieDuringActivation(Map<String, PluginJar> installed, Optional<Rollout> rollout) {
@@ -187,6 +188,18 @@ class PluginReconcilerTest {
 
         assertThat(events).containsExactly("ACTIVATING", "ACTIVATING", "activate 2", "SUCCEEDED");
         assertThat(published).extracting(PluginFile::sha256).containsExactly(V2.sha256());
+    }
+
+    @Test
+    void aMinimalWitnessPassesItsTurnAndActivatesNothing() throws InterruptedException {
+        reconciler = new PluginReconciler(
+                SELF, new FakeLauncher(), directory, this::fetch, this::submit, () -> nanos, false);
+
+        reconcile(Map.of(), turnOf("n1", Optional.empty()));
+        reconcile(Map.of("demo", V2), Optional.empty());
+
+        assertThat(events).containsExactly("SUCCEEDED");
+        assertThat(published).isEmpty();
     }
 
     @Test

@@ -15,7 +15,8 @@ public final class LocalSubcommands {
                     LOCAL,
                     BASE,
                     NAME,
-                    Option.flag(' ', "witness", "vote, but never run a resource"))
+                    Option.flag(' ', "witness", "vote, but never run a resource"),
+                    Option.flag(' ', "minimal", "with --witness: load no plug-ins, console, JMX or metrics"))
             .withDetails(
                     """
     SIGTERM or Ctrl-C shuts the node down cleanly: its resources are stopped or moved first. SIGKILL counts as a
@@ -69,6 +70,9 @@ public final class LocalSubcommands {
                     NAME,
                     Option.flag(' ', "worker", "run resources without a vote; gets the cluster key by default"),
                     Option.flag(' ', "workers-key", "with --worker: get only the workers' key, not the cluster key"),
+                    Option.value(' ', "witness", "INSTANCE", "only vote, as the unit systole-witness@INSTANCE"),
+                    Option.value(
+                            ' ', "address", "ADDRESS", "the local address to use with ucast; one for each network"),
                     Option.flag(' ', "again", "the machine was a node before; move its ha.cf and Raft log to a backup"),
                     Option.value(
                             ' ',

@@ -62,9 +62,8 @@ public final class PluginViews {
             SortedMap<NodeId, List<PluginFile>> live = new TreeMap<>();
             reporting.forEach(node -> live.put(node, files.getOrDefault(node, List.of())));
             live.entrySet()
-                    .removeIf(own -> own.getValue().isEmpty()
-                            && plugins.current(name).isEmpty()
-                            && state.node(own.getKey()).witness());
+                    .removeIf(own ->
+                            own.getValue().isEmpty() && state.node(own.getKey()).witness());
             List<String> differences = VersionDifferences.of(name, plugins.current(name), live);
             if (plugins.current(name).isEmpty() && VersionDifferences.isOnlyShipped(live)) {
                 shippedDifferences.addAll(differences);
