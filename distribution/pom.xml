@@ -168,6 +168,11 @@
                 </data>
                 <data>
                   <type>file</type>
+                  <src>${project.build.directory}/made/systole-witness@.service</src>
+                  <dst>/lib/systemd/system/systole-witness@.service</dst>
+                </data>
+                <data>
+                  <type>file</type>
                   <src>${project.basedir}/src/package/default</src>
                   <dst>/etc/default/systole</dst>
                   <conffile>true</conffile>
@@ -252,6 +257,10 @@
                 <entry>
                   <name>/usr/lib/systemd/system/systole.service</name>
                   <file>${project.build.directory}/made/systole.service</file>
+                </entry>
+                <entry>
+                  <name>/usr/lib/systemd/system/systole-witness@.service</name>
+                  <file>${project.build.directory}/made/systole-witness@.service</file>
                 </entry>
                 <entry>
                   <name>/etc/default/systole</name>

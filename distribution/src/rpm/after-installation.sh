@@ -2,3 +2,7 @@
 getent group haclient > /dev/null || groupadd --system haclient
 systemd-tmpfiles --create systole.conf > /dev/null 2>&1 || :
 systemctl daemon-reload > /dev/null 2>&1 || :
+# A pair that has lost a node needs its witness, so the operator chooses the time.
+if systemctl --quiet is-active 'systole-witness@*.service' 2> /dev/null; then
+    echo "Running witnesses keep their version until you run: systemctl try-restart 'systole-witness@*'"
+fi

@@ -2,5 +2,7 @@
 if [ "$1" = 0 ]; then
     /usr/share/systole/bin/systole clients --remove || :
     systemctl --no-reload disable --now systole.service > /dev/null 2>&1 || :
+    systemctl --no-reload disable systole-witness@.service > /dev/null 2>&1 || :
+    systemctl stop 'systole-witness@*.service' > /dev/null 2>&1 || :
     systemctl kill --kill-who=main systole-resources.service > /dev/null 2>&1 || :
 fi

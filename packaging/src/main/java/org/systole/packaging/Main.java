@@ -78,9 +78,11 @@ public final class Main {
         write(
                 ours.resolve("doc/systole/copyright"),
                 PackageTexts.copyright(Files.readString(sources.resolve("NOTICE"))));
-        write(
-                system.resolveSibling("systole.service"),
-                PackageTexts.unit(Files.readString(sources.resolve("distribution/src/etc/systole.service"))));
+        for (String unit : List.of("systole.service", "systole-witness@.service")) {
+            write(
+                    system.resolveSibling(unit),
+                    PackageTexts.unit(Files.readString(sources.resolve("distribution/src/etc/" + unit))));
+        }
         write(
                 system.resolve("usr/lib/tmpfiles.d/systole.conf"),
                 Files.readString(sources.resolve("distribution/src/package/tmpfiles.conf")));

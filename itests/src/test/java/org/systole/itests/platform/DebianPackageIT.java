@@ -54,6 +54,7 @@ class DebianPackageIT {
                         line.startsWith("-rwxr-xr-x root/root") && line.endsWith("./usr/share/systole/bin/crm_mon"))
                 .anyMatch(line -> line.startsWith("-rw-r--r-- root/root")
                         && line.endsWith("./lib/systemd/system/systole.service"))
+                .anyMatch(line -> line.endsWith("./lib/systemd/system/systole-witness@.service"))
                 .anyMatch(line -> line.endsWith("./usr/bin/systole -> ../share/systole/bin/systole"))
                 .anyMatch(line -> line.endsWith("./usr/share/man/man8/systole.8.gz"));
     }
