@@ -35,9 +35,9 @@ public final class PrivateSystemd implements AutoCloseable {
                 find "$group" -depth -type d -exec rmdir {} +
             }
             trap finish EXIT
-            (echo 0 > "$group/cgroup.procs"; exec /lib/systemd/systemd --user --unit=basic.target --log-target=null) >&2 &
+            (echo 0 > "$group/cgroup.procs"; exec sh -ec "$4") >&2 &
             tries=0
-            until systemctl --user is-system-running > /dev/null 2>&1; do
+            until eval "$5" > /dev/null 2>&1; do
                 tries=$((tries + 1))
                 [ $tries -lt 1200 ] && kill -0 $! || exit 1
                 sleep 0.05
@@ -45,6 +45,26 @@ public final class PrivateSystemd implements AutoCloseable {
             echo ready
             read -r _ || true
             """;
+
+    private static final String USER_MANAGER = "exec /lib/systemd/systemd --user --unit=basic.target --log-target=null";
+
+    /** As in a container: process 1 of its own namespaces, which cannot change the kernel's settings or the clock. */
+    private static final String SYSTEM_MANAGER =
+            """
+            for target in sysinit multi-user shutdown; do printf '[Unit]\\n' > "$SYSTEMD_UNIT_PATH/$target.target"; done
+            exec unshare --mount --pid --cgroup --kill-child --mount-proc sh -ec '
+                mount --bind -o ro /proc/sys /proc/sys
+                [ ! -e /proc/sysrq-trigger ] || mount --bind /dev/null /proc/sysrq-trigger
+                umount /sys/fs/cgroup
+                mount -o remount,bind,ro /sys
+                mount -t cgroup2 cgroup2 /sys/fs/cgroup
+                unset XDG_RUNTIME_DIR HOME
+                container=other exec setpriv --bounding-set -sys_boot,-sys_time,-sys_module \\
+                    /lib/systemd/systemd --system --unit=multi-user.target --log-target=null'
+            """;
+
+    /** A command prefix that enters the namespaces of a system manager, from those in which it was started. */
+    public static final String ENTER_SYSTEM = "nsenter -m -p -t \"$(pgrep -xo systemd)\"";
 
     /** A power cut of the node kills the script above before it can remove its control group. */
     private static final String REMOVE_GROUP =
@@ -76,9 +96,23 @@ public final class PrivateSystemd implements AutoCloseable {
      * @param units the existing directory of its unit files and drop-ins, and of an optional {@code generators}
      */
     public static PrivateSystemd start(List<String> enter, String runtime, String units) throws IOException {
+        return start(enter, runtime, units, USER_MANAGER, "systemctl --user is-system-running");
+    }
+
+    /**
+     * Starts a system manager instead, for units with their own user or a sandbox. See {@link #ENTER_SYSTEM}.
+     *
+     * @param enter a command prefix that enters a machine of a test bed, which has its own processes and {@code /etc}
+     */
+    public static PrivateSystemd startSystem(List<String> enter, String units) throws IOException {
+        return start(enter, "/run", units, SYSTEM_MANAGER, ENTER_SYSTEM + " systemctl is-system-running");
+    }
+
+    private static PrivateSystemd start(List<String> enter, String runtime, String units, String manager, String ready)
+            throws IOException {
         List<String> command = new ArrayList<>(enter);
         String group = "systole-test-" + UUID.randomUUID();
-        command.addAll(List.of("sh", "-ec", SCRIPT, "sh", runtime, units, group));
+        command.addAll(List.of("sh", "-ec", SCRIPT, "sh", runtime, units, group, manager, ready));
         Process holder = new ProcessBuilder(command).redirectErrorStream(true).start();
         BufferedReader output = holder.inputReader(StandardCharsets.UTF_8);
         StringBuilder printed = new StringBuilder();
