@@ -52,6 +52,9 @@ class RemedyCommandsTest {
             Pattern.compile(START + "(.*?)(?=[,.:;](?:\\s|VALUE|$)|['\"`()<\\n]|  |$)");
     private static final Pattern ARGUMENT = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|\\S)+");
 
+    /** The client takes it out of every command line. */
+    private static final String CLIENT_OPTION = " --base /\\S+";
+
     /** Regular expressions, and constants of the protocols. */
     private static final Pattern NOT_FOR_USERS = Pattern.compile(
             "\\(\\?[:s]|systole \\.\\*|\\tsystole node\\t|^systole (fingerprint|seal 1|worker 1|\\w+s' )");
@@ -130,7 +133,7 @@ class RemedyCommandsTest {
         return (text.isCode() ? IN_CODE : IN_SENTENCE)
                 .matcher(text.content().replace(" 2>", " >"))
                 .results()
-                .map(command -> ARGUMENT.matcher(command.group(1))
+                .map(command -> ARGUMENT.matcher(command.group(1).replaceAll(CLIENT_OPTION, ""))
                         .results()
                         .map(MatchResult::group)
                         .map(argument -> argument.replaceAll("['\"\\[\\]]", ""))
