@@ -20,7 +20,7 @@ import org.systole.testbed.Programs;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class PostgresAutomaticFailoverIT {
     private static final String DATA = "/var/lib/postgresql/data";
-    private static final String AS_POSTGRES = "runuser -u postgres -- " + Databases.PROGRAMS + "/";
+    private static final String AS_POSTGRES = "runuser -u postgres -- " + PostgresIT.PROGRAMS + "/";
 
     private TestCluster cluster;
     private QuickstartSteps steps;
@@ -104,7 +104,7 @@ class PostgresAutomaticFailoverIT {
     %1$s constraint order promote pg-clone then start pg-ip symmetrical=false kind=Mandatory
     %1$s constraint order demote pg-clone then stop pg-ip symmetrical=false kind=Mandatory
     """
-                .formatted(program, Databases.PROGRAMS, DATA, cluster.example().address(1));
+                .formatted(program, PostgresIT.PROGRAMS, DATA, cluster.example().address(1));
     }
 
     private void createDatabases() {
@@ -162,7 +162,7 @@ class PostgresAutomaticFailoverIT {
                         .onClient(List.of(
                                 "timeout",
                                 "5",
-                                Databases.PROGRAMS + "/psql",
+                                PostgresIT.PROGRAMS + "/psql",
                                 "-At",
                                 "-U",
                                 "postgres",
