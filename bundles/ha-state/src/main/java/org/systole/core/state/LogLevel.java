@@ -197,6 +197,9 @@ public final class LogLevel {
     /** A successful start removes every earlier failure from the operation history, not only a monitor's. */
     public static final int RECOVERED_FAILURES = 6;
 
+    /** What a probe finds on the target of an interrupted live migration has failed. */
+    public static final int INCOMPLETE_MIGRATIONS = 6;
+
     /** A configuration change brings secrets, also for alerts, which are deleted once nothing needs them. */
     public static final int SECRETS_WITH_CHANGES = 6;
 
