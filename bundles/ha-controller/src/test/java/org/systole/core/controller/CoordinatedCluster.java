@@ -173,6 +173,12 @@ final class CoordinatedCluster {
         return settle();
     }
 
+    /** A probe on the node finds the service from now on, although no operation has started it. */
+    CoordinatedCluster appears(NodeId node, String service) {
+        running.add(service + " on " + node);
+        return this;
+    }
+
     /** The node joins while these services run on it. Nothing is decided yet. */
     CoordinatedCluster joins(NodeId node, String... services) {
         List.of(services).forEach(service -> running.add(service + " on " + node));

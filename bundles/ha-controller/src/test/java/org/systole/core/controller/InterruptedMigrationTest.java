@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Entry;
@@ -139,6 +141,39 @@ class InterruptedMigrationTest {
                 .as("%s", cluster.operations)
                 .isEqualTo(change.nodes());
         assertNoMigrationIsLeft(cluster);
+    }
+
+    /** libvirt lists a paused guest on the target throughout the transfer, and its agent reports that as running. */
+    @ParameterizedTest
+    @EnumSource(Kind.class)
+    void whatALostSourceHasPartlySentIsRestarted(Kind kind) {
+        CoordinatedCluster cluster = new CoordinatedCluster(CoordinatedCluster.options() + "<resources>"
+                        + CoordinatedCluster.DEVICE + kind.xml + "</resources>" + scores(10, 90, 50))
+                .settle();
+        String instance = cluster.running().get(0).split(" on ", -1)[0];
+        cluster.delayed.add("migrate_to");
+        cluster.replace(scores(10, 50, 90));
+        cluster.appears(new NodeId("node3"), instance).operations.clear();
+
+        cluster.cutOff(NODE2).confirmFencings().runFor(3);
+
+        assertThat(cluster.operations)
+                .containsSubsequence("reboot node2", "stop " + instance + " on node3", "start " + instance + " on node3");
+        assertNoMigrationIsLeft(cluster);
+    }
+
+    @Test
+    void aCompleteTransferIsKeptAlthoughACleanupHasErasedTheTargetsRecord() {
+        CoordinatedCluster cluster = new CoordinatedCluster(CoordinatedCluster.options() + "<resources>"
+                        + CoordinatedCluster.DEVICE + Kind.GROUP.xml + "</resources>" + scores(90, 50, 10))
+                .settle();
+        cluster.delayed.add("migrate_to");
+        cluster.replace(scores(50, 90, 10));
+        cleanUp(cluster);
+        cluster.settle().delayed.clear();
+
+        assertThat(cluster.runFor(3).running()).containsExactly("vm on node2");
+        assertThat(cluster.operations).doesNotContain("stop vm on node2");
     }
 
     static IntStream seeds() {

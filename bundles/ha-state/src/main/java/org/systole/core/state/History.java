@@ -117,7 +117,7 @@ final class History {
     }
 
     private void settleIntent(Entry.Result result, ResourceRecord record, Intent intent) {
-        OperationRecord line = line(result, intent, ended(result), result.rc());
+        OperationRecord line = StrayDelivery.judged(record, line(result, intent, ended(result), result.rc()));
         boolean failed = failed(intent, line);
         if (intent.isProbe() && newResources.contains(result.resource()) && !record.runs()) {
             if (failed) {

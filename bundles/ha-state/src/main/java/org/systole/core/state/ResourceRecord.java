@@ -17,7 +17,7 @@ import org.systole.cib.view.Definition;
  *
  * @param agent {@code class:provider:type} or {@code class:type} it was operated with
  * @param known what the settled operations say
- * @param last the newest settled intent
+ * @param last the newest settled intent; in a {@link Known#STRAY} record, the {@code migrate_to} that did not succeed
  * @param pending an intent whose outcome is not known; while there is one, the resource is possibly active
  * @param history lines by their id in the operation history, such as {@code web_last_0}
  * @param definition what it was started with, or found with, and is watched and stopped with; empty while it does not
@@ -110,12 +110,22 @@ public record ResourceRecord(
         return forgotten(Known.STRAY);
     }
 
+    /** The same stray record, after this {@code migrate_to} to its node has ended without success. */
+    ResourceRecord afterIncompleteTransfer(IntentId transfer) {
+        return new ResourceRecord(agent, known, transfer, pending, history, definition, lockedSince, claim);
+    }
+
+    boolean hasIncompleteTransfer() {
+        return known == Known.STRAY && !last.equals(IntentId.NONE);
+    }
+
     private ResourceRecord forgotten(Known now) {
         // A reload that was cut off may not have been taken up: with what it was started with it is done again.
         Optional<Definition> with = pending.filter(p -> !p.intent().isReload())
                 .flatMap(Pending::definition)
                 .or(() -> definition);
-        return new ResourceRecord(agent, now, IntentId.NONE, Optional.empty(), new TreeMap<>(), with, 0, claim);
+        IntentId transfer = hasIncompleteTransfer() ? last : IntentId.NONE;
+        return new ResourceRecord(agent, now, transfer, Optional.empty(), new TreeMap<>(), with, 0, claim);
     }
 
     /** Whether it can be taken for certain that the resource is not active on a node that is online. */

@@ -45,12 +45,38 @@ final class StrayDelivery {
             boolean over = !sending.equals(sending(after.node(sender.node()), resource));
             if (sending.isPresent() && over) {
                 NodeId target = new NodeId(sending.get().intent().peer());
-                next = isAwaited(next, sender.node(), target, resource)
-                        ? next
-                        : stray(next, target, resource, sending.get().definition(), at);
+                if (!isAwaited(next, sender.node(), target, resource)) {
+                    next = stray(next, target, resource, sending.get().definition(), at);
+                    next = markedIfIncomplete(next, sender.node(), sending.get());
+                }
             }
         }
         return next;
+    }
+
+    /** Marks the target's record if the transfer did not succeed. */
+    private static ClusterState markedIfIncomplete(ClusterState state, NodeId sender, ResourceRecord.Pending transfer) {
+        ResourceId resource = transfer.intent().resource();
+        ResourceRecord here = state.node(sender).resources().get(resource);
+        if (state.level() < LogLevel.INCOMPLETE_MIGRATIONS || (here != null && here.known() == Known.SENT)) {
+            return state;
+        }
+        NodeRecord target = state.node(new NodeId(transfer.intent().peer()));
+        return state.withNode(
+                target.with(resource, target.resources().get(resource).afterIncompleteTransfer(transfer.id())));
+    }
+
+    /**
+     * The result of an operation, or a failure if it is a probe that finds what an incomplete transfer has left. An
+     * agent reports a paused guest that still waits for the rest of its memory as running.
+     */
+    static OperationRecord judged(ResourceRecord record, OperationRecord result) {
+        boolean found = result.operation().equals("monitor")
+                && result.status() == OperationRecord.Ended.DONE
+                && result.meaning() == 0;
+        return found && record.hasIncompleteTransfer()
+                ? result.inVain("a live migration to this node was interrupted, so the resource may be incomplete")
+                : result;
     }
 
     private static Optional<ResourceRecord.Pending> sending(NodeRecord node, ResourceId resource) {
