@@ -9,7 +9,7 @@ from contextlib import ExitStack, closing, contextmanager
 from pathlib import Path
 
 import witness
-from machine import IMAGE, NETWORKS, Machine, host
+from machine import DEBIAN_12, NETWORKS, Machine, System, host
 
 HERE = Path(__file__).parent
 
@@ -22,12 +22,14 @@ def cluster(
     has_witness: bool = False,
     package: str = os.environ["PACKAGE"],
     logs: str = "",
+    system: System = DEBIAN_12,
+    offline_script: str = "",
 ) -> Iterator[list[Machine]]:
     """Uses guest/NAME.xml if it exists, and leaves logs in target/NAME or target/LOGS.
 
     The clients come last, and run no node.
     The shared disks are vdb (ext4) and vdc (SBD), and vde is a machine's own. The given package is installed,
-    and /root/update.deb is the package under test.
+    and /root/update.deb is the package under test. The offline script then runs in a chroot of the image.
     """
     directory = HERE / "target" / (logs or name)
     shutil.rmtree(directory, ignore_errors=True)
@@ -37,15 +39,17 @@ def cluster(
     with ExitStack() as cleanup:
         root = directory / "root.img"
         cleanup.callback(root.unlink, missing_ok=True)
-        host("unshare", "--mount", "--net", "--pid", "--fork", HERE / "install-package", IMAGE / "root.img", package,
-             root)
+        host("unshare", "--mount", "--net", "--pid", "--fork", HERE / "install-package", system.directory / "root.img",
+             package, root, offline_script)
         for network in NETWORKS:
             bridge = f"br{network}"
             host("ip", "link", "add", bridge, "address", f"52:54:00:00:0{network}:01", "up", "type", "bridge",
                  "mcast_snooping", "0")
             cleanup.callback(host, "ip", "link", "delete", bridge)
             host("ip", "address", "add", f"10.0.{network}.1/24", "dev", bridge)
-        machines = [cleanup.enter_context(closing(Machine(n + 1, root, disks))) for n in range(size + clients)]
+        machines = [
+            cleanup.enter_context(closing(Machine(n + 1, root, disks, system))) for n in range(size + clients)
+        ]
         names = [machine.name for machine in machines[:size]] + ([witness.NAME] if has_witness else [])
         key = os.urandom(20).hex()
 

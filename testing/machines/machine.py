@@ -5,18 +5,31 @@ import subprocess
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
 from pathlib import Path
 
 IMAGE = Path(os.environ["IMAGE"])
 NETWORKS = (5, 6)
 KERNEL_ARGUMENTS = (
-    "console=ttyS0 quiet net.ifnames=0 mitigations=off norandmaps nokaslr init_on_alloc=0 lsm=capability"
-    " tsc=reliable no_timer_check audit=0 cryptomgr.notests highres=off"
+    "console=ttyS0 quiet net.ifnames=0 mitigations=off norandmaps nokaslr init_on_alloc=0"
+    " tsc=reliable no_timer_check cryptomgr.notests highres=off"
 )
 SSH_OPTIONS = (
     "IdentitiesOnly=yes BatchMode=yes StrictHostKeyChecking=no UserKnownHostsFile=/dev/null ConnectTimeout=30"
     " ServerAliveInterval=5 ServerAliveCountMax=12 ControlMaster=auto ControlPersist=yes"
 )
+
+
+@dataclass(frozen=True)
+class System:
+    """An operating system: the directory of its image, and the kernel's arguments for its security modules."""
+
+    directory: Path
+    security: str
+
+
+DEBIAN_12 = System(IMAGE, "lsm=capability audit=0")
+DEBIAN_13_SELINUX = System(Path(os.environ["SELINUX_IMAGE"]), "lsm=capability,selinux audit=1")
 
 
 def host(*command: str | Path) -> None:
@@ -36,9 +49,10 @@ def wait_until(description: str, condition: Callable[[], object], seconds: int =
 
 
 class Machine:
-    def __init__(self, number: int, image: Path, shared_disks: list[Path]) -> None:
+    def __init__(self, number: int, image: Path, shared_disks: list[Path], system: System) -> None:
         """The machine's files are created beside the image, which it only reads."""
         self.number = number
+        self.system = system
         self.name = f"node{number}"
         self.directory = directory = image.parent
         self.shared_disks = shared_disks
@@ -60,8 +74,9 @@ class Machine:
             f" -chardev file,id=console,path={self.name}-console.log,append=on -serial chardev:console"
             f" -drive file={self.disk.name},if=none,id=root,cache=unsafe -device virtio-blk-pci,drive=root"
         ).split()
-        command += ["-kernel", str(IMAGE / "vmlinux"), "-initrd", str(IMAGE / "initrd.img")]
-        command += ["-append", f"{KERNEL_ARGUMENTS} systemd.hostname={self.name}"]
+        command += ["-kernel", str(self.system.directory / "vmlinux")]
+        command += ["-initrd", str(self.system.directory / "initrd.img")]
+        command += ["-append", f"{KERNEL_ARGUMENTS} {self.system.security} systemd.hostname={self.name}"]
         for disk in [*self.shared_disks, self.own_disk]:
             command += ["-drive", f"file={disk.name},format=raw,if=none,id={disk.stem},file.locking=off"]
             command += ["-device", f"virtio-blk-pci,drive={disk.stem},share-rw=on"]
@@ -90,7 +105,7 @@ class Machine:
         host("ip", "link", "set", f"tap5-{self.number}", *(["master", "br5"] if connected else ["nomaster"]))
 
     def attempt(self, script: str, text: str = "") -> subprocess.CompletedProcess[str]:
-        command = ["ssh", "-F", "/dev/null", "-q", "-i", str(IMAGE / "id")]
+        command = ["ssh", "-F", "/dev/null", "-q", "-i", str(self.system.directory / "id")]
         command += [f"-o{option}" for option in SSH_OPTIONS.split()]
         # One connection for each boot: under emulation, a key exchange costs more than most commands.
         command += [f"-oControlPath={self.name}-{self.boots}.ssh"]
