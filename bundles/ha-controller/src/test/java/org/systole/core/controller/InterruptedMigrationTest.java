@@ -158,7 +158,8 @@ class InterruptedMigrationTest {
         cluster.cutOff(NODE2).confirmFencings().runFor(3);
 
         assertThat(cluster.operations)
-                .containsSubsequence("reboot node2", "stop " + instance + " on node3", "start " + instance + " on node3");
+                .containsSubsequence(
+                        "reboot node2", "stop " + instance + " on node3", "start " + instance + " on node3");
         assertNoMigrationIsLeft(cluster);
     }
 
