@@ -140,7 +140,7 @@ public final class BackupCollector {
                     for (Path found :
                             find(base.resolve(settings.getProperty(name).strip()), 0, ".*")) {
                         String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(found));
-                        add(found, mode.replaceFirst("...$", "---"));
+                        add(found, name.endsWith(".key") ? mode.replaceFirst("...$", "---") : mode);
                     }
                 }
             }
