@@ -85,7 +85,7 @@ class VirtualMachinesPageIT {
         cluster.onEachNode(this::startLibvirt);
 
         cluster.require("node1", "systole standby node2; systole standby node3");
-        cluster.require("node1", PAGE.commands().get(1).replace("timeout=300s", "timeout=45s"));
+        cluster.require("node1", PAGE.commands().get(1).replace("timeout=300s", "timeout=40s op stop timeout=45s"));
         cluster.require("node1", "systole online node2 --wait; systole online node3 --wait");
         firstBoot = awaitBootOtherThan("none");
         assertThat(states.latest()).isEqualTo(Map.of("node1", RunStates.RUNNING));
@@ -128,7 +128,8 @@ class VirtualMachinesPageIT {
 
         cluster.cutPower("node1");
 
-        assertRecoveredWithout("node1", target);
+        assertRecovered(target);
+        assertThat(cluster.fencings()).containsOnly("node1");
         assertThat(cluster.require(target, "cibadmin -Q -o status"))
                 .as("the incomplete guest never counted as started, so no recurring monitor had to find it missing")
                 .doesNotContain("fail-count-vm1");
@@ -141,7 +142,16 @@ class VirtualMachinesPageIT {
         cluster.cutPower(target);
 
         assertThat(awaitBootOtherThan("none")).as("the source goes on").isEqualTo(firstBoot);
-        assertRecoveredWithout(target, "node1");
+        assertRecovered("node1");
+        assertThat(cluster.fencings()).containsOnly(target);
+    }
+
+    @Test
+    void aTransferThatTimesOutEndsWithItsAgent() throws IOException {
+        beginSlowMigration();
+
+        assertRecovered("node1");
+        assertThat(cluster.fencings()).isEmpty();
     }
 
     /** Also shows that no lock on the disk would hide a fault of the cluster. */
@@ -164,12 +174,11 @@ class VirtualMachinesPageIT {
         return now.containsKey("node2") ? "node2" : "node3";
     }
 
-    private void assertRecoveredWithout(String lost, String survivor) throws IOException {
+    private void assertRecovered(String survivor) throws IOException {
         String boot = awaitBootOtherThan(firstBoot);
         try (GuestConnection connection = new GuestConnection(cluster.bed(), guestAddress())) {
             assertThat(connection.requestBootId()).isEqualTo(boot);
         }
-        assertThat(cluster.fencings()).containsOnly(lost);
         cluster.require(survivor, "systole wait");
         assertRanOnce();
         assertThat(cluster.require(survivor, "crm_resource -r vm1 -W"))

@@ -6,7 +6,7 @@
 export PATH=/bin
 mount -t proc proc /proc
 mount -t devtmpfs dev /dev
-xargs -n 1 insmod < /modules/order
+while read -r module; do insmod "$module"; done < /modules/order
 
 for button in /dev/input/event*; do
     (dd if="$button" of=/dev/null bs=24 count=1 && poweroff -f) &
