@@ -429,6 +429,12 @@ public final class ClusterNode implements AutoCloseable {
                             settings.self(),
                             e.getMessage());
                 }
+            } catch (RuntimeException e) {
+                if (closed) {
+                    return;
+                }
+                // The channel may be half connected, so a retry is not safe. This ends the process.
+                throw new InternalError(settings.self() + " cannot join the cluster: " + e, e);
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(pauseMillis(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun)));

@@ -8,8 +8,11 @@ import org.junit.jupiter.api.Test;
 
 class EssentialThreadTest {
     private static List<Throwable> uncaughtBy(Runnable task) throws InterruptedException {
+        return uncaughtIn(EssentialThread.factory("worker").newThread(task));
+    }
+
+    private static List<Throwable> uncaughtIn(Thread thread) throws InterruptedException {
         List<Throwable> uncaught = new CopyOnWriteArrayList<>();
-        Thread thread = EssentialThread.factory("worker").newThread(task);
         thread.setUncaughtExceptionHandler((failed, failure) -> uncaught.add(failure));
         thread.start();
         thread.join();
@@ -27,6 +30,17 @@ class EssentialThreadTest {
                 .isInstanceOf(InternalError.class)
                 .hasMessageContaining("thread worker has died")
                 .hasCauseInstanceOf(OutOfMemoryError.class);
+    }
+
+    @Test
+    void anExceptionIsFatalIfNothingReplacesTheThread() throws InterruptedException {
+        Runnable task = () -> {
+            throw new IllegalStateException("broken");
+        };
+
+        assertThat(uncaughtIn(new EssentialThread(task, "receiver")))
+                .singleElement()
+                .isInstanceOf(InternalError.class);
     }
 
     @Test

@@ -86,7 +86,8 @@ public final class OperationRunner implements AutoCloseable {
         this.room = new Room(processors, ticker);
         AtomicInteger number = new AtomicInteger();
         this.workers = Executors.newCachedThreadPool(
-                task -> new EssentialThread(task, "systole-agent-" + number.incrementAndGet()));
+                task -> EssentialThread.factory("systole-agent-" + number.incrementAndGet())
+                        .newThread(task));
     }
 
     /** Sets the guard of all later calls. */

@@ -56,7 +56,7 @@ final class DeviceCalls implements AutoCloseable {
     }
 
     static Thread daemon(Runnable task, String name) {
-        return new EssentialThread(task, name);
+        return EssentialThread.factory(name).newThread(task);
     }
 
     private interface Action {
