@@ -128,7 +128,8 @@ class JolokiaTest {
                 .body()) {
             accounts.remove("vic");
             loseNode2();
-            assertThat(lines.filter(line -> line.startsWith("data:")).findFirst()).isEmpty();
+            assertThat(lines.filter(line -> line.startsWith("data:")).findFirst())
+                    .isEmpty();
         }
     }
 

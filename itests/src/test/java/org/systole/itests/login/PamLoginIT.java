@@ -59,7 +59,9 @@ class PamLoginIT {
                     this::aRemovedMembershipEndsOpenSessions,
                     this::removalEndsOpenSessions);
             // Checked last, because the log file reports a repeated message only after a minute.
-            assertThat(log()).containsOnlyOnce("pam:newcomer logged in to the metrics").doesNotContain("horse");
+            assertThat(log())
+                    .containsOnlyOnce("pam:newcomer logged in to the metrics")
+                    .doesNotContain("horse");
         }
     }
 

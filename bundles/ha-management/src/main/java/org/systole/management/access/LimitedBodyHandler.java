@@ -62,7 +62,8 @@ record LimitedBodyHandler(HttpHandler next, Logins logins, Semaphore running) im
                         > MAX_VALUES) {
             refuse(exchange);
         } else {
-            exchange.setStreams(new ByteArrayInputStream(body), new GuardedResponse(exchange, logins, CallingUser.name()));
+            exchange.setStreams(
+                    new ByteArrayInputStream(body), new GuardedResponse(exchange, logins, CallingUser.name()));
             next.handle(exchange);
         }
     }

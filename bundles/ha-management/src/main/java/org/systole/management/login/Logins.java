@@ -219,7 +219,10 @@ public final class Logins {
     /** As {@link #account}, but empty for an external user whose role would have to be confirmed first. */
     public Optional<Account> accountWithoutWaiting(String user) {
         return ExternalUsers.isIdentity(user)
-                ? providers.current().flatMap(users -> users.roleWithoutWaiting(user)).map(role -> accounts.external(user, role))
+                ? providers
+                        .current()
+                        .flatMap(users -> users.roleWithoutWaiting(user))
+                        .map(role -> accounts.external(user, role))
                 : account(user);
     }
 

@@ -24,10 +24,7 @@ import org.systole.api.process.CommandRunner;
  * Runs {@code check_account.py} for each check. PAM modules and group lookups can hang or crash, so they stay out of
  * the node's process. New settings replace the service, which ends all its sessions.
  */
-@Component(
-        service = LoginProvider.class,
-        configurationPid = PamSettings.PID,
-        property = LoginProvider.SOURCE + "=pam")
+@Component(service = LoginProvider.class, configurationPid = PamSettings.PID, property = LoginProvider.SOURCE + "=pam")
 public final class PamLoginProvider implements LoginProvider {
     private static final Logger log = LoggerFactory.getLogger(PamLoginProvider.class);
 
@@ -84,7 +81,10 @@ public final class PamLoginProvider implements LoginProvider {
     }
 
     private Optional<Path> python() {
-        return INTERPRETERS.stream().map(root::resolve).filter(Files::isExecutable).findFirst();
+        return INTERPRETERS.stream()
+                .map(root::resolve)
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     private Command command() {

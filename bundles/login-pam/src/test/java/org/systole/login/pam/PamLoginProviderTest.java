@@ -24,7 +24,8 @@ import org.systole.api.process.CommandRunner;
 
 /** The child's replies are simulated here; {@code PamLoginIT} uses real PAM. */
 class PamLoginProviderTest {
-    private static final Map<String, String> SETTINGS = Map.of("viewers", "staff, night shift", "operators", "night shift", "service.pid", "x");
+    private static final Map<String, String> SETTINGS =
+            Map.of("viewers", "staff, night shift", "operators", "night shift", "service.pid", "x");
     private static final Request ANA = new Request("Ana", "192.0.2.1", Duration.ofSeconds(10));
 
     @TempDir
@@ -50,9 +51,10 @@ class PamLoginProviderTest {
 
     @Test
     void isOffWithoutGroupsOrWithInvalidSettings() {
-        assertThat(new PamLoginProvider(Map.of("viewers", "staff", "operator", "x"), root, CommandRunner.local()).isEnabled()).isFalse();
-        assertThat(new PamLoginProvider(Map.of("viewers", " , "), root, CommandRunner.local())
+        assertThat(new PamLoginProvider(Map.of("viewers", "staff", "operator", "x"), root, CommandRunner.local())
                         .isEnabled())
+                .isFalse();
+        assertThat(new PamLoginProvider(Map.of("viewers", " , "), root, CommandRunner.local()).isEnabled())
                 .isFalse();
     }
 
