@@ -104,7 +104,7 @@ class PamLoginIT {
     private void isOffUntilItIsSetUp() {
         assertThat(http(NODE, "vic", PASSWORD, VERSION)).endsWith(" 401");
         eventually(() -> assertThat(status()).contains("2/2").doesNotContainIgnoringCase("pam"));
-        String section = Page.of("how-to/access.md").text().split("## Directory users")[1];
+        String section = Page.of("how-to/access.md").text().split("## Directory users", 2)[1];
         List<String> steps = new Page("access", section.replaceAll("(?m)^   ", "")).commands();
 
         cluster.require(NODE, "cd /var/tmp; " + steps.get(1));

@@ -43,7 +43,8 @@ class ExternalLoginsTest {
 
     /** Ignores the case of names, as LDAP does. */
     private static final class Directory implements LoginProvider {
-        final Map<String, Role> roles = new ConcurrentHashMap<>(Map.of("ana", Role.OPERATOR));
+        final Map<String, LoginProvider.Role> roles =
+                new ConcurrentHashMap<>(Map.of("ana", LoginProvider.Role.OPERATOR));
         final List<String> calls = new CopyOnWriteArrayList<>();
         volatile CountDownLatch responding = new CountDownLatch(0);
         volatile boolean enabled = true;
