@@ -63,6 +63,9 @@ public final class PrivatePodman implements AutoCloseable {
 
     private static final String SUPERVISE =
             """
+            # One at a time: the agent would see another test's containers in the process table.
+            exec 9> /run/systole-test-podman.lock
+            flock 9
             mount -t cgroup2 cgroup2 /sys/fs/cgroup
             group=/sys/fs/cgroup$(sed -n 's/^0:://p' /proc/self/cgroup)/$2
             mkdir "$group"
