@@ -167,8 +167,11 @@ class WitnessPageIT {
     }
 
     private void instancesAreIsolated() {
-        String pids = "shop=$(systemctl show -P MainPID systole-witness@shop)\n"
-                + "mail=$(systemctl show -P MainPID systole-witness@mail)\n";
+        String pids =
+                """
+                shop=$(systemctl show -P MainPID systole-witness@shop)
+                mail=$(systemctl show -P MainPID systole-witness@mail)
+                """;
         assertThat(require(pids + "stat -c %u /proc/$shop /proc/$mail").lines())
                 .hasSize(2)
                 .doesNotHaveDuplicates()
