@@ -165,7 +165,7 @@ final class AvailabilitySimulation {
                     && site.onFail().equals("restart")
                     && !site.has(Site.Feature.THRESHOLD);
             case SHUTDOWN_WITH_UNMANAGED_GROUP -> active && nodes > 1 && site.supply() != Options.Supply.WATCHDOG;
-            case EXECUTOR_CRASH -> nodes > 2 && site.supply() != Options.Supply.WATCHDOG;
+            case EXECUTOR_CRASH -> nodes > 2 && site.supply() != Options.Supply.WATCHDOG && !site.isWitness(node);
             case JOIN -> devices && nodes < simulation.machines().size();
             case REMOVE -> devices && nodes > 1 && !site.has(Site.Feature.WITNESS) && !site.needsDelayOf(node);
         };
