@@ -145,6 +145,10 @@ final class AvailabilitySimulation {
 
     /** Leaves out the exceptions that docs/reference/failure-model.md lists. */
     private boolean isPossible(Incident incident, NodeId node) {
+        boolean test = incident == Incident.TEST_FENCING || incident == Incident.TEST_FENCING_IN_MAINTENANCE;
+        if (test && site.isWitness(node)) {
+            return false; // the cluster refuses to fence it
+        }
         int nodes = simulation.names().size();
         boolean active = check.active().equals(Optional.of(node));
         boolean fenceable = nodes > 1 && fencingsForAgents < FENCINGS_FOR_AGENTS;
