@@ -51,7 +51,8 @@ public final class PrivateSystemd implements AutoCloseable {
     /** As in a container: process 1 of its own namespaces, which cannot change the kernel's settings or the clock. */
     private static final String SYSTEM_MANAGER =
             """
-            for target in sysinit multi-user shutdown; do printf '[Unit]\\n' > "$SYSTEMD_UNIT_PATH/$target.target"; done
+            units=${SYSTEMD_UNIT_PATH%%:*}
+            for target in sysinit multi-user shutdown; do printf '[Unit]\\n' > "$units/$target.target"; done
             exec unshare --mount --pid --cgroup --kill-child --mount-proc sh -ec '
                 mount --bind -o ro /proc/sys /proc/sys
                 [ ! -e /proc/sysrq-trigger ] || mount --bind /dev/null /proc/sysrq-trigger
