@@ -93,8 +93,12 @@ class DualStackIT {
         ClusterSpec spec = ClusterSpec.empty(3)
                 .withFile(
                         "management.conf",
-                        "metrics.address=0.0.0.0\njmx.address=0.0.0.0\nconsole.address=0.0.0.0\n"
-                                + "jolokia.address=::\n")
+                        """
+                        metrics.address=0.0.0.0
+                        jmx.address=0.0.0.0
+                        console.address=0.0.0.0
+                        jolokia.address=::
+                        """)
                 .prepare((bed, node) -> {
                     if (!node.equals("node3")) {
                         enableIpv6(bed, node);
