@@ -50,7 +50,11 @@ final class BootCheck {
         Deque<List<String>> chains = new ArrayDeque<>(List.of(List.of(unit)));
         while (!chains.isEmpty()) {
             List<String> chain = chains.remove();
-            Map<String, String> shown = show(chain.get(chain.size() - 1), String.join(",", STARTED_BY));
+            Map<String, String> shown = show(chain.get(chain.size() - 1), "LoadState," + String.join(",", STARTED_BY));
+            // systemd lists the dependencies of a unit that it cannot start, such as a masked one.
+            if (!shown.getOrDefault("LoadState", "").equals("loaded")) {
+                continue;
+            }
             for (String property : STARTED_BY) {
                 for (String starter : UnitState.names(shown.getOrDefault(property, ""))) {
                     List<String> longer = new ArrayList<>(chain);

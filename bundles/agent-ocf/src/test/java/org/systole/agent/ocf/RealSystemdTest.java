@@ -280,6 +280,24 @@ class RealSystemdTest {
         assertThat(result.reason()).contains(reason);
     }
 
+    /** Debian's postgresql.service has such links to its instances. */
+    @Test
+    void aMaskedUnitStartsNothingAtBoot() throws Exception {
+        unit("boot.target", "Wants=all.service");
+        Files.createSymbolicLink(units.resolve("default.target"), Path.of("boot.target"));
+        Files.createSymbolicLink(units.resolve("all.service"), Path.of("/dev/null"));
+        unit("db.service", daemon("db"));
+        Path wants = Files.createDirectory(units.resolve("all.service.wants"));
+        Files.createSymbolicLink(wants.resolve("db.service"), Path.of("../db.service"));
+        systemctl("daemon-reload");
+        systemctl("start", "default.target");
+        assertThat(systemctl("is-active", "db.service")).isEqualTo("inactive");
+
+        Result result = agent("systemd:db").validate();
+
+        assertThat(result.status()).as(result.reason()).isEqualTo(Status.OK);
+    }
+
     @Test
     void mountsAndUnmounts() throws Exception {
         unit("run-my\\x2ddata.mount", "[Mount]", "What=tmpfs", "Where=/run/my-data", "Type=tmpfs");
