@@ -21,6 +21,7 @@ final class ContainerProcesses {
     private static final Pattern CGROUP = Pattern.compile("/libpod-(?:payload-)?([0-9a-f]{64})");
     private static final Pattern MOUNT =
             Pattern.compile("/([0-9a-f]{64})/userdata/\\.containerenv\\S* /run/\\.containerenv ");
+    private static final int SHORT_ID = 12;
 
     private final ProcessTable table;
     private final long self = ProcessHandle.current().pid();
@@ -128,10 +129,25 @@ final class ContainerProcesses {
     /** A start that timed out may be blocked in the kernel and continue later. A cleanup applies a restart policy. */
     private boolean startsContainer(long pid) {
         List<String> words = table.commandLine(pid);
-        return ((words.contains("run") && words.contains("--name=" + name) && unrelatedIds.isEmpty())
-                        || ((words.contains("start") || words.contains("cleanup"))
-                                && words.stream().anyMatch(ids::contains)))
-                && isPeer(pid);
+        boolean byName =
+                (words.contains("run") && words.contains("--name=" + name)) || (isStart(words) && words.contains(name));
+        boolean byId =
+                (isStart(words) || words.contains("cleanup")) && words.stream().anyMatch(this::isId);
+        return ((byName && unrelatedIds.isEmpty()) || byId) && isPeer(pid);
+    }
+
+    /** An operator's {@code podman restart} starts the container again even if the agent has stopped it meanwhile. */
+    private static boolean isStart(List<String> words) {
+        return words.stream()
+                .skip(1)
+                .dropWhile(word -> word.equals("container") || word.startsWith("-"))
+                .limit(1)
+                .anyMatch(List.of("start", "restart")::contains);
+    }
+
+    /** Whether it is the container's ID, possibly shortened as by {@code podman ps}. */
+    private boolean isId(String word) {
+        return word.length() >= SHORT_ID && ids.stream().anyMatch(id -> id.startsWith(word));
     }
 
     /** Other users, and containers that run podman themselves, have container names of their own. */

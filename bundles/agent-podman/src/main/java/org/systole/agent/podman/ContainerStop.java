@@ -78,12 +78,17 @@ final class ContainerStop {
      * everything is killed together, because conmon applies a restart policy.
      */
     private boolean killAll() throws InterruptedException {
-        ContainerProcesses.Snapshot first = container.processes();
-        first.inside().forEach(container.table()::kill);
-        deadline.earlierBy(deadline.left().dividedBy(2)).within(CONMON_GRACE).await(POLL, () -> areGone(first.all()));
+        deadline.earlierBy(deadline.left().dividedBy(2)).within(CONMON_GRACE).await(POLL, this::killInside);
         // One pass over the process table can miss a process that forks and exits meanwhile, so there are two.
         return deadline.await(
                 POLL, () -> killRemaining() && container.processes().all().isEmpty());
+    }
+
+    /** Spares conmon, without which podman cannot reuse the container. Returns whether conmon has exited too. */
+    private boolean killInside() {
+        ContainerProcesses.Snapshot now = container.processes();
+        now.inside().forEach(container.table()::kill);
+        return now.all().isEmpty();
     }
 
     /** Returns whether nothing was left to kill. */

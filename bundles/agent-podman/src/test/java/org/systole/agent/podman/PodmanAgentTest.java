@@ -316,6 +316,45 @@ class PodmanAgentTest implements ResourceAgentContract {
         assertThat(inspect(".Id")).isEqualTo(id);
     }
 
+    /** Begins {@code podman restart}, and returns its process ID while it waits for the container to exit. */
+    private String beginRestart() throws InterruptedException {
+        String pid = podman.require("podman restart -t 600 " + name + " < /dev/null > /dev/null 2>&1 & echo $!");
+        await().atMost(SOON).until(() -> inspect(".State.Status").equals("stopping"));
+        return pid;
+    }
+
+    /** The suspended command stands for one that is slower than the agent. */
+    @Test
+    void anOperatorsRestartDoesNotOutlastTheStop() throws Exception {
+        AgentCalls web = calls.with("reuse", "true").with("force_kill", "true").with("run_opts", "--stop-signal=TERM");
+        assertResult(web.start(), Status.OK);
+        String restart = beginRestart();
+        podman.require("kill -STOP " + restart);
+
+        assertResult(web.stop(), Status.OK);
+
+        podman.require("kill -CONT " + restart + " || true");
+        await().atMost(SOON).until(() -> ProcessTable.local()
+                .commandLine(Long.parseLong(restart))
+                .isEmpty());
+        assertThat(runs()).isFalse();
+        assertResult(web.start(), Status.OK);
+    }
+
+    @Test
+    void aContainerIsReusableAfterAStopDuringAnOperatorsRestart() throws Exception {
+        AgentCalls web = calls.with("reuse", "true").with("force_kill", "true").with("run_opts", "--stop-signal=TERM");
+        assertResult(web.start(), Status.OK);
+        beginRestart();
+        // Only the agent's signal ends the container, so the restart continues in the middle of the stop.
+        isInstalled = false;
+
+        assertStops(web);
+
+        isInstalled = true;
+        assertResult(web.start(), Status.OK);
+    }
+
     @Test
     void leavesAnUnrelatedContainerOfTheSameNameAlone() throws Exception {
         podman.require("podman run --name " + name + " -d " + FULL_IMAGE + " " + server);
