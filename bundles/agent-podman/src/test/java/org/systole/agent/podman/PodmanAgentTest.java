@@ -371,6 +371,15 @@ class PodmanAgentTest implements ResourceAgentContract {
     }
 
     @Test
+    void aRenamedContainerStillCounts() throws Exception {
+        podman.require("podman run --name " + name + " -d " + FULL_IMAGE + " " + server);
+        podman.require("podman rename " + name + " other");
+
+        assertResult(calls.probe(), Status.GENERIC_ERROR, "has the processes");
+        assertStops(calls.with("force_kill", "true"));
+    }
+
+    @Test
     void theProgramInTheContainerMayBeNamedPodman() throws Exception {
         podman.require("printf '#!/bin/busybox sh\\nexec 3<> /run/fifo; read x <&3' > /run/podman"
                 + "; chmod +x /run/podman; mkfifo /run/fifo");
