@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
+import org.osgi.framework.Constants;
 import org.systole.boot.NodePlugins.Service;
 
 /** The version of a plug-in that is in use, and what has gone wrong with it since its activation. One thread. */
@@ -57,7 +58,9 @@ final class ActivePlugIn {
         if (bundle.getState() != Bundle.ACTIVE) {
             return Optional.of("was stopped by a plug-in; deploy it again, or restart the node");
         }
-        if (activation.isEmpty()) {
+        // Only the site's settings can break a shipped plug-in, and the check would load the classes of unused ones.
+        if (activation.isEmpty()
+                && installed.references().stream().allMatch(it -> it.getProperty(Constants.SERVICE_PID) == null)) {
             return Optional.empty();
         }
         if (runtime.gate().hangs(bundle, runtime.limit())) {
