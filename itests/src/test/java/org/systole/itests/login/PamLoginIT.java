@@ -107,6 +107,8 @@ class PamLoginIT {
         String section = Page.of("how-to/access.md").text().split("## Directory users", 2)[1];
         List<String> steps = new Page("access", section.replaceAll("(?m)^   ", "")).commands();
 
+        cluster.require(NODE, "cd /var/tmp; " + steps.get(1).replace("viewers", "readers"));
+        eventually(() -> assertThat(status()).contains("login-pam.cfg: unknown setting readers"));
         cluster.require(NODE, "cd /var/tmp; " + steps.get(1));
         eventually(() -> assertThat(log()).contains("SY-2173 No user can log in through PAM: /etc/pam.d/systole"));
         eventually(() -> assertThat(http(NODE, "ben", PASSWORD, VERSION)).endsWith(" 503"));

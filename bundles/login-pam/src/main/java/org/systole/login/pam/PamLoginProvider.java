@@ -40,26 +40,18 @@ public final class PamLoginProvider implements LoginProvider {
     /** Children that outlived their kill, as on a file server that does not respond. */
     private final Set<ProcessHandle> unkillable = ConcurrentHashMap.newKeySet();
 
+    /** Invalid settings fail the component, so that the status reports them. */
     @Activate
     public PamLoginProvider(Map<String, Object> properties) {
         this(properties, Path.of("/"), CommandRunner.local());
     }
 
     PamLoginProvider(Map<String, ?> properties, Path root, CommandRunner runner) {
-        this.settings = settingsOrOff(properties);
+        this.settings = PamSettings.of(properties);
         this.root = root;
         this.runner = runner;
         if (isEnabled()) {
             missingPrerequisite().ifPresent(PamLoginProvider::report);
-        }
-    }
-
-    private static PamSettings settingsOrOff(Map<String, ?> properties) {
-        try {
-            return PamSettings.of(properties);
-        } catch (IllegalArgumentException e) {
-            report(e.getMessage());
-            return PamSettings.of(Map.of());
         }
     }
 
@@ -148,6 +140,7 @@ public final class PamLoginProvider implements LoginProvider {
     private Result accept(String user, List<String> groups) {
         return settings.role(groups)
                 .<Result>map(role -> new Accepted(user, role))
-                .orElseGet(() -> new Refused(user + " is in none of the groups in " + PamSettings.PID + ".cfg"));
+                .orElseGet(() -> new Refused(user + " is in none of the groups in " + PamSettings.PID + ".cfg: "
+                        + String.join(", ", settings.roles().keySet())));
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.systole.api.login.LoginProvider.Role;
 
@@ -21,11 +22,14 @@ record PamSettings(String service, Map<String, Role> roles) {
 
     private static final List<String> KNOWN = List.of("viewers", "operators", "administrators", "service");
 
+    /** The properties that the framework and the component's declaration add. */
+    private static final Pattern FRAMEWORK =
+            Pattern.compile("service\\.(pid|factoryPid)|(component|osgi|org\\.systole)\\..*");
+
     /** Throws {@link IllegalArgumentException} for a setting that is unknown or invalid. */
     static PamSettings of(Map<String, ?> properties) {
-        // The framework's own properties have a dot in their names.
         for (String name : new TreeMap<>(properties).keySet()) {
-            if (!name.contains(".") && !KNOWN.contains(name)) {
+            if (!FRAMEWORK.matcher(name).matches() && !KNOWN.contains(name)) {
                 throw invalid("unknown setting " + name + "; valid settings: " + String.join(", ", KNOWN));
             }
         }

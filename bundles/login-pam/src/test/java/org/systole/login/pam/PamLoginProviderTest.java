@@ -50,10 +50,7 @@ class PamLoginProviderTest {
     }
 
     @Test
-    void isOffWithoutGroupsOrWithInvalidSettings() {
-        assertThat(new PamLoginProvider(Map.of("viewers", "staff", "operator", "x"), root, CommandRunner.local())
-                        .isEnabled())
-                .isFalse();
+    void isOffWithoutGroups() {
         assertThat(new PamLoginProvider(Map.of("viewers", " , "), root, CommandRunner.local()).isEnabled())
                 .isFalse();
     }
@@ -75,7 +72,8 @@ class PamLoginProviderTest {
     @Test
     void onlyACompleteReplyWithAMappedGroupIsAccepted() throws Exception {
         assertThat(replying(0, "accepted\0staff")).isInstanceOf(Refused.class);
-        assertThat(replying(0, "accepted\0ana\0wheel")).isInstanceOf(Refused.class);
+        assertThat(replying(0, "accepted\0ana\0wheel"))
+                .isEqualTo(new Refused("ana is in none of the groups in login-pam.cfg: night shift, staff"));
         assertThat(replying(0, "refused\0expired")).isEqualTo(new Refused("expired"));
         assertThat(replying(0, "")).isInstanceOf(Unavailable.class);
         assertThat(replying(139, "accepted\0ana\0staff")).isInstanceOf(Unavailable.class);
@@ -84,6 +82,8 @@ class PamLoginProviderTest {
 
     @Test
     void invalidSettingsAreNamed() {
+        assertThatThrownBy(() -> new PamLoginProvider(Map.of("viewers", "staff", "pam.service", "strict")))
+                .hasMessageContaining("unknown setting pam.service");
         assertThatThrownBy(() -> PamSettings.of(Map.of("operator", "staff")))
                 .hasMessageContaining("unknown setting operator");
         assertThatThrownBy(() -> PamSettings.of(Map.of("service", "../shadow"))).hasMessageContaining("service=");
