@@ -60,6 +60,7 @@ class DualStackIT {
                     .contains("[fd77:1::");
             cluster.require("node1", "crm_attribute -n seen -v yes");
             await().atMost(TestCluster.LIMIT).until(() -> accepts(cluster, "node1", "fd77:1::2", 9664));
+            await().atMost(TestCluster.LIMIT).until(() -> accepts(cluster, "node2", "fd77:1::1", 9664));
             assertFirewallAllowsThePorts(cluster, "node2");
         }
     }
@@ -114,6 +115,7 @@ class DualStackIT {
                         .isFalse();
             }
             await().atMost(TestCluster.LIMIT).until(() -> accepts(cluster, "node1", "::1", 8778));
+            await().atMost(TestCluster.LIMIT).until(() -> accepts(cluster, "node3", "127.0.0.1", 8778));
             assertFirewallAllowsThePorts(cluster, "node1");
 
             cluster.bed().powerCut("node2");
