@@ -1,10 +1,10 @@
 package org.systole.core.command.program;
 
-import java.util.Comparator;
 import java.io.File;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
