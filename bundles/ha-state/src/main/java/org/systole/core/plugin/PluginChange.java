@@ -22,7 +22,7 @@ public sealed interface PluginChange {
      */
     record Progress(String id, int turn, Step step, String detail) implements PluginChange {}
 
-    /** The events of a turn. The coordinator reports {@link #EXPIRED}, and the node the others. */
+    /** The events of a turn. The coordinator reports {@link #EXPIRED}, as does a node that runs no plug-ins. */
     enum Step {
         ACTIVATING,
         SUCCEEDED,

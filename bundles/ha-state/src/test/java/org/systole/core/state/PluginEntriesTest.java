@@ -137,6 +137,16 @@ class PluginEntriesTest {
     }
 
     @Test
+    void aTurnThatAWitnessPassedDoesNotProveTheJar() {
+        start(V1);
+        step("n1", Step.EXPIRED);
+        step("n2", Step.ACTIVATING);
+        cluster.lost("n2");
+
+        assertThat(result()).endsWith("because n2 was lost while it activated the plug-in");
+    }
+
+    @Test
     void aProvenJarSurvivesOneLossDuringActivation() {
         start(V1);
         succeed("n1");

@@ -130,7 +130,8 @@ final class PluginReconciler {
     private Optional<PluginChange.Progress> execute(Rollout rollout, Optional<PluginJar> jar)
             throws InterruptedException {
         if (!runsPlugins) {
-            return Optional.of(progress(rollout, PluginChange.Step.SUCCEEDED, ""));
+            // A success would count as evidence that the jar is safe to activate.
+            return Optional.of(progress(rollout, PluginChange.Step.EXPIRED, ""));
         }
         Optional<Path> file;
         try {

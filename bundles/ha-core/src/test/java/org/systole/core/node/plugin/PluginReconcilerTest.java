@@ -191,14 +191,14 @@ class PluginReconcilerTest {
     }
 
     @Test
-    void aMinimalWitnessPassesItsTurnAndActivatesNothing() throws InterruptedException {
+    void aMinimalWitnessActivatesNothingAndReportsNoSuccess() throws InterruptedException {
         reconciler = new PluginReconciler(
                 SELF, new FakeLauncher(), directory, this::fetch, this::submit, () -> nanos, false);
 
         reconcile(Map.of(), turnOf("n1", Optional.empty()));
         reconcile(Map.of("demo", V2), Optional.empty());
 
-        assertThat(events).containsExactly("SUCCEEDED");
+        assertThat(events).containsExactly("EXPIRED");
         assertThat(published).isEmpty();
     }
 
