@@ -72,15 +72,21 @@ final class Incident {
     /** Systole's status must first promise that this is survived. {@link #verifyForecast} checks on which node. */
     void cutPower(String node) {
         if (cluster.stack() instanceof SystoleStack) {
-            List<String> row = List.of(awaitForecast(node, "survived:")
-                    .lines()
-                    .filter(line -> line.startsWith("service "))
-                    .findFirst()
-                    .orElseThrow()
-                    .split(" +"));
-            forecastNode = Optional.of(row.get(2).equals(node) ? row.get(row.size() - 1) : row.get(2));
+            String status = awaitForecast(node, "survived:");
+            String current = cell(status, "ON");
+            forecastNode = Optional.of(current.equals(node) ? cell(status, "NEXT-IF-LOST") : current);
         }
         cluster.cutPower(node);
+    }
+
+    /** The first word in this column of the service's row. */
+    private static String cell(String status, String column) {
+        int start = line(status, "RESOURCE ").indexOf(" " + column) + 1;
+        return line(status, "service ").substring(start).split(" ", 2)[0];
+    }
+
+    private static String line(String text, String prefix) {
+        return text.lines().filter(line -> line.startsWith(prefix)).findFirst().orElseThrow();
     }
 
     /** Systole's status must first say that this would not be survived, for this reason. */
