@@ -225,7 +225,11 @@ final class Subcommands {
                 NodeRole::addWorkers);
         add(
                 query("worker key", "print the workers' key, as authkeys for a boot image", ADMINISTRATOR)
-                        .withDetails("It works only in a shell on a voter.\n"),
+                        .withDetails(
+                                """
+    It works only in a shell on a voter. All workers share this key, so its holder can take the name of a worker that
+    is down or cut off. Keep other hosts off the cluster network; see docs/reference/security.md.
+    """),
                 Invitation::workerKey);
         add(
                 change(
