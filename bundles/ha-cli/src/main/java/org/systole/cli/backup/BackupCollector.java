@@ -190,7 +190,7 @@ public final class BackupCollector {
         add(file, PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     }
 
-    /** Files that belong to the node's own user or group will belong to whoever restores the node. */
+    /** Files of the node's own user or group get the user and group of the restoring process. */
     private void add(Path file, String mode) throws IOException {
         String name = file.startsWith(base) ? "base/" + base.relativize(file) : "root/" + root.relativize(file);
         archive.add(name, mode, file);

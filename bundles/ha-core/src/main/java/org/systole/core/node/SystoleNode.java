@@ -112,8 +112,8 @@ public final class SystoleNode implements ClusterAccess, Drainable {
                     && KernelFile.text(Path.of("/sys/fs/selinux/enforce"))
                             .orElse("")
                             .startsWith("1")) {
-                log.warn(
-                        "SY-2044 SELinux is enforcing, but Systole has no policy for it; test a failover of each service.");
+                log.warn("SY-2044 SELinux is enforcing, and may keep the node from controlling systemd; see"
+                        + " docs/reference/security.md#selinux, and test a failover of each service.");
             }
             if (!process.witness()) {
                 RunningPacemaker.refuse(ProcessTable.local());
