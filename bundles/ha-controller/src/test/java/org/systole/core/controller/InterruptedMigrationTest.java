@@ -15,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Known;
 
@@ -161,6 +163,31 @@ class InterruptedMigrationTest {
                 .containsSubsequence(
                         "reboot node2", "stop " + instance + " on node3", "start " + instance + " on node3");
         assertNoMigrationIsLeft(cluster);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyACleanupThatNamesTheTargetAcceptsAPartlySentResource(boolean named) {
+        NodeId target = new NodeId("node3");
+        CoordinatedCluster cluster = new CoordinatedCluster(CoordinatedCluster.options() + "<resources>"
+                        + CoordinatedCluster.DEVICE + Kind.GROUP.xml + "</resources>" + scores(10, 90, 50))
+                .settle();
+        cluster.delayed.add("migrate_to");
+        cluster.replace(scores(10, 50, 90));
+        cluster.appears(target, "vm").replace(managed(false));
+        cluster.cutOff(NODE2).confirmFencings().runFor(3).operations.clear();
+
+        cluster.members.apply(
+                new Entry.CleanUp(new ResourceId("vm"), Optional.of(target).filter(n -> named), 100));
+        cluster.runFor(3).replace(managed(true));
+
+        assertThat(cluster.runFor(3).running()).contains("vm on node3");
+        assertThat(cluster.operations.contains("stop vm on node3")).isEqualTo(!named);
+    }
+
+    private static String managed(boolean value) {
+        return VM.replace(
+                "</meta_attributes>", "<nvpair id='vm-u' name='is-managed' value='" + value + "'/></meta_attributes>");
     }
 
     @Test

@@ -64,8 +64,11 @@ final class ShutdownLocks {
         if (node.life() == Life.DOWN && !node.certainlyInactive(resource)) {
             return node; // it was left running, and no probe could follow
         }
-        NodeRecord forgotten = History.forgotten(node, resource);
         ResourceRecord before = node.resources().get(resource);
+        if (!named && before != null && StrayDelivery.isIncomplete(before)) {
+            return node; // another probe would report it as running
+        }
+        NodeRecord forgotten = History.forgotten(node, resource);
         boolean stays = !named && before != null && before.lockedSince() > 0;
         return stays ? forgotten.with(resource, node.online() ? asked(before) : before) : forgotten;
     }

@@ -35,6 +35,9 @@ import org.systole.cib.view.Definition;
  * <p>That N's program ends with N's life is what {@code executor.LeftoverPrograms} sees to.
  */
 final class StrayDelivery {
+    private static final String INCOMPLETE =
+            "a live migration to this node was interrupted, so the resource may be incomplete";
+
     private StrayDelivery() {}
 
     /** The state after an entry, with the targets of what was being sent before it recorded as the table says. */
@@ -74,9 +77,15 @@ final class StrayDelivery {
         boolean found = result.operation().equals("monitor")
                 && result.status() == OperationRecord.Ended.DONE
                 && result.meaning() == 0;
-        return found && record.hasIncompleteTransfer()
-                ? result.inVain("a live migration to this node was interrupted, so the resource may be incomplete")
-                : result;
+        return found && record.hasIncompleteTransfer() ? result.inVain(INCOMPLETE) : result;
+    }
+
+    /** Whether a probe has found what an incomplete transfer left, and the resource has not stopped since. */
+    static boolean isIncomplete(ResourceRecord record) {
+        return record.known().failed()
+                && record.history().values().stream()
+                        .anyMatch(line -> line.intent().equals(record.last())
+                                && line.reason().equals(INCOMPLETE));
     }
 
     private static Optional<ResourceRecord.Pending> sending(NodeRecord node, ResourceId resource) {
