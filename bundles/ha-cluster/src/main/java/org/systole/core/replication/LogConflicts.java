@@ -83,6 +83,10 @@ final class LogConflicts {
                     ? win(sender, senderLog, list -> list)
                     : lose(own, list -> theirs.withoutClaims(), sender + " reports that " + removalRemedy);
         }
+        if (ours.removes(senderLog) && hasDiverged(own, theirs, shown)) {
+            // The sender stops when it sees that it was given up, whatever precedence its log has.
+            return win(sender, senderLog, list -> list);
+        }
         if (shown.log().isEmpty()) {
             // That version keeps its claims when it replaces its log, but an empty log has nothing to defend.
             boolean claimed =
@@ -96,6 +100,11 @@ final class LogConflicts {
         return own.hasDivergedFrom(other)
                 ? win(sender, senderLog, list -> list)
                 : Decision.of(LogComparison.Result.COMPATIBLE);
+    }
+
+    private static boolean hasDiverged(PairLog own, GivenUpList theirs, Passport shown) {
+        return shown.log().map(own::hasDivergedFrom).orElseGet(() -> theirs.claims()
+                .containsKey(own.id()));
     }
 
     private Decision withEarlierVersion(String sender, String senderLog, PairLog own, boolean claimed) {

@@ -117,6 +117,18 @@ class LogConflictsTest {
     }
 
     @Test
+    void aNodeDoesNotYieldToALogThatItHasGivenUp() throws IOException {
+        Node a = new Node("a", "b", "time:100").aloneSince(1);
+        Node b = new Node("b", "a", "replace-a", "fork:a:3:40").aloneSince(2);
+        b.serving = true;
+
+        assertThat(a.sees(b)).isEqualTo(WON);
+        assertThat(a.seesEarlierVersion("cluster", "a", "replace-a")).isEqualTo(WON);
+        assertThat(b.sees(a)).isEqualTo(LOST);
+        assertThat(a.failures).isEmpty();
+    }
+
+    @Test
     void ofTwoQuorumRecoveriesWithoutATimeOnlyOneStops() throws IOException {
         Node a = new Node("a", "b", "c");
         Node b = new Node("b", "a", "c");
