@@ -69,6 +69,11 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         return Optional.ofNullable(all.getOrDefault(resource, new TreeMap<>()).get(name));
     }
 
+    /** Whether the secret is only retained for a while, because the configuration does not refer to it. */
+    public boolean isExpiring(Key key) {
+        return !lifetimes.getOrDefault(key, Lifetime.REFERENCED).equals(Lifetime.REFERENCED);
+    }
+
     /** The same with this value; without any where it is empty. */
     public KeptSecrets with(ResourceId resource, String name, Optional<String> value) {
         return with(new Key(resource, name), value, Optional.empty());

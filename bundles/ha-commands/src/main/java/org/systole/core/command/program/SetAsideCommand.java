@@ -3,7 +3,11 @@ package org.systole.core.command.program;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.CibRequest.Operation;
+import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SetAsideLogs.Log;
@@ -13,6 +17,8 @@ import org.systole.core.command.session.Session;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.SecretReferences;
 
 /** {@code systole set-aside}: chooses between the cluster's state and that of a Raft log that this node set aside. */
 final class SetAsideCommand {
@@ -67,6 +73,8 @@ final class SetAsideCommand {
         }
         if (patch.isPresent()) {
             patch.get().submit();
+        } else if (!session.secrets().isEmpty()) {
+            session.change(Operation.PATCH, ConfigurationEdit.patch(session.cib(), session.cib()));
         }
         for (Verb request : users) {
             session.submit(request);
@@ -75,17 +83,29 @@ final class SetAsideCommand {
         return resolve(session, log);
     }
 
+    /** Returns the requests for permanent secrets. The others go with the change, so that they can expire. */
     private static List<Verb> secrets(Session session, ClusterState wanted, List<String> overwritten) {
         List<Verb> requests = new ArrayList<>();
-        wanted.secrets()
-                .all()
-                .forEach((resource, values) -> values.forEach((name, value) -> {
-                    Optional<String> current = session.cluster().secret(resource, name);
-                    if (!current.equals(Optional.of(value))) {
-                        current.ifPresent(replaced -> overwritten.add("secret " + name + " of " + resource));
-                        requests.add(new Verb.KeepSecret(resource, name, Optional.of(value), session.origin()));
-                    }
-                }));
+        KeptSecrets secrets = wanted.secrets();
+        Map<ResourceId, Element> owners = SecretReferences.owners(wanted.configuration());
+        for (KeptSecrets.Key key : secrets.keys()) {
+            Optional<String> value = secrets.value(key.owner(), key.name());
+            Optional<String> current = session.cluster().secret(key.owner(), key.name());
+            if (current.equals(value) || secrets.isExpiring(key)) {
+                continue;
+            }
+            current.ifPresent(replaced -> overwritten.add("secret " + key.name() + " of " + key.owner()));
+            boolean withChange = secrets.lifetimes().containsKey(key)
+                    && owners.containsKey(key.owner())
+                    && SecretReferences.in(owners.get(key.owner()), key.name())
+                            .findAny()
+                            .isPresent()
+                    && session.secrets()
+                            .add(session.cluster(), key.owner().value(), key.name(), value.orElseThrow(), false);
+            if (!withChange) {
+                requests.add(new Verb.KeepSecret(key.owner(), key.name(), value, session.origin()));
+            }
+        }
         return requests;
     }
 

@@ -62,6 +62,7 @@ public final class FakeCluster implements ClusterAccess {
     private volatile ClusterUsers users = ClusterUsers.NONE;
     private SetAsideLogs setAside = SetAsideLogs.NONE;
     private boolean planning;
+    private boolean storesSecretsWithChanges;
     private CompletableFuture<Boolean> caughtUp = CompletableFuture.completedFuture(false);
     private LocalAgents agents = LocalAgents.NONE;
     private PlanRecords plans = PlanRecords.NONE;
@@ -324,6 +325,16 @@ public final class FakeCluster implements ClusterAccess {
                                     .orElseThrow()));
         }
         users = new ClusterUsers(all);
+    }
+
+    public FakeCluster withSecretsInChanges() {
+        storesSecretsWithChanges = true;
+        return this;
+    }
+
+    @Override
+    public boolean storesSecretsWithChanges() {
+        return storesSecretsWithChanges;
     }
 
     @Override
