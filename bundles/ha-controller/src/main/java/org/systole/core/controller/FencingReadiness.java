@@ -251,7 +251,8 @@ public final class FencingReadiness {
         if (TwoNodeMode.isActive(state)) {
             devices.all().stream()
                     .filter(delays)
-                    .filter(device -> !state.nodes().keySet().stream().allMatch(node -> device.covers(node, reports)))
+                    .filter(device ->
+                            !TwoNodeMode.members(state).stream().allMatch(node -> device.covers(node, reports)))
                     .forEach(device -> all.add(ProblemCode.TWO_NODE
                             .of(
                                     device.id(),

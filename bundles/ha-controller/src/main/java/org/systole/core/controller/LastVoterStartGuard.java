@@ -37,8 +37,6 @@ final class LastVoterStartGuard {
     }
 
     private boolean isLastVoterOfTwo() {
-        return known.state.nodes().size() == 2
-                && known.state.roll().workers().isEmpty()
-                && TwoNodeMode.isSoleVoter(known.state, known.self());
+        return TwoNodeMode.isPair(known.state) && TwoNodeMode.isSoleVoter(known.state, known.self());
     }
 }

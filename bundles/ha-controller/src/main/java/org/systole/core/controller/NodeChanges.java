@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
@@ -17,6 +18,7 @@ import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingTopology;
+import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Belonging;
 import org.systole.core.state.ClusterState;
@@ -37,11 +39,15 @@ final class NodeChanges {
                     + " nodes first";
 
     private static final int INVALID_CONFIGURATION = 78;
+    private static final int UNSAFE = 107;
     private static final long RETRY_MILLIS = 100;
 
     private final Knowledge known;
     private long changesIn = -1;
     private long retryAt = Long.MIN_VALUE;
+
+    /** The third node of a former pair, once both voters know that it has joined. */
+    private Optional<Incarnation> announced = Optional.empty();
 
     NodeChanges(Knowledge known) {
         this.known = known;
@@ -96,7 +102,7 @@ final class NodeChanges {
                 : Belonging.mustStay(known.state, verb.node())
                         .or(() -> new FabricFencedNodes(known).nameInUse(verb.node()));
         if (refusal.isPresent()) {
-            known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, refusal.get()));
+            known.effect(NodeController.refuse(ticket, refusalCode(verb.node()), refusal.get()));
             return;
         }
         afterRollCall(
@@ -128,7 +134,9 @@ final class NodeChanges {
         if (refusal.isPresent()) {
             boolean lasting =
                     verb.change() instanceof NodesChange.AddWorkers || verb.change() instanceof NodesChange.Identify;
-            int code = lasting ? INVALID_CONFIGURATION : Requests.NOT_NOW;
+            int code = lasting
+                    ? INVALID_CONFIGURATION
+                    : leaving(verb.change()).map(this::refusalCode).orElse(Requests.NOT_NOW);
             known.effect(NodeController.refuse(ticket, code, refusal.get()));
             return;
         }
@@ -148,6 +156,12 @@ final class NodeChanges {
                     entry(verb, change),
                     verb.change().sentence() + (covered ? "" : uncovered(change)) + awaited(change));
         });
+    }
+
+    /** The sender repeats a request that is refused with NOT_NOW. That helps only while the node is going down. */
+    private int refusalCode(NodeId node) {
+        boolean goingDown = known.view.members().containsKey(node) || Belonging.isBusy(known.state, node);
+        return goingDown ? Requests.NOT_NOW : UNSAFE;
     }
 
     private String awaited(NodesChange change) {
@@ -214,7 +228,7 @@ final class NodeChanges {
         }
     }
 
-    private void count(java.util.Set<NodeId> voters, java.util.function.Consumer<Submission> then) {
+    private void count(Set<NodeId> voters, java.util.function.Consumer<Submission> then) {
         changesIn = known.leadership.term();
         known.submit(new Entry.Voters(known.leadership.term(), new TreeSet<>(voters), known.at()), said -> {
             changesIn = -1;
@@ -253,6 +267,12 @@ final class NodeChanges {
                 .min(Comparator.comparing(known.view.members()::containsKey));
         if (gone.isPresent()) {
             next.remove(gone.get());
+        } else if (come.isPresent()
+                && voters.size() == 2
+                && known.state.options().twoNode()
+                && !isAnnounced(come.get())) {
+            announce(next, known.state.node(come.get()));
+            return;
         } else if (come.isPresent()) {
             next.add(come.get());
         } else if (surplus.isPresent()) {
@@ -264,6 +284,24 @@ final class NodeChanges {
             if (said.how() != How.ACCEPTED) {
                 retryAt = known.nowMillis + RETRY_MILLIS;
                 known.info("SY-1017 cannot change the voters to " + next + " yet: " + said.text());
+            }
+        });
+    }
+
+    private boolean isAnnounced(NodeId node) {
+        return announced.equals(known.state.node(node).incarnation());
+    }
+
+    /**
+     * Commits the unchanged voters. The peer that stores this entry learns that the third node's join is committed, and
+     * so cannot take over while the other two form a majority.
+     */
+    private void announce(Set<NodeId> voters, NodeRecord third) {
+        count(voters, said -> {
+            if (said.how() == How.ACCEPTED) {
+                announced = third.incarnation();
+            } else {
+                retryAt = known.nowMillis + RETRY_MILLIS;
             }
         });
     }

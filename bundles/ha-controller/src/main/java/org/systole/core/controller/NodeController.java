@@ -258,6 +258,7 @@ public final class NodeController {
         twoNodes.problem().ifPresent(cause -> all.add(ProblemCode.TWO_NODE.of("", cause)));
         all.addAll(ProblemCode.NODE_STALLED.each(known.self(), participant.problems()));
         all.addAll(alone.problems());
+        NodeShutdowns.leftOnWitness(known.me()).ifPresent(all::add);
         all.addAll(outsiders.problems());
         unrecorded.problem().ifPresent(all::add);
         all.addAll(ProblemCode.CLOCK.each("", known.clock.problems()));

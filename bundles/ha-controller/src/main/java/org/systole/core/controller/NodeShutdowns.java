@@ -89,6 +89,20 @@ final class NodeShutdowns {
                         && operation.node().equals(node));
     }
 
+    /** A node that was restarted with {@code --witness} cannot probe or stop what its previous process left running. */
+    static Optional<Problem> leftOnWitness(NodeRecord node) {
+        if (!node.online() || !node.witness() || node.idle()) {
+            return Optional.empty();
+        }
+        return Optional.of(ProblemCode.UNPROBED_NODE
+                .of(
+                        node.node(),
+                        node.node() + " was restarted as a witness and cannot probe its resources, so they may"
+                                + " still be running there, and no other node starts them")
+                .withRemedy("Run systole maintenance on, restart Systole on " + node.node()
+                        + " without --witness, and run: systole maintenance off"));
+    }
+
     private static Stream<ResourceId> active(NodeRecord node) {
         return node.resources().entrySet().stream()
                 .filter(entry -> !entry.getValue().certainlyInactive())

@@ -25,7 +25,7 @@ final class PeerConfirmation {
     /** Returns false if the request is for the coordinator. */
     boolean handle(long ticket, Verb verb) {
         if (!(LocalAuthorization.unwrap(verb) instanceof Verb.ConfirmDown confirm)
-                || !TwoNodeMode.isActive(known.state)
+                || !TwoNodeMode.isActiveFor(known.state, known.self())
                 || known.leadership.leader().isPresent()
                 || known.seesPeer()
                 || !confirm.node().equals(known.peer().node())) {

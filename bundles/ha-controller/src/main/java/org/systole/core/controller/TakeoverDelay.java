@@ -72,8 +72,7 @@ final class TakeoverDelay {
 
     /** If the link breaks in one direction, the preferred node can notice it this much later than its peer. */
     Duration deadtime() {
-        return Collections.max(
-                state.nodes().values().stream().map(NodeRecord::deadtime).toList());
+        return Collections.max(members().map(NodeRecord::deadtime).toList());
     }
 
     /** Present if the head start leaves no time for any device. */
@@ -92,7 +91,11 @@ final class TakeoverDelay {
     }
 
     private List<Duration> delays(BiFunction<DeviceOptions, NodeId, Duration> setting) {
-        return state.nodes().values().stream().map(node -> delay(node, setting)).toList();
+        return members().map(node -> delay(node, setting)).toList();
+    }
+
+    private Stream<NodeRecord> members() {
+        return TwoNodeMode.members(state).stream().map(state::node);
     }
 
     /** The greater node is preferred. Nodes of different versions must agree on it. */

@@ -40,8 +40,7 @@ final class TwoNodeQuorum {
     }
 
     private boolean isActive() {
-        return TwoNodeMode.isActive(known.state)
-                && known.state.nodes().containsKey(known.self())
+        return TwoNodeMode.isActiveFor(known.state, known.self())
                 && known.state.nodes().keySet().containsAll(known.voters());
     }
 

@@ -19,6 +19,7 @@ import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
+import org.systole.core.state.TwoNodeMode;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.core.state.WorkerRecords;
 
@@ -102,7 +103,7 @@ final class WorkerRegistration {
 
     /** The voters whose version must be known before the declared workers can register. A pair has no workers. */
     private List<String> unknownVoters() {
-        if (refusal.isEmpty() || known.state.nodes().size() == 2) {
+        if (refusal.isEmpty() || TwoNodeMode.isPair(known.state)) {
             return List.of();
         }
         return known.state.nodes().values().stream()

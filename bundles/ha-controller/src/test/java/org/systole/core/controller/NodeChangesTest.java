@@ -210,6 +210,20 @@ class NodeChangesTest {
         assertThat(state().node(NODE2).agents()).isEqualTo(offered);
     }
 
+    @Test
+    void aRefusalIsRepeatedOnlyWhileTheNodeMayStillGoDown() {
+        assertThat(((Answer.Refused) change(new Witness(NODE2, true))).code()).isEqualTo(Requests.NOT_NOW);
+        isGone(NODE2);
+
+        Verb.RemoveNode unknown = new Verb.RemoveNode(NODE4, "root", "test");
+        assertThat(List.of(
+                        change(new Witness(NODE4, true)),
+                        change(replace(NODE2, NODE2)),
+                        answer(ask(() -> changes.remove(1, unknown)))))
+                .allSatisfy(
+                        answer -> assertThat(((Answer.Refused) answer).code()).isEqualTo(107));
+    }
+
     private void says(NodeId node, String... words) {
         TreeSet<String> offered = new TreeSet<>(List.of(words));
         offered.add(WORD);

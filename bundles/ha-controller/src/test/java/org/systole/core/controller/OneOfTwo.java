@@ -21,6 +21,7 @@ import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.View;
 import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
@@ -35,6 +36,7 @@ import org.systole.core.state.TwoNodeMode;
 final class OneOfTwo {
     static final NodeId NODE1 = Members.NODE1;
     static final NodeId NODE2 = Members.NODE2;
+    static final NodeId NODE3 = new NodeId("node3");
     static final String ON = "two-node=true";
 
     /** Runs on node2, with priority 5. */
@@ -58,6 +60,7 @@ final class OneOfTwo {
     final List<Effect.Fence> fences = new ArrayList<>();
     final List<Answer> answers = new ArrayList<>();
     final List<String> log = new ArrayList<>();
+    final List<Entry> committed = new ArrayList<>();
     NodeController controller;
     ClusterState state = ClusterState.empty();
     boolean exited;
@@ -159,6 +162,19 @@ final class OneOfTwo {
         return tell(new Event.Tick());
     }
 
+    /** Adds node3 as {@code systole join} does. Its machine does not start. */
+    OneOfTwo addThirdNode(boolean witness) {
+        return tell(new Event.Asked(1, new Verb.AddNode(NODE3, List.of("10.0.0.3"), witness, "root", "test")));
+    }
+
+    OneOfTwo startThirdNode() {
+        tell(new Event.ViewChanged(new View(
+                ++views,
+                new TreeMap<>(Map.of(self, incarnation, peer, Members.life(peer), NODE3, Members.life(NODE3))))));
+        commit(new Entry.Agents(NODE3, Members.life(NODE3), agents(), 100));
+        return after(1);
+    }
+
     OneOfTwo after(int seconds) {
         for (int second = 0; second < seconds; second++) {
             millis += 1000;
@@ -228,6 +244,7 @@ final class OneOfTwo {
         Position position = new Position(term, ++index);
         Applier.Applied applied = Applier.apply(state, position, entry);
         state = applied.state();
+        committed.add(entry);
         events.add(new Event.StateAdvanced(position, state));
         return applied.verdict().accepted();
     }

@@ -82,6 +82,14 @@ public final class Belonging {
                 .or(() -> state.nodes().size() == 1 ? Optional.of(node + " is the only node") : Optional.empty());
     }
 
+    /** Whether the node may still be running, or is the target of a fencing or a live migration. */
+    public static boolean isBusy(ClusterState state, NodeId node) {
+        return state.nodes().containsKey(node)
+                && (state.node(node).life() != Life.DOWN
+                        || state.fencings().containsKey(node)
+                        || LiveMigration.underWayTo(state, node).isPresent());
+    }
+
     /** Nothing is known of the node; the configuration stays. */
     static ClusterState without(ClusterState state, NodeId node) {
         return state.without(node)

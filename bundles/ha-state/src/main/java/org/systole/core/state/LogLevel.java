@@ -212,6 +212,9 @@ public final class LogLevel {
     /** A witness is not fenced on request, or before it has published its role; and it publishes a due restart. */
     public static final int UNFENCED_WITNESSES = 6;
 
+    /** Two-node mode stays active while a third node has been added, but has not joined. */
+    public static final int GROWING_PAIRS = 6;
+
     /** Voters accept the workers' key. No entry depends on it. */
     public static final int WORKERS_KEY = 6;
 

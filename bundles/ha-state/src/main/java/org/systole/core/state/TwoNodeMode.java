@@ -1,5 +1,6 @@
 package org.systole.core.state;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.systole.api.model.NodeId;
@@ -13,17 +14,41 @@ public final class TwoNodeMode {
     private TwoNodeMode() {}
 
     public static boolean isActive(ClusterState state) {
-        return isPossible(state) && state.options().twoNode();
+        return state.options().twoNode() && isPossible(state);
+    }
+
+    /** Whether the mode is active, and the node is one of the two. */
+    public static boolean isActiveFor(ClusterState state, NodeId node) {
+        return isActive(state) && members(state).contains(node);
     }
 
     private static boolean isPossible(ClusterState state) {
-        return state.nodes().size() == 2 && state.roll().workers().isEmpty() && state.level() >= LogLevel.TWO_NODES;
+        return isPair(state) && state.level() >= LogLevel.TWO_NODES;
+    }
+
+    /** Whether the cluster has two {@link #members} and no workers, whatever the option says. */
+    public static boolean isPair(ClusterState state) {
+        return state.roll().workers().isEmpty() && members(state).size() == 2;
+    }
+
+    /**
+     * The nodes that count, by name. A node that was added to a pair counts when it has joined. It gets its vote only
+     * after a later entry, so both nodes of the pair know by then that neither may take over.
+     */
+    public static List<NodeId> members(ClusterState state) {
+        boolean ignoresAdded =
+                state.nodes().size() > 2 && state.roll().called() && state.level() >= LogLevel.GROWING_PAIRS;
+        return state.nodes().values().stream()
+                .filter(node ->
+                        !ignoresAdded || !node.isAwaited() || state.voters().contains(node.node()))
+                .map(NodeRecord::node)
+                .toList();
     }
 
     /** The other one of two nodes. */
     public static NodeRecord peerOf(ClusterState state, NodeId node) {
-        NodeId first = state.nodes().firstKey();
-        return state.node(first.equals(node) ? state.nodes().lastKey() : first);
+        List<NodeId> members = members(state);
+        return state.node(members.get(members.get(0).equals(node) ? members.size() - 1 : 0));
     }
 
     /** Says that this incarnation may take over if it loses its peer. */

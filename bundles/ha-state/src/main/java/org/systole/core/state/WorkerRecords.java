@@ -22,7 +22,7 @@ public final class WorkerRecords {
         if (state.level() < LogLevel.WORKERS_AND_SCOPES) {
             return Optional.of("workers need version 0.2.0 on all nodes; update them, and start each at least once");
         }
-        if (state.roll().workers().isEmpty() && state.nodes().size() == 2) {
+        if (TwoNodeMode.isPair(state)) {
             return Optional.of(
                     "two voters cannot lose one of them once there are workers; add a third voter first: systole invite");
         }
