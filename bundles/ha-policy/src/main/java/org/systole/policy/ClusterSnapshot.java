@@ -65,7 +65,7 @@ public final class ClusterSnapshot {
                 missing.put(report.node().id(), report.missingAgents());
             }
         }
-        this.tickets = Tickets.of(input.cib(), configuration);
+        this.tickets = Tickets.of(input.cib(), configuration, input.now());
     }
 
     private Configuration read() {

@@ -47,7 +47,7 @@ final class Cluster {
     final SortedMap<String, String> resourceDefaults = new TreeMap<>();
     final List<Element> resources = new ArrayList<>();
     final List<Element> constraints = new ArrayList<>();
-    /** Ticket states by name: granted, standby or lost. */
+    /** Ticket states by name: granted, standby, lost, or with a lease of booth: leased, expired or manual. */
     final SortedMap<String, String> tickets = new TreeMap<>();
 
     final SortedSet<NodeId> beingFenced = new TreeSet<>();
@@ -139,7 +139,13 @@ final class Cluster {
         for (Map.Entry<String, String> e : tickets.entrySet()) {
             String granted = Boolean.toString(!e.getValue().equals("lost"));
             String standby = Boolean.toString(e.getValue().equals("standby"));
-            list = list.and(Element.of("ticket_state", "id", e.getKey(), "granted", granted, "standby", standby));
+            Element state = Element.of("ticket_state", "id", e.getKey(), "granted", granted, "standby", standby);
+            Long left = Map.of("leased", 10L, "expired", -10L, "manual", -1000L).get(e.getValue());
+            if (left != null) {
+                state = state.with("last-granted", Long.toString(now.getEpochSecond() - 600))
+                        .with("expires", Long.toString(now.getEpochSecond() + left));
+            }
+            list = list.and(state);
         }
         return list;
     }

@@ -1,7 +1,9 @@
 package org.systole.policy.state;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
@@ -15,14 +17,20 @@ import org.systole.cib.view.TicketConstraint;
  * Which tickets the site holds, and what their absence means for a resource (Pacemaker Explained, Multi-Site Clusters
  * and Tickets, Configuring Ticket Dependencies). A ticket in standby is still held, but must not be used: what needs it
  * stops in an orderly way, so that it can be given away.
+ *
+ * <p>booth cannot revoke a ticket while it does not run, and gives it to another site when its lease expires. So
+ * nothing is started or promoted under an expired lease. What is active stays, because the clock may be wrong.
  */
 public final class Tickets {
     /** Why a node is fenced that runs what needs a lost ticket with {@code loss-policy=fence}. */
     static final String LOST = "deadman ticket was lost";
 
+    private static final String SECONDS = "[0-9]{1,18}";
+
     private final List<TicketConstraint> constraints;
     private final SortedSet<String> granted = new TreeSet<>();
     private final SortedSet<String> standby = new TreeSet<>();
+    private final SortedSet<String> expired = new TreeSet<>();
 
     private final boolean fencing;
 
@@ -31,13 +39,13 @@ public final class Tickets {
         this.fencing = fencing;
     }
 
-    public static Tickets of(Element cib, Configuration configuration) {
+    public static Tickets of(Element cib, Configuration configuration, Instant now) {
         Tickets tickets =
                 new Tickets(configuration.tickets(), configuration.options().fencingEnabled());
         cib.childOrEmpty("status")
                 .children("tickets")
                 .flatMap(t -> t.children("ticket_state"))
-                .forEach(tickets::read);
+                .forEach(state -> tickets.read(state, now));
         return tickets;
     }
 
@@ -46,7 +54,8 @@ public final class Tickets {
         return fencing == other.fencing
                 && constraints.equals(other.constraints)
                 && granted.equals(other.granted)
-                && standby.equals(other.standby);
+                && standby.equals(other.standby)
+                && expired.equals(other.expired);
     }
 
     /** Whether anything depends on a ticket. */
@@ -54,7 +63,20 @@ public final class Tickets {
         return !constraints.isEmpty();
     }
 
-    private void read(Element state) {
+    /** Whether the lease that booth wrote into a {@code <ticket_state>} is over. A manual grant is newer than it. */
+    private static boolean hasExpired(Element state, Instant now) {
+        String since = state.attribute("last-granted", "");
+        String until = state.attribute("expires", "");
+        return since.matches(SECONDS)
+                && until.matches(SECONDS)
+                && Long.parseLong(since) < Long.parseLong(until)
+                && Long.parseLong(until) < now.getEpochSecond();
+    }
+
+    private void read(Element state, Instant now) {
+        if (hasExpired(state, now)) {
+            expired.add(state.id());
+        }
         if (Text.truth(state.attribute("granted", "false"), false)) {
             granted.add(state.id());
         }
@@ -69,11 +91,15 @@ public final class Tickets {
      * @param whole whether the instance may not run at all; else it may only not be promoted
      * @param fence whether the nodes on which it runs are to be fenced
      * @param freeze whether it stays as it is where it runs
+     * @param expired whether the ticket is granted, but its lease is over
      */
-    public record Lack(TicketConstraint constraint, boolean whole, boolean fence, boolean freeze) {
+    public record Lack(TicketConstraint constraint, boolean whole, boolean fence, boolean freeze, boolean expired) {
         public String sentence() {
             return (whole ? "it needs" : "to be promoted, it needs") + " ticket " + constraint.ticket() + " ("
-                    + constraint.id() + "), which this site may not use; loss-policy is " + constraint.lossPolicy();
+                    + constraint.id() + "), "
+                    + (expired
+                            ? "which booth has not renewed, so another site may hold it"
+                            : "which this site may not use; loss-policy is " + constraint.lossPolicy());
         }
     }
 
@@ -83,9 +109,19 @@ public final class Tickets {
                 ? List.of()
                 : constraints.stream()
                         .filter(c -> concerns(c.resource(), instance))
-                        .filter(c -> !granted.contains(c.ticket()) || standby.contains(c.ticket()))
-                        .map(this::lack)
+                        .flatMap(c -> lack(c, instance).stream())
                         .toList();
+    }
+
+    private Optional<Lack> lack(TicketConstraint constraint, Instance instance) {
+        if (!granted.contains(constraint.ticket()) || standby.contains(constraint.ticket())) {
+            return Optional.of(lack(constraint));
+        }
+        boolean whole = !aboutPromotion(constraint);
+        boolean active = whole ? !instance.active().isEmpty() : promoted(instance);
+        return expired.contains(constraint.ticket()) && !active
+                ? Optional.of(new Lack(constraint, whole, false, false, true))
+                : Optional.empty();
     }
 
     /** Where no node is fenced, {@code loss-policy=fence} is {@code stop}. Seen by experiment with Pacemaker. */
@@ -97,7 +133,8 @@ public final class Tickets {
                 constraint,
                 !aboutPromotion(constraint) || stops,
                 lost && policy.equals("fence"),
-                lost && policy.equals("freeze"));
+                lost && policy.equals("freeze"),
+                false);
     }
 
     private static boolean aboutPromotion(TicketConstraint constraint) {

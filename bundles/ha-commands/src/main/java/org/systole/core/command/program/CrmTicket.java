@@ -20,6 +20,8 @@ import org.systole.core.request.Verb;
 
 /** {@code crm_ticket}: the tickets by which one of several sites may run something. */
 final class CrmTicket implements Command {
+    private static final String EXPIRES = "expires";
+
     @Override
     public Syntax syntax() {
         return new Syntax(
@@ -124,6 +126,9 @@ final class CrmTicket implements Command {
             set.put(
                     TicketList.LAST_GRANTED,
                     String.valueOf(session.clock().instant().getEpochSecond()));
+        }
+        if (set.getOrDefault(TicketList.GRANTED, "").equals("true") && !set.containsKey(EXPIRES)) {
+            removed.add(EXPIRES); // a grant that bypasses booth is not limited by its lease
         }
         set.entrySet().removeIf(e -> e.getValue().equals(before.attribute(e.getKey(), null)));
         removed.removeIf(name -> before.attribute(name).isEmpty());
