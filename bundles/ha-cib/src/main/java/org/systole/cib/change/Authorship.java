@@ -38,7 +38,13 @@ public final class Authorship {
         /** A move, a ban, an acknowledgement or a promotion score. It is not exported, but a file may set it. */
         TEMPORARY,
         /** What an agent, a fence handler or Systole has observed. It is not exported, and no file changes it. */
-        RECORD
+        RECORD,
+        /** A running drill or reboot. It is a record that not even a replacement with Pacemaker's tools changes. */
+        TURN;
+
+        boolean isRecord() {
+            return this == RECORD || this == TURN;
+        }
     }
 
     private final Set<String> resources = new TreeSet<>();
@@ -75,7 +81,7 @@ public final class Authorship {
 
     private Kind ofNodeAttribute(String name) {
         if (name.equals(RebootTurn.ATTRIBUTE)) {
-            return Kind.RECORD;
+            return Kind.TURN;
         }
         if (name.endsWith(DATA_STATUS) && resources.contains(name.substring(0, name.lastIndexOf(DATA_STATUS)))) {
             return Kind.RECORD;
@@ -86,8 +92,10 @@ public final class Authorship {
     }
 
     static Kind ofConstraint(Element constraint) {
-        if (constraint.id().startsWith("drbd-fence-by-handler-")
-                || constraint.id().startsWith(Turns.DRILL_PREFIX)) {
+        if (constraint.id().startsWith(Turns.DRILL_PREFIX)) {
+            return Kind.TURN;
+        }
+        if (constraint.id().startsWith("drbd-fence-by-handler-")) {
             return Kind.RECORD;
         }
         return Stream.of("cli-prefer-", "cli-ban-", "cli-standby-").anyMatch(constraint.id()::startsWith)
@@ -123,6 +131,6 @@ public final class Authorship {
     }
 
     private static boolean isExported(Kind kind) {
-        return kind != Kind.TEMPORARY && kind != Kind.RECORD;
+        return kind != Kind.TEMPORARY && !kind.isRecord();
     }
 }

@@ -24,7 +24,7 @@ import org.systole.cib.view.Turns;
  * must verify: a change that adds an error is refused with the findings. The status section belongs to the cluster: a
  * request that would change it is refused, and the status inside a whole {@code <cib>} given as payload is ignored.
  * Stars in place of a secret, as they are shown to most, mean the secret that is stored. Replacing or erasing all
- * options keeps those that Systole sets for a new cluster.
+ * options keeps those that Systole sets for a new cluster, and no replacement starts or ends a drill or a reboot.
  */
 public final class CibChanges {
     /** Attributes of the root that the cluster writes; a payload can only raise the version. */
@@ -101,19 +101,19 @@ public final class CibChanges {
             case CREATE -> placing.create(request.target());
             case MODIFY -> placing.modify(request.target(), false);
             case MODIFY_OR_CREATE -> placing.modify(request.target(), true);
-            case REPLACE -> payload.name().matches("cib|configuration|crm_config")
-                    ? placing.replace(request.target()).then(next -> withInitialOptions(cib, next))
+            case REPLACE -> payload.name().matches("cib|configuration|crm_config|nodes|node|constraints")
+                    ? placing.replace(request.target()).then(next -> withRetainedSettings(cib, next))
                     : placing.replace(request.target());
             case DELETE -> delete(cib, request, true);
             case DELETE_ALL -> delete(cib, request, false);
-            case ERASE -> erase(cib).then(next -> withInitialOptions(cib, next));
+            case ERASE -> erase(cib).then(next -> withRetainedSettings(cib, next));
             case PATCH -> patch(cib, payload);
             case BUMP -> new Edit.Done(cib);
             case UPGRADE -> upgrade(cib);
         };
     }
 
-    private static Edit withInitialOptions(Element before, Element after) {
+    private static Edit withRetainedSettings(Element before, Element after) {
         SettingRetention retention = new SettingRetention(
                 before.childOrEmpty("configuration"),
                 after.childOrEmpty("configuration"),

@@ -30,10 +30,14 @@ public record RebootTurnChanges(Element configuration, String user) {
         return patch(node, RebootTurnChanges::withoutTurn, reason);
     }
 
-    /** The {@code <configuration>} without the turn of any node. */
+    /** The {@code <configuration>} without the turn of any node or drill. */
     public static Element withoutTurns(Element configuration) {
-        return configuration.mapChildren(section ->
-                section.name().equals("nodes") ? section.mapChildren(RebootTurnChanges::withoutTurn) : section);
+        return configuration.mapChildren(section -> switch (section.name()) {
+            case "nodes" -> section.mapChildren(RebootTurnChanges::withoutTurn);
+            case "constraints" -> section.mapChildren(
+                    constraint -> Authorship.ofConstraint(constraint) == Authorship.Kind.TURN ? null : constraint);
+            default -> section;
+        });
     }
 
     private CibRequest patch(String name, UnaryOperator<Element> edit, String reason) {

@@ -34,10 +34,11 @@ public final class SettingRetention {
 
         private Set<Kind> retained() {
             return switch (this) {
-                case FILE -> EnumSet.of(Kind.INITIAL_OPTION, Kind.ACCESS_CONTROL, Kind.TEMPORARY, Kind.RECORD);
-                case EDITOR -> EnumSet.of(Kind.INITIAL_OPTION, Kind.ACCESS_CONTROL, Kind.RECORD);
-                case HISTORY -> EnumSet.of(Kind.INITIAL_OPTION, Kind.RECORD);
-                case CIBADMIN -> EnumSet.of(Kind.INITIAL_OPTION);
+                case FILE -> EnumSet.of(
+                        Kind.INITIAL_OPTION, Kind.ACCESS_CONTROL, Kind.TEMPORARY, Kind.RECORD, Kind.TURN);
+                case EDITOR -> EnumSet.of(Kind.INITIAL_OPTION, Kind.ACCESS_CONTROL, Kind.RECORD, Kind.TURN);
+                case HISTORY -> EnumSet.of(Kind.INITIAL_OPTION, Kind.RECORD, Kind.TURN);
+                case CIBADMIN -> EnumSet.of(Kind.INITIAL_OPTION, Kind.TURN);
             };
         }
     }
@@ -153,7 +154,7 @@ public final class SettingRetention {
             for (Element pair : set.children()) {
                 Kind kind = authorship.ofPair(current, pair);
                 if (retained.contains(kind)
-                        && namesakes(wanted, set, pair).noneMatch(given -> kind != Kind.RECORD || given.equals(pair))) {
+                        && namesakes(wanted, set, pair).noneMatch(given -> !kind.isRecord() || given.equals(pair))) {
                     result = insert(result, indexOf(current, set), set, pair);
                     noteKept(pair.attribute("name", pair.id()));
                 }
@@ -182,7 +183,7 @@ public final class SettingRetention {
     }
 
     private boolean isRecord(Kind kind) {
-        return kind == Kind.RECORD && retained.contains(kind);
+        return kind.isRecord() && retained.contains(kind);
     }
 
     private static Stream<Element> sets(Element owner) {

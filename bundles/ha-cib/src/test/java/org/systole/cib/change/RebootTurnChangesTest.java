@@ -3,9 +3,13 @@ package org.systole.cib.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
@@ -135,6 +139,40 @@ class RebootTurnChangesTest {
             assertThat(new SettingRetention(without, with, source).configuration())
                     .isEqualTo(without);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"cib", "configuration", "nodes", "node", "constraints"})
+    void aReplacementNeitherEndsNorRevivesATurn(String part) {
+        CibRequest drill = request(CibRequest.Operation.CREATE, DRILL.formatted("x"));
+        for (CibRequest taking : List.of(drill, from(start).store(turn("a", "one")))) {
+            cib = start;
+            apply(taking);
+            Element during = cib;
+            Turns taken = turns();
+
+            assertThat(replace(part, start)).isEmpty();
+            assertThat(turns()).isEqualTo(taken);
+
+            cib = start;
+            assertThat(replace(part, during)).isEmpty();
+            assertThat(cib.child("configuration")).isEqualTo(start.child("configuration"));
+        }
+    }
+
+    private String replace(String part, Element document) {
+        Optional<Element> payload = Stream.concat(Stream.of(document.with("epoch", "9")), document.descendants())
+                .filter(element -> element.name().equals(part))
+                .findFirst();
+        return apply(new CibRequest(CibRequest.Operation.REPLACE, "", payload, "root", "cibadmin", ""));
+    }
+
+    @Test
+    void aBackupOmitsADrill() {
+        apply(request(CibRequest.Operation.CREATE, DRILL.formatted("x")));
+
+        assertThat(RebootTurnChanges.withoutTurns(cib.childOrEmpty("configuration")))
+                .isEqualTo(start.childOrEmpty("configuration"));
     }
 
     @Test
