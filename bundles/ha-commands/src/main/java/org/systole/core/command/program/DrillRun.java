@@ -118,7 +118,7 @@ final class DrillRun {
         await(
                 "The cluster has not become ready to move " + service.name() + " back",
                 now -> (!expectsScore || service.canBePromotedOn(now, plan.source())) && isIdle(now));
-        moveBack(session.snapshot());
+        moveBack(session.snapshot(), expectsScore);
         await("The cluster has not become idle", this::isIdle);
         if (failures.isEmpty()) {
             faultSince(before).ifPresent(fault -> failures.add("It met a real failure: " + fault + "."));
@@ -135,16 +135,19 @@ final class DrillRun {
                 .findFirst();
     }
 
-    private void moveBack(Snapshot now) throws Refusal {
+    private void moveBack(Snapshot now, boolean expectsScore) throws Refusal {
         Element preference = preference(now, plan.source());
         if (service.node(now).equals(Optional.of(plan.source()))) {
             report.print(service.name() + " runs on " + plan.source() + " again.");
         } else if (plan.canReturn(session, now, preference)) {
             replaceConstraint(preference);
             awaitService(now, plan.source());
+        } else if (!expectsScore && !service.canBePromotedOn(now, plan.source())) {
+            report.print(service.name() + " is not moved back, because its agent gives " + plan.source()
+                    + " no promotion score.");
         } else {
-            report.print(service.name() + " cannot move back to " + plan.source() + "; see systole why " + service.id()
-                    + " " + plan.source());
+            failures.add("It cannot move back to " + plan.source() + "; see systole why " + service.id() + " "
+                    + plan.source() + ".");
         }
     }
 

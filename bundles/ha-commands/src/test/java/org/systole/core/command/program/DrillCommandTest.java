@@ -3,6 +3,7 @@ package org.systole.core.command.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -147,6 +148,32 @@ class DrillCommandTest {
                 .extracting(verb -> ((Verb.ChangeConfiguration) verb).request().operation())
                 .containsExactly(Operation.CREATE, Operation.DELETE_ALL);
         assertThat(constraints()).isEqualTo(before);
+    }
+
+    @Test
+    void aServiceThatCannotMoveBackFailsTheDrill() {
+        Element ban = Element.of("rsc_location", "id", "late", "rsc", "server1", "node", "node2", "score", "-INFINITY");
+        cluster.then(cib -> {
+            Element configuration = cib.childOrEmpty("configuration");
+            Element constraints = configuration.childOrEmpty("constraints");
+            return constraints.children().contains(ban)
+                    ? cib
+                    : cib.replacing(configuration.replacing(constraints.and(ban)))
+                            .replacing(withServer1OnNode5(cib.childOrEmpty("status")));
+        });
+
+        assertThat(run("drill server1 --yes --timeout 20")).as(terminal::err).isEqualTo(ExitCode.ERROR);
+
+        assertThat(terminal.err()).contains("has not passed", "cannot move back to node2");
+    }
+
+    private static Element withServer1OnNode5(Element status) {
+        Map<String, String> swap = Map.of("node2", "node5", "node5", "node2");
+        return status.mapChildren(node -> status.children("node_state")
+                .filter(other -> other.attribute("uname", "").equals(swap.get(node.attribute("uname", ""))))
+                .findFirst()
+                .map(other -> node.replacing(other.childOrEmpty("lrm")))
+                .orElse(node));
     }
 
     private void startOtherDrill() {
