@@ -135,7 +135,11 @@ final class FencingRules {
                     entry.node() + " is waiting to be fenced; it can be unfenced afterwards");
             return demanded(state, demand);
         }
-        refuseIf(node.isDownAndIdle(), entry.node() + " need not be fenced: it is " + node.life());
+        // The machine of a node that is down may be booting, or hanging in its shutdown.
+        boolean switchesOff = state.level() >= LogLevel.OFF_WHILE_DOWN
+                && entry.how().equals(FencingOrder.OFF)
+                && !state.roll().witnesses().contains(entry.node());
+        refuseIf(node.isDownAndIdle() && !switchesOff, entry.node() + " need not be fenced: it is " + node.life());
         refuseIf(
                 state.level() >= LogLevel.UNFENCED_WITNESSES
                         && node.online()

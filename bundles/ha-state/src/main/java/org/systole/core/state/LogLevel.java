@@ -221,6 +221,9 @@ public final class LogLevel {
     /** The patch of a configuration change has a tree digest of its result, instead of one over the whole text. */
     public static final int TREE_DIGESTS = 6;
 
+    /** A node that is down is switched off on request. */
+    public static final int OFF_WHILE_DOWN = 6;
+
     /** Entries carry an {@link EntryStamp}, and the outages of services are recorded. */
     public static final int OUTAGES = 6;
 

@@ -62,6 +62,22 @@ class FencingRulesTest {
     }
 
     @Test
+    void aNodeThatIsRebootingCanBeSwitchedOff() {
+        cluster.knowing(LogLevel.OFF_WHILE_DOWN);
+        ask("reboot", "ana");
+        cluster.fencing("n2", "n1", "reboot", 100).fenced("n2", Outcome.CONFIRMED);
+        ask("reboot", "ana");
+        assertThat(cluster.last().accepted()).isFalse();
+
+        ask("off", "ana");
+
+        assertThat(demand()).map(Demand::how).contains("off");
+        cluster.fencing("n2", "n1", "off", 100).fenced("n2", Outcome.CONFIRMED);
+        assertThat(cluster.state().fencingHistory()).extracting(Fencing::how).containsExactly("reboot", "off");
+        assertThat(cluster.node("n2").life()).isEqualTo(Life.DOWN);
+    }
+
+    @Test
     void aConfirmationByHandOvertakesTheAttempt() {
         ask("reboot", "ana");
         cluster.fencing("n2", "n1").apply(new Entry.ConfirmDown(N2, "ben", 105));

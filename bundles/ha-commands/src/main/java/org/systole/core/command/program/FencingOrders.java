@@ -39,22 +39,34 @@ final class FencingOrders {
                     + Instant.ofEpochSecond(recent.get().ended()) + ", which is within --tolerance");
             return ExitCode.OK;
         }
-        long before = session.snapshot().fencing().stream()
-                .filter(f -> isEnd(f, node))
-                .count();
+        long before = ended(node).size();
         String reason = session.words()
                 .value("reason")
                 .or(() -> session.words().value("tag"))
                 .orElse("requested by " + session.terminal().user());
-        session.submit(new Verb.Fence(
-                node, how, reason, session.origin(), delay, session.words().has("rebooted")));
+        Verb request = new Verb.Fence(
+                node, how, reason, session.origin(), delay, session.words().has("rebooted"));
+        session.submit(request);
         if (session.words().has("dry-run") && !how.equals("on")) {
             warnIfImpossible(node);
         }
         if (session.words().has("dry-run") || session.words().has("no-wait")) {
             return ExitCode.OK;
         }
-        return await(node, before, patience);
+        FencingRecord result = await(node, before, patience);
+        if (how.equals("off")
+                && result.how().equals("reboot")
+                && result.outcome().equals("confirmed")) {
+            // The request was merged with a reboot that had already begun.
+            before = ended(node).size();
+            session.submit(request);
+            await(node, before, patience);
+        }
+        return ExitCode.OK;
+    }
+
+    private List<FencingRecord> ended(NodeId node) {
+        return session.snapshot().fencing().stream().filter(f -> isEnd(f, node)).toList();
     }
 
     /** The plan of a dry run assumes that the fencing succeeds. */
@@ -109,16 +121,14 @@ final class FencingOrders {
         return f.target().equals(node) && List.of("confirmed", "overtaken").contains(f.outcome());
     }
 
-    private ExitCode await(NodeId node, long before, Duration patience) throws Refusal {
+    private FencingRecord await(NodeId node, long before, Duration patience) throws Refusal {
         long until = System.nanoTime() + patience.toNanos();
         while (System.nanoTime() < until) {
-            List<FencingRecord> ended = session.snapshot().fencing().stream()
-                    .filter(f -> isEnd(f, node))
-                    .toList();
+            List<FencingRecord> ended = ended(node);
             if (ended.size() > before) {
                 FencingRecord last = ended.get(ended.size() - 1);
                 session.println(FencingHistory.line(last, FencingHistory.show(session)));
-                return ExitCode.OK;
+                return last;
             }
             pause();
         }

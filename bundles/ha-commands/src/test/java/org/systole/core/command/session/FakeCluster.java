@@ -356,9 +356,13 @@ public final class FakeCluster implements ClusterAccess {
         if (verb instanceof Verb.Fence fence) {
             List<FencingRecord> all = new ArrayList<>(snapshot.fencing());
             long now = NOW.getEpochSecond();
+            Optional<FencingRecord> begun = all.stream()
+                    .filter(f -> f.target().equals(fence.node()) && f.outcome().equals("pending"))
+                    .findFirst();
+            begun.ifPresent(all::remove);
             all.add(new FencingRecord(
                     fence.node(),
-                    fence.how(),
+                    begun.map(FencingRecord::how).orElse(fence.how()),
                     "strip",
                     "node1",
                     "confirmed",

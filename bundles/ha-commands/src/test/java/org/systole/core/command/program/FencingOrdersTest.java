@@ -1,0 +1,29 @@
+package org.systole.core.command.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
+import org.systole.core.command.ClusterAccess.FencingRecord;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.FakeCluster;
+import org.systole.core.command.session.FakeTerminal;
+
+class FencingOrdersTest {
+    private final FakeTerminal terminal = new FakeTerminal();
+
+    @Test
+    void aRebootThatHasBegunIsFollowedByTheRequestedOff() {
+        FencingRecord reboot =
+                new FencingRecord(new NodeId("node2"), "reboot", "strip", "node1", "pending", "", "", 1, 0);
+        FakeCluster cluster =
+                FakeCluster.of(FakeCluster.document("/commands/healthy.xml")).withFencing(List.of(reboot));
+
+        assertThat(Typed.on(cluster, terminal, "systole", "fence", "off", "node2"))
+                .as(terminal::err)
+                .isEqualTo(ExitCode.OK);
+
+        assertThat(cluster.snapshot().fencing()).extracting(FencingRecord::how).containsExactly("reboot", "off");
+    }
+}
