@@ -30,6 +30,10 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
             Cause cause = ofStop(change.after());
             return outage.withCause(cause, "").asDrill(cause == Cause.MOVE && isDrill());
         }
+        if (context.shutdown() == ClusterShutdown.RESTARTED
+                && (entry instanceof Entry.Joined || entry instanceof Entry.SetAttribute)) {
+            return outage.withCause(Cause.SHUTDOWN, "");
+        }
         if (change.to() == InstanceActivity.UNKNOWN) {
             String when = entry instanceof Entry.Joined ? " when " + outage.node() + " rejoined" : "";
             return entry instanceof Entry.SetAttribute

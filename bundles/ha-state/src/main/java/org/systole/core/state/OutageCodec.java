@@ -58,6 +58,7 @@ final class OutageCodec {
                         "planned",
                         context.plannedAt())
                 .with("unplanned", String.valueOf(context.unplanned()))
+                .with("shutdown", context.shutdown().name())
                 .withChildren(Stream.concat(
                                 context.disturbed().entrySet().stream()
                                         .map(node -> EntryCodec.of(
@@ -75,7 +76,8 @@ final class OutageCodec {
                 number(e, "planned"),
                 (int) number(e, "unplanned"),
                 disturbed,
-                e.children("deleted").map(Element::id).toList());
+                e.children("deleted").map(Element::id).toList(),
+                ClusterShutdown.valueOf(e.attribute("shutdown", ClusterShutdown.NONE.name())));
     }
 
     private static Element write(ServiceOutages service) {

@@ -16,6 +16,7 @@ import org.systole.api.model.NodeId;
  * @param unplanned how many unplanned outages were detected since then, and are still open
  * @param disturbed when a resource last failed on a node, or an attribute of it changed, since then
  * @param deleted the deleted services whose records are kept, oldest first
+ * @param shutdown whether operators have ended the quorum
  */
 record OutageContext(
         long term,
@@ -23,8 +24,10 @@ record OutageContext(
         long plannedAt,
         int unplanned,
         SortedMap<NodeId, Long> disturbed,
-        List<String> deleted) {
-    static final OutageContext INITIAL = new OutageContext(-1, 0, 0, 0, new TreeMap<>(), List.of());
+        List<String> deleted,
+        ClusterShutdown shutdown) {
+    static final OutageContext INITIAL =
+            new OutageContext(-1, 0, 0, 0, new TreeMap<>(), List.of(), ClusterShutdown.NONE);
 
     OutageContext {
         disturbed = Collections.unmodifiableSortedMap(new TreeMap<>(disturbed));
@@ -32,29 +35,36 @@ record OutageContext(
     }
 
     OutageContext withClock(long newTerm, long offset) {
-        return new OutageContext(newTerm, offset, plannedAt, unplanned, disturbed, deleted);
+        return new OutageContext(newTerm, offset, plannedAt, unplanned, disturbed, deleted, shutdown);
     }
 
     OutageContext afterClockStep(long step) {
         SortedMap<NodeId, Long> moved = new TreeMap<>(disturbed);
         moved.replaceAll((node, at) -> at + step);
-        return new OutageContext(term, clockOffset + step, plannedAt + step, unplanned, moved, deleted);
+        return new OutageContext(term, clockOffset + step, plannedAt + step, unplanned, moved, deleted, shutdown);
     }
 
     OutageContext afterPlannedChange(long now) {
-        return new OutageContext(term, clockOffset, now, 0, new TreeMap<>(), deleted);
+        return new OutageContext(term, clockOffset, now, 0, new TreeMap<>(), deleted, shutdown);
     }
 
     OutageContext withUnplanned(int added) {
         return added == 0
                 ? this
-                : new OutageContext(term, clockOffset, plannedAt, Math.max(0, unplanned + added), disturbed, deleted);
+                : new OutageContext(
+                        term, clockOffset, plannedAt, Math.max(0, unplanned + added), disturbed, deleted, shutdown);
     }
 
     OutageContext withDisturbance(NodeId node, long now) {
         SortedMap<NodeId, Long> all = new TreeMap<>(disturbed);
         all.put(node, now);
-        return new OutageContext(term, clockOffset, plannedAt, unplanned, all, deleted);
+        return new OutageContext(term, clockOffset, plannedAt, unplanned, all, deleted, shutdown);
+    }
+
+    OutageContext withShutdown(ClusterShutdown now) {
+        return now == shutdown
+                ? this
+                : new OutageContext(term, clockOffset, plannedAt, unplanned, disturbed, deleted, now);
     }
 
     OutageContext withDeleted(String service, boolean isDeleted) {
@@ -65,6 +75,6 @@ record OutageContext(
         if (!all.remove(service)) {
             all.add(service);
         }
-        return new OutageContext(term, clockOffset, plannedAt, unplanned, disturbed, all);
+        return new OutageContext(term, clockOffset, plannedAt, unplanned, disturbed, all, shutdown);
     }
 }

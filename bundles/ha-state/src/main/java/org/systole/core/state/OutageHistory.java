@@ -133,7 +133,9 @@ public final class OutageHistory {
     /** Only what readers need, which changes less often. */
     OutageHistory withoutContext() {
         return new OutageHistory(
-                pages, context.map(known -> new OutageContext(-1, 0, 0, 0, new TreeMap<>(), known.deleted())));
+                pages,
+                context.map(known ->
+                        new OutageContext(-1, 0, 0, 0, new TreeMap<>(), known.deleted(), ClusterShutdown.NONE)));
     }
 
     /** How many closed records one service keeps. */

@@ -182,6 +182,7 @@ public final class OutageRecorder {
         if (before.version().equals(after.version())) {
             return; // the entry was refused
         }
+        context = context.withShutdown(context.shutdown().after(entry, after));
         if (entry instanceof Entry.Configure || entry instanceof Entry.Joined || entry instanceof Entry.Ticket) {
             context = context.afterPlannedChange(stamp.millis());
         } else if (entry instanceof Entry.SetAttribute set) {

@@ -251,6 +251,28 @@ class OutageRecorderTest {
         }
 
         @Test
+        void stoppingAllNodesOneByOneIsPlannedButALaterPowerCutIsNot() {
+            List.of("web", "every", "db").forEach(id -> story.run("stop", id, "n2", 1));
+            for (String name : List.of("n3", "n2")) {
+                NodeId node = new NodeId(name);
+                cluster.apply(new Entry.SetAttribute(node, NodeRecord.SHUTDOWN, Optional.of("100"), 100));
+                cluster.apply(new Entry.Drained(TERM, node, life(name, 1, 1), 100));
+            }
+
+            for (int boot = 2; boot <= 3; boot++) {
+                cluster.after(60_000).restored().apply(new Entry.Barrier(TERM, N1, 100));
+                cluster.joined("n2", life("n2", boot, boot)).silent(50_000).joined("n1", life("n1", boot, boot));
+                cluster.absent("ip", "n1", "n2").absent("srv", "n1", "n2");
+                story.startApp("n1");
+            }
+
+            assertThat(story.outages("app"))
+                    .containsExactly(
+                            "planned shutdown n1>n1 starting=50000 recovered=50400",
+                            "unplanned node-lost n1>n1 detected=50000 starting=50000 recovered=50400");
+        }
+
+        @Test
         void aLiveMigrationIsNoOutage() {
             cluster.migrate("migrate_to", "web", "n2", "n3").result("web", "n2", 0);
             cluster.migrate("migrate_from", "web", "n3", "n2").result("web", "n3", 0);
