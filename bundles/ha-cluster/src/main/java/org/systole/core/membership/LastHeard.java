@@ -1,38 +1,35 @@
 package org.systole.core.membership;
 
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 
-/** When each node was last heard in its two newest incarnations, as it can return before it is missed. Thread-safe. */
+/**
+ * When each node was last heard in its newest incarnations. A node can restart and reboot before the log records that
+ * the first of them has ended. Thread-safe.
+ */
 public final class LastHeard {
-    private final Map<NodeId, Heard> nodes = new ConcurrentHashMap<>();
+    private static final int KEPT_INCARNATIONS = 8;
 
-    /** {@code previous} is null for the first incarnation that was heard. */
-    private record Heard(Incarnation incarnation, long nanos, Heard previous) {}
+    /** For each node, in the order in which its incarnations were last reported. */
+    private final Map<NodeId, Map<Incarnation, Long>> nodes = new HashMap<>();
 
     /** Takes a {@link System#nanoTime}; an earlier one than is known changes nothing. */
-    public void heard(NodeId node, Incarnation incarnation, long nanos) {
-        nodes.compute(node, (name, known) -> {
-            if (known == null) {
-                return new Heard(incarnation, nanos, null);
-            }
-            if (known.incarnation().equals(incarnation)) {
-                return nanos - known.nanos() > 0 ? new Heard(incarnation, nanos, known.previous()) : known;
-            }
-            return new Heard(incarnation, nanos, new Heard(known.incarnation(), known.nanos(), null));
-        });
+    public synchronized void heard(NodeId node, Incarnation incarnation, long nanos) {
+        Map<Incarnation, Long> times = nodes.computeIfAbsent(node, name -> new LinkedHashMap<>());
+        Long known = times.remove(incarnation);
+        times.put(incarnation, known == null || nanos - known > 0 ? nanos : known);
+        if (times.size() > KEPT_INCARNATIONS) {
+            times.remove(times.keySet().iterator().next());
+        }
     }
 
     /** The {@link System#nanoTime}; empty if that incarnation was not heard. */
-    public OptionalLong of(NodeId node, Incarnation incarnation) {
-        for (Heard known = nodes.get(node); known != null; known = known.previous()) {
-            if (known.incarnation().equals(incarnation)) {
-                return OptionalLong.of(known.nanos());
-            }
-        }
-        return OptionalLong.empty();
+    public synchronized OptionalLong of(NodeId node, Incarnation incarnation) {
+        Long nanos = nodes.getOrDefault(node, Map.of()).get(incarnation);
+        return nanos == null ? OptionalLong.empty() : OptionalLong.of(nanos);
     }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
@@ -23,19 +24,26 @@ import org.systole.core.state.ClusterState;
 
 /** A voter's view: the members of the JGroups view, and the workers that any of them hears. Thread-safe. */
 final class CombinedMembership implements Membership {
-    /** {@link WorkerLeases} holds back the expiry of many leases for half a minute. */
-    private static final long LONGEST_LEASE_DELAY = TimeUnit.SECONDS.toNanos(40);
+    /** The voters' leases of a failed worker end within this time of each other. It exceeds the gateway's refresh. */
+    private static final long SAME_EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    private final NodeId self;
+    private final LongSupplier nanoTime;
     private final Membership members;
     private final Supplier<ClusterState> state;
     private final Map<NodeId, SortedMap<NodeId, Incarnation>> workersByVoter = new ConcurrentHashMap<>();
     private final List<Consumer<View>> listeners = new ArrayList<>();
     private final List<Consumer<NodeId>> exitListeners = new CopyOnWriteArrayList<>();
     private final LastHeard workersHeard = new LastHeard();
+    /** When this voter last had a lease for each worker. */
+    private final LastHeard ownLeases = new LastHeard();
+
     private View withoutWorkers;
     private volatile View view;
 
-    CombinedMembership(Membership members, Supplier<ClusterState> state) {
+    CombinedMembership(NodeId self, Membership members, Supplier<ClusterState> state, LongSupplier nanoTime) {
+        this.self = self;
+        this.nanoTime = nanoTime;
         this.members = members;
         this.state = state;
         this.withoutWorkers = members.view();
@@ -52,6 +60,12 @@ final class CombinedMembership implements Membership {
     }
 
     synchronized void heardBy(NodeId voter, SortedMap<NodeId, Incarnation> workers) {
+        if (voter.equals(self)) {
+            long now = nanoTime.getAsLong();
+            workersByVoter
+                    .getOrDefault(self, workers)
+                    .forEach((worker, incarnation) -> ownLeases.heard(worker, incarnation, now));
+        }
         if (!workers.equals(workersByVoter.put(voter, workers))) {
             publish();
         }
@@ -72,8 +86,8 @@ final class CombinedMembership implements Membership {
         View next = new View(withoutWorkers.number(), all);
         if (!next.equals(view)) {
             view.members().forEach((node, incarnation) -> {
-                if (!all.containsKey(node) && state.get().isWorker(node)) {
-                    estimateLastHeard(node, incarnation);
+                if (!incarnation.equals(all.get(node)) && state.get().isWorker(node)) {
+                    estimateLastHeard(node, incarnation, all.containsKey(node));
                 }
             });
             view = next;
@@ -82,11 +96,13 @@ final class CombinedMembership implements Membership {
     }
 
     /** If only other voters have heard the worker of late, they did so until about a lease before it left the view. */
-    private void estimateLastHeard(NodeId worker, Incarnation incarnation) {
-        long lease = state.get().node(worker).deadtime().toNanos();
-        long now = System.nanoTime();
-        if (workersHeard.of(worker, incarnation).stream().noneMatch(at -> now - at < lease + LONGEST_LEASE_DELAY)) {
-            workersHeard.heard(worker, incarnation, now - lease);
+    private void estimateLastHeard(NodeId worker, Incarnation incarnation, boolean replaced) {
+        long now = nanoTime.getAsLong();
+        if (workersHeard.of(worker, incarnation).isEmpty()
+                || ownLeases.of(worker, incarnation).stream().noneMatch(at -> now - at < SAME_EXPIRY_NANOS)) {
+            long deadtime = state.get().node(worker).deadtime().toMillis();
+            long lease = replaced ? Math.min(deadtime, WorkerLeases.SUPERSEDED_MILLIS) : deadtime;
+            workersHeard.heard(worker, incarnation, now - TimeUnit.MILLISECONDS.toNanos(lease));
         }
     }
 
@@ -119,7 +135,7 @@ final class CombinedMembership implements Membership {
     }
 
     void workerHeard(NodeId worker, Incarnation incarnation) {
-        workersHeard.heard(worker, incarnation, System.nanoTime());
+        workersHeard.heard(worker, incarnation, nanoTime.getAsLong());
     }
 
     void workerExited(NodeId worker) {

@@ -2,18 +2,13 @@ package org.systole.core.worker;
 
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.membership.MachineToken;
-import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.worker.WorkerLeases.Holder;
 
@@ -23,27 +18,14 @@ import org.systole.core.worker.WorkerLeases.Holder;
  * Thread-safe.
  */
 final class NameOwners {
-    private static final Logger LOG = LoggerFactory.getLogger(NameOwners.class);
-
-    /** After this many false claims that one boot has ended, a voter believes no further one. */
-    static final int MAX_FALSE_CLAIMS = 8;
-
     private final Map<NodeId, Owner> owners = new ConcurrentHashMap<>();
     private final Map<Boot, String> bootSecrets = new HashMap<>();
-    private final Map<NodeId, RebootClaims> rebootClaims = new HashMap<>();
 
     private record Owner(String secret, Holder holder) {}
 
     private record Boot(NodeId node, String id) {
         Boot(Holder holder) {
             this(holder.node(), holder.incarnation().boot());
-        }
-    }
-
-    /** The boots that claim to follow the recorded one. Its next heartbeat disproves those that are open. */
-    private record RebootClaims(String recordedBoot, Set<String> open, Set<String> disproved) {
-        boolean refuses(String boot) {
-            return disproved.contains(boot) || disproved.size() >= MAX_FALSE_CLAIMS;
         }
     }
 
@@ -61,11 +43,6 @@ final class NameOwners {
             if (token.isRejectedBy(node, holder.incarnation())) {
                 throw joinedByAnother(holder.node());
             }
-            if (claimsDisprovedReboot(holder, node)) {
-                throw new IOException("another machine has joined as " + holder.node() + " with the same identifiers."
-                        + " If this is a copy, switch it off, or give it its own host name. If this is the real "
-                        + holder.node() + ", run on a voter: systole fence " + holder.node());
-            }
             if (token.secret().isEmpty()
                     || (owner != null && !owner.secret().equals(token.secret()) && isEstablished.test(owner.holder()))
                     || !token.bootSecret().equals(bootSecrets.getOrDefault(new Boot(holder), token.bootSecret()))) {
@@ -75,43 +52,6 @@ final class NameOwners {
         }
         owners.put(holder.node(), new Owner(token.secret(), holder));
         bootSecrets.put(new Boot(holder), token.bootSecret());
-        claimsAgainst(node).ifPresent(claims -> trackRebootClaim(holder, node, claims));
-    }
-
-    private boolean claimsDisprovedReboot(Holder holder, NodeRecord node) {
-        return !WorkerLeases.isRunningBoot(node, holder.incarnation())
-                && claimsAgainst(node)
-                        .filter(claims -> claims.refuses(holder.incarnation().boot()))
-                        .isPresent();
-    }
-
-    /** Empty if the node has no boot that may be running. */
-    private Optional<RebootClaims> claimsAgainst(NodeRecord node) {
-        return node.incarnation()
-                .filter(recorded -> node.life() != Life.DOWN)
-                .map(recorded -> rebootClaims.compute(
-                        node.node(),
-                        (name, known) -> known != null && known.recordedBoot().equals(recorded.boot())
-                                ? known
-                                : new RebootClaims(recorded.boot(), new HashSet<>(), new HashSet<>())));
-    }
-
-    private void trackRebootClaim(Holder holder, NodeRecord node, RebootClaims claims) {
-        if (WorkerLeases.isRunningBoot(node, holder.incarnation())) {
-            if (claims.disproved().size() < MAX_FALSE_CLAIMS
-                    && claims.disproved().addAll(claims.open())) {
-                LOG.warn(
-                        "SY-2140 Another machine claims to be {} after a reboot, but {} is still running. {}",
-                        node.node(),
-                        node.node(),
-                        claims.disproved().size() < MAX_FALSE_CLAIMS
-                                ? "That machine is refused"
-                                : "Its next reboot counts only after a shutdown or a fencing");
-            }
-            claims.open().clear();
-        } else if (claims.open().size() < MAX_FALSE_CLAIMS) {
-            claims.open().add(holder.incarnation().boot());
-        }
     }
 
     /** Refuses a request of a process whose heartbeat was accepted, if another one has taken the name since. */

@@ -30,6 +30,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Outsider;
 import org.systole.core.model.Position;
+import org.systole.core.model.Problem;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
@@ -70,6 +71,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private final LogFeed feed = new LogFeed();
     private final WorkerLeases leases = new WorkerLeases();
     private final NameOwners owners = new NameOwners();
+    private final RebootClaims reboots = new RebootClaims(System::nanoTime);
     private final Map<BudgetKey, RequestBudget> budgets = new ConcurrentHashMap<>();
     private final Map<Holder, RpcChannel> channels = new ConcurrentHashMap<>();
     private final Map<NodeId, List<String>> addresses = new ConcurrentHashMap<>();
@@ -100,7 +102,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         this.messenger = messenger;
         this.leadership = leadership;
         this.keys = keys;
-        this.membership = new CombinedMembership(members, () -> state);
+        this.membership = new CombinedMembership(self, members, () -> state, System::nanoTime);
         this.listener = new WorkerListener(settings, keys, this::serve);
         this.conditions = new WorkerConditions(self, settings.networkNames());
         members.listen(view -> changed.set(true));
@@ -121,6 +123,11 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
 
     public List<String> problems() {
         return listener.problems();
+    }
+
+    /** The copies of running workers that this voter refuses. */
+    public List<Problem> refusedCopies() {
+        return reboots.problems(state);
     }
 
     /** Adds the workers to the networks that are lost among the voters. */
@@ -373,7 +380,9 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         Holder holder = new Holder(channel.peer(), heartbeat.incarnation());
         NodeRecord node = state.node(holder.node());
         synchronized (leases) {
+            reboots.requireNotDisproved(holder.incarnation(), node, channel.address());
             owners.claim(holder, heartbeat.token(), channel.access().restricted(), node, this::isEstablished);
+            reboots.heard(holder.incarnation(), node, Optional.ofNullable(member), deadtime);
             channels.put(holder, channel);
             membership.workerHeard(holder.node(), holder.incarnation());
             if (leases.renew(holder)) {

@@ -22,7 +22,7 @@ final class WorkerLeases {
     private static final long MANY_SILENT_MILLIS = 30_000;
 
     /** Shorter than the coordinator's wait for a member that makes no progress, which ends with a fencing. */
-    private static final long SUPERSEDED_MILLIS = 30_000;
+    static final long SUPERSEDED_MILLIS = 30_000;
 
     private final Map<Holder, Long> silentMillis = new LinkedHashMap<>();
 

@@ -344,7 +344,7 @@ class WorkerSessionTest
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, NameOwners.MAX_FALSE_CLAIMS})
+    @ValueSource(ints = {1, RebootClaims.MAX_FALSE_CLAIMS})
     void aRebootCountsAfterACopyWasRefusedUnlessThatKeptTrying(int copies) throws BadSettings {
         startWithWorkersKey();
         join();
@@ -362,6 +362,18 @@ class WorkerSessionTest
                 await().until(() -> !gateway.membership().view().members().containsKey(WORKER));
                 awaitRefusal(second, "systole fence worker");
             }
+        }
+    }
+
+    @Test
+    void aCopyWithTheClusterKeyDoesNotCountAsARebootWhenTheWorkerIsCutOff() {
+        start(WORKER, "right");
+        join();
+        try (WorkerSession copy = claimName(REBOOTED, SAME_HARDWARE)) {
+            awaitRefusal(copy, "with the same identifiers");
+            assertThat(gateway.refusedCopies()).hasSize(1);
+            session.close();
+            await().until(() -> !gateway.membership().view().members().containsKey(WORKER));
         }
     }
 

@@ -204,6 +204,7 @@ final class JGroupsLink implements ClusterLink {
                                         name + " was restored from a backup or snapshot and may lack changes, so"
                                                 + " its vote does not count. Start the other nodes; if they are lost, stop "
                                                 + name + " as well and run 'systole give-up'")),
+                        workers.refusedCopies().stream(),
                         keys.shortKeyWarning().stream().map(cause -> ProblemCode.SETTINGS.of("authkeys", cause)))
                 .flatMap(all -> all)
                 .toList();

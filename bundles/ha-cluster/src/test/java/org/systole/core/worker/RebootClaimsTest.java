@@ -1,0 +1,86 @@
+package org.systole.core.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.core.model.Incarnation;
+import org.systole.core.model.Position;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.state.Applier;
+import org.systole.core.state.BackupState;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+
+class RebootClaimsTest {
+    private static final NodeId VOTER = new NodeId("voter");
+    private static final NodeId WORKER = new NodeId("worker");
+    private static final Incarnation RECORDED = new Incarnation("uuid", "boot", 1);
+    private static final Incarnation COPY = new Incarnation("uuid", "another-boot", 2);
+
+    private long seconds;
+    private final RebootClaims claims = new RebootClaims(() -> TimeUnit.SECONDS.toNanos(seconds));
+    private ClusterState state = ClusterState.empty();
+    private long index;
+
+    @BeforeEach
+    void join() {
+        Element cib = Element.of("cib").and(Element.of(BackupState.ELEMENT, "workers", WORKER.value()));
+        commit(new Entry.Seed("cluster", cib, List.of(VOTER), 1));
+        commit(new Entry.Barrier(1, VOTER, 1));
+        commit(new Entry.Joined(1, WORKER, RECORDED, 1));
+    }
+
+    private void commit(Entry entry) {
+        state = Applier.apply(state, new Position(1, ++index), entry).state();
+    }
+
+    private void heartbeat(Incarnation sender, Incarnation member) throws IOException {
+        claims.requireNotDisproved(sender, state.node(WORKER), "10.0.0.9");
+        claims.heard(sender, state.node(WORKER), Optional.of(member), Duration.ofSeconds(3));
+    }
+
+    @Test
+    void aRefusedCopyIsAProblemUntilItFallsSilent() throws IOException {
+        heartbeat(COPY, RECORDED);
+        assertThat(claims.problems(state)).isEmpty();
+        heartbeat(RECORDED, RECORDED);
+
+        assertThatIOException().isThrownBy(() -> heartbeat(COPY, RECORDED));
+        assertThat(claims.problems(state)).singleElement().satisfies(problem -> {
+            assertThat(problem.code()).isEqualTo(ProblemCode.DUPLICATE_NAME);
+            assertThat(problem.cause()).contains("10.0.0.9", "worker");
+        });
+        seconds = 30;
+        assertThat(claims.problems(state)).isEmpty();
+    }
+
+    @Test
+    void aCopyIsRefusedIfOnlyOtherVotersHearTheWorker() throws IOException {
+        heartbeat(COPY, RECORDED);
+        seconds = 40;
+        heartbeat(COPY, RECORDED);
+        seconds = 50;
+        heartbeat(COPY, RECORDED);
+
+        assertThatIOException().isThrownBy(() -> heartbeat(COPY, RECORDED));
+    }
+
+    @Test
+    void aRebootThatWaitsForQuorumIsNotDisproved() throws IOException {
+        heartbeat(COPY, RECORDED);
+        for (seconds = 5; seconds < 200; seconds += 5) {
+            heartbeat(COPY, COPY);
+        }
+
+        assertThat(claims.problems(state)).isEmpty();
+    }
+}
