@@ -2,13 +2,13 @@ package org.systole.core.worker;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -38,7 +38,11 @@ final class RebootClaims {
     private static final Duration REPORTED_FOR = Duration.ofSeconds(30);
 
     private final LongSupplier nanoTime;
-    private final Map<NodeId, Claims> claims = new TreeMap<>();
+    private final Map<NodeId, Claims> claims = new HashMap<>();
+    private final Map<NodeId, Refusal> refusals = new TreeMap<>();
+
+    /** The latest disproved boots of each node. They outlast its fencing, which switches off another machine. */
+    private final Map<NodeId, Deque<String>> copies = new HashMap<>();
 
     /** The boots that claim to follow one recorded boot. */
     private static final class Claims {
@@ -47,15 +51,14 @@ final class RebootClaims {
         /** When each was first heard. */
         final Map<String, Long> open = new HashMap<>();
 
-        final Set<String> disproved = new HashSet<>();
-        Optional<Refusal> lastRefusal = Optional.empty();
+        int disproved;
 
         Claims(Incarnation recorded) {
             this.recorded = recorded;
         }
 
         boolean isExhausted() {
-            return disproved.size() >= MAX_FALSE_CLAIMS;
+            return disproved >= MAX_FALSE_CLAIMS;
         }
 
         boolean isNewBoot(Incarnation other) {
@@ -71,11 +74,13 @@ final class RebootClaims {
 
     /** @throws IOException with the reason for a refusal */
     synchronized void requireNotDisproved(Incarnation sender, NodeRecord node, String address) throws IOException {
-        Optional<Claims> refusing = against(node)
-                .filter(known -> known.isNewBoot(sender))
-                .filter(known -> known.isExhausted() || known.disproved.contains(sender.boot()));
-        if (refusing.isPresent()) {
-            refusing.get().lastRefusal = Optional.of(new Refusal(address, nanoTime.getAsLong()));
+        Deque<String> known = copies.get(node.node());
+        boolean copy = known != null && known.contains(sender.boot()) && !WorkerLeases.isRunningBoot(node, sender);
+        if (copy
+                || against(node)
+                        .filter(all -> all.isNewBoot(sender) && all.isExhausted())
+                        .isPresent()) {
+            refusals.put(node.node(), new Refusal(address, nanoTime.getAsLong()));
             throw new IOException("another machine has joined as " + node.node() + " with the same identifiers."
                     + " If this is a copy, switch it off, or give it its own host name. If this is the real "
                     + node.node() + ", run on a voter: systole fence " + node.node());
@@ -106,9 +111,15 @@ final class RebootClaims {
         });
     }
 
-    private static void disprove(NodeId node, Claims known, String boot) {
+    private void disprove(NodeId node, Claims known, String boot) {
         known.open.remove(boot);
-        if (!known.isExhausted() && known.disproved.add(boot)) {
+        if (!known.isExhausted()) {
+            known.disproved++;
+            Deque<String> boots = copies.computeIfAbsent(node, name -> new ArrayDeque<>());
+            boots.addLast(boot);
+            if (boots.size() > MAX_FALSE_CLAIMS) {
+                boots.removeFirst();
+            }
             LOG.warn(
                     "SY-2140 Another machine claims to be {} after a reboot, but {} is still running. {}",
                     node,
@@ -132,16 +143,16 @@ final class RebootClaims {
     synchronized List<Problem> problems(ClusterState state) {
         long now = nanoTime.getAsLong();
         List<Problem> problems = new ArrayList<>();
-        claims.forEach((node, known) -> known.lastRefusal
-                .filter(refusal -> now - refusal.nanos() < REPORTED_FOR.toNanos()
-                        && WorkerLeases.isRunningBoot(state.node(node), known.recorded))
-                .ifPresent(refusal -> problems.add(ProblemCode.DUPLICATE_NAME
-                        .of(
-                                node,
-                                "the machine at " + refusal.address() + " has the name and the identifiers of " + node
-                                        + ", and is refused as a copy")
-                        .withRemedy("Switch it off, or give it its own host name and identifiers. If it is the real "
-                                + node + ", run: systole fence " + node))));
+        refusals.entrySet()
+                .removeIf(entry ->
+                        now - entry.getValue().nanos() >= REPORTED_FOR.toNanos() || !state.isWorker(entry.getKey()));
+        refusals.forEach((node, refusal) -> problems.add(ProblemCode.DUPLICATE_NAME
+                .of(
+                        node,
+                        "the machine at " + refusal.address() + " has the name and the identifiers of " + node
+                                + ", and is refused as a copy")
+                .withRemedy("Switch it off, or give it its own host name and identifiers. If it is the real " + node
+                        + ", run: systole fence " + node)));
         return problems;
     }
 }

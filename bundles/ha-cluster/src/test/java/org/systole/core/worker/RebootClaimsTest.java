@@ -75,6 +75,19 @@ class RebootClaimsTest {
     }
 
     @Test
+    void aCopyDoesNotReplaceTheFencedWorkerButItsRebootDoes() throws IOException {
+        heartbeat(COPY, RECORDED);
+        heartbeat(RECORDED, RECORDED);
+        commit(new Entry.Lost(1, WORKER, Optional.of(RECORDED), "is absent", 2));
+        commit(new Entry.ConfirmDown(WORKER, "root", 2));
+        assertThat(state.node(WORKER).isDownAndIdle()).isTrue();
+
+        assertThatIOException().isThrownBy(() -> heartbeat(COPY, COPY));
+        Incarnation rebooted = new Incarnation("uuid", "third-boot", 2);
+        heartbeat(rebooted, rebooted);
+    }
+
+    @Test
     void aRebootThatWaitsForQuorumIsNotDisproved() throws IOException {
         heartbeat(COPY, RECORDED);
         for (seconds = 5; seconds < 200; seconds += 5) {

@@ -386,10 +386,13 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
     }
 
     /** Earlier versions report only the text. */
+    /** A report carries no remedy, so that is not compared. */
     private static boolean isAmong(List<Problem> own, Problem problem) {
         return problem.code() == ProblemCode.OTHER
                 ? Problem.causes(own).contains(problem.cause())
-                : own.contains(problem);
+                : own.stream()
+                        .anyMatch(mine ->
+                                mine.id().equals(problem.id()) && mine.cause().equals(problem.cause()));
     }
 
     /** A node's problem with itself may call it "this node". */
