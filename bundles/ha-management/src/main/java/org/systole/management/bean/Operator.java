@@ -91,7 +91,8 @@ final class Operator {
     /** What the command would lead to. */
     String dryRun(List<String> words) {
         List<String> all = new ArrayList<>(words);
-        all.add("--dry-run");
+        // After "--" it would be an operand, which some programs ignore.
+        all.add(words.contains("--") ? words.indexOf("--") : words.size(), "--dry-run");
         return run(all);
     }
 }

@@ -205,6 +205,13 @@ class MBeanTreeTest {
     }
 
     @Test
+    void aForecastStaysADryRunAfterTheEndOfTheOptions() throws Exception {
+        call("type=Planner", "forecastCommand", "crm_ticket -t site -r -f --");
+
+        assertThat(console.calls().get(0).words()).endsWith("--dry-run", "--");
+    }
+
+    @Test
     void operationsAreTheCommandsOfTheCommandLine() throws Exception {
         assertThat(call("type=Node,node=\"node2\"", "standby")).isEqualTo("done\n");
         call("type=Group,resource=\"server0\"", "stop");

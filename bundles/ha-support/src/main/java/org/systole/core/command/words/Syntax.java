@@ -162,6 +162,11 @@ public record Syntax(String program, String purpose, List<String> usage, List<Op
         if (rest.isEmpty()) {
             throw new UsageError(word + " needs an argument: " + option.argument());
         }
+        // Otherwise a missing value, such as an empty shell variable, would turn a dry run into a change.
+        if (rest.element().equals("--dry-run")) {
+            throw new UsageError(word + " needs an argument: " + option.argument()
+                    + "; if --dry-run is the value, write --" + option.name() + "=--dry-run");
+        }
         return rest.remove();
     }
 

@@ -36,6 +36,15 @@ class SyntaxTest {
     }
 
     @Test
+    void aMissingArgumentDoesNotSwallowTheDryRunOption() throws UsageError {
+        for (String option : List.of("--node", "-N", "-1N")) {
+            assertThatThrownBy(() -> syntax.parse(List.of(option, "--dry-run")))
+                    .hasMessageContaining("needs an argument: NODE");
+        }
+        assertThat(syntax.parse(List.of("--node=--dry-run")).value("node")).contains("--dry-run");
+    }
+
+    @Test
     void anArgumentInBracketsCanBeLeftOut() throws UsageError {
         Syntax promotion = new Syntax(
                 "crm_attribute",
