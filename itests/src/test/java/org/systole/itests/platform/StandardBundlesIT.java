@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.systole.itests.platform.PlatformUnderTest.SOON;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -80,6 +81,43 @@ class StandardBundlesIT {
         settings("demo.Sample.cfg", "port=80");
         platform.awaitNotifier("chat", "port 80");
         platform.awaitNoProblem();
+    }
+
+    @Test
+    @Tag("slow")
+    void clusterSettingsThatAComponentRejectsAreRefusedAndThePreviousOnesStay() throws Exception {
+        String members = "@Activate public Sample(Map<String, String> s) {"
+                + " text = \"port \" + Integer.parseInt(s.getOrDefault(\"port\", \"25\")); }";
+        platform.drop(new SampleBundles(work).notifier("chat", "1.0.0", "", members, Map.of()), "chat.jar");
+        platform.awaitNotifier("chat", "port 25");
+
+        assertThat(install("demo.Sample.cfg", "port=x").message()).contains("refused", "NumberFormatException");
+        platform.awaitNotifier("chat", "port 25");
+        assertThat(install("demo.Sample.cfg", "port=80").succeeded()).isTrue();
+        platform.awaitNotifier("chat", "port 80");
+        assertThat(install("demo.Sample.cfg", "port=y").succeeded()).isFalse();
+
+        platform.awaitNotifier("chat", "port 80");
+        platform.awaitNoProblem();
+    }
+
+    @Test
+    @Tag("slow")
+    void settingsThatNoPlugInReadsAreAProblemUntilOneDoes() throws Exception {
+        assertThat(install("demo.Sample.cfg", "room=ops").succeeded()).isTrue();
+        settings("login_pam.cfg", "viewers=staff");
+        platform.awaitProblem("no active plug-in reads the settings demo.Sample.cfg");
+        platform.awaitProblem("no active plug-in reads the settings login_pam.cfg");
+
+        platform.drop(new SampleBundles(work).notifier("chat", "1.0.0"), "chat.jar");
+        platform.remove("login_pam.cfg");
+
+        platform.awaitNoProblem();
+    }
+
+    private NodePlugins.Outcome install(String file, String text) throws IOException, InterruptedException {
+        byte[] jar = platform.plugins().packageSettings(file, text.getBytes(StandardCharsets.UTF_8));
+        return platform.plugins().activate(Files.write(work.resolve("settings.jar"), jar));
     }
 
     @Test

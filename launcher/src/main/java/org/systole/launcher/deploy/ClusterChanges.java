@@ -18,6 +18,9 @@ final class ClusterChanges {
     private final Deployment deployment;
     private final ClusterStore store;
     private final Quarantine quarantine;
+    private final ConfigurationFiles settings;
+    private final ConfigAdmin configAdmin;
+    private final SettingsReaders readers;
     /** Each returns false if it has to wait. */
     private final Queue<BooleanSupplier> requests = new ConcurrentLinkedQueue<>();
 
@@ -25,7 +28,19 @@ final class ClusterChanges {
     private final CompletableFuture<Outcome> closed = new CompletableFuture<>();
     private volatile CompletableFuture<Outcome> latest = closed;
 
-    ClusterChanges(Deployment deployment, ClusterStore store, Quarantine quarantine) {
+    /** That of the request in progress. */
+    private Optional<SettingsTrial> trial = Optional.empty();
+
+    ClusterChanges(
+            Deployment deployment,
+            ClusterStore store,
+            Quarantine quarantine,
+            ConfigurationFiles settings,
+            ConfigAdmin configAdmin,
+            SettingsReaders readers) {
+        this.settings = settings;
+        this.configAdmin = configAdmin;
+        this.readers = readers;
         this.deployment = deployment;
         this.store = store;
         this.quarantine = quarantine;
@@ -58,6 +73,11 @@ final class ClusterChanges {
         requests.removeIf(BooleanSupplier::getAsBoolean);
     }
 
+    /** Whether a request waits for something that does not wake the deployer. */
+    boolean isWaiting() {
+        return trial.isPresent();
+    }
+
     /** Answers the callers. Called after the inventory is published, so that they find their change in it. */
     void reply() {
         replies.forEach(Runnable::run);
@@ -82,10 +102,44 @@ final class ClusterChanges {
         } else if (active.filter(file -> file.sha256().equals(staged.sha256()) && store.contains(file))
                 .isPresent()) {
             reply(outcome, true, subject + " is already active");
+        } else if (SettingsJar.is(staged)
+                && settings.local().stream().noneMatch(it -> it.symbolicName().equals(staged.symbolicName()))) {
+            return trySettings(staged, outcome);
         } else {
-            deployment.begin(staged, completion(subject, outcome));
+            deployment.begin(staged, completion(subject, outcome, endTrial()));
         }
         return true;
+    }
+
+    private boolean trySettings(PlugInFile staged, CompletableFuture<Outcome> outcome) {
+        Optional<String> failure;
+        try {
+            if (trial.isEmpty()) {
+                String pid = SettingsJar.pid(store.pathOf(staged.symbolicName()));
+                SettingsText text = SettingsText.parse(pid, SettingsJar.content(staged.path()));
+                trial = Optional.of(new SettingsTrial(configAdmin, readers, pid, text.values()));
+            }
+            if (!trial.get().hasEnded()) {
+                return false;
+            }
+            failure = trial.get().failure();
+        } catch (IOException | IllegalArgumentException | IllegalStateException e) {
+            failure = Optional.of(RootCause.of(e));
+        }
+        Optional<SettingsTrial> ended = endTrial();
+        if (failure.isPresent()) {
+            reply(outcome, false, "the settings are refused, so the previous ones stay: " + failure.get());
+            ended.ifPresent(SettingsTrial::undo);
+        } else {
+            deployment.begin(staged, completion(staged.nameAndVersion(), outcome, ended));
+        }
+        return true;
+    }
+
+    private Optional<SettingsTrial> endTrial() {
+        Optional<SettingsTrial> ended = trial;
+        trial = Optional.empty();
+        return ended;
     }
 
     private void storeOnly(PlugInFile staged, PlugInFile local, CompletableFuture<Outcome> outcome) {
@@ -97,7 +151,8 @@ final class ClusterChanges {
         }
     }
 
-    private Deployment.Completion completion(String subject, CompletableFuture<Outcome> outcome) {
+    private Deployment.Completion completion(
+            String subject, CompletableFuture<Outcome> outcome, Optional<SettingsTrial> tried) {
         return new Deployment.Completion() {
             @Override
             public PlugInFile accept(PlugInFile file) throws IOException {
@@ -109,6 +164,7 @@ final class ClusterChanges {
             @Override
             public void failed(Failure failure, boolean previousStaysActive) {
                 reply(outcome, false, failure.problem(subject, previousStaysActive));
+                tried.ifPresent(SettingsTrial::undo);
             }
         };
     }

@@ -25,6 +25,8 @@ record ComponentStates(List<String> failed, List<String> waiting) {
     /** States of {@code ComponentConfigurationDTO}. */
     static final int UNSATISFIED_REFERENCE = 2;
 
+    static final int SATISFIED = 4;
+
     static final int FAILED_ACTIVATION = 16;
 
     static ComponentStates of(BundleContext context, Bundle bundle) {
@@ -95,7 +97,7 @@ record ComponentStates(List<String> failed, List<String> waiting) {
     }
 
     /** A library often has components that are meant to stay inactive without settings; an agent does not. */
-    private static boolean providesApi(Object component) {
+    static boolean providesApi(Object component) {
         return Stream.of((String[]) field(component, "serviceInterfaces"))
                 .anyMatch(name -> name.startsWith(Installed.API_PACKAGES));
     }

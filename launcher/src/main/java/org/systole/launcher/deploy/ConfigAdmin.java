@@ -1,6 +1,8 @@
 package org.systole.launcher.deploy;
 
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -19,6 +21,7 @@ public final class ConfigAdmin implements ConfigurationFiles.Target {
     private static final String ANY_LOCATION = "?";
 
     private final BundleContext context;
+    private final Map<String, SortedMap<String, String>> current = new HashMap<>();
 
     ConfigAdmin(BundleContext context) {
         this.context = context;
@@ -39,12 +42,21 @@ public final class ConfigAdmin implements ConfigurationFiles.Target {
 
     @Override
     public void update(String pid, SortedMap<String, String> settings) {
-        configuration(pid).call("update", FrameworkUtil.asDictionary(settings));
+        if (!settings.equals(current.get(pid))) { // settings that were tried must not restart their components again
+            configuration(pid).call("update", FrameworkUtil.asDictionary(settings));
+            current.put(pid, settings);
+        }
+    }
+
+    /** The settings that this PID has now. */
+    Optional<SortedMap<String, String>> current(String pid) {
+        return Optional.ofNullable(current.get(pid));
     }
 
     @Override
     public void delete(String pid) {
         configuration(pid).call("delete");
+        current.remove(pid);
     }
 
     private ForeignService configuration(String pid) {

@@ -156,6 +156,13 @@ final class ConfigurationFiles {
         }
     }
 
+    /** The PIDs whose settings are in use. */
+    List<String> pids() {
+        return known.keySet().stream()
+                .filter(pid -> known.get(pid).applied != null)
+                .toList();
+    }
+
     /** Whether a change waits for its file to settle. */
     boolean isPending() {
         return known.values().stream().anyMatch(state -> state.pending);

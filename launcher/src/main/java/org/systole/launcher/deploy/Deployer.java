@@ -42,6 +42,7 @@ public final class Deployer implements AutoCloseable {
     private final Optional<Directory> local;
     private final Quarantine quarantine;
     private final ConfigurationFiles settings;
+    private final SettingsReaders readers;
     private final Deployment deployment;
     private final Inventory inventory = new Inventory();
     private final Optional<ClusterChanges> changes;
@@ -53,6 +54,7 @@ public final class Deployer implements AutoCloseable {
     /** Jars that were replaced before the start, with the versions that run until they can be tried. */
     private Map<PlugInFile, PlugInFile> deferred;
 
+    private List<String> unreadSettings = List.of();
     private long lastCheck = System.nanoTime();
     private long lastRetry = System.nanoTime();
     private volatile boolean closed;
@@ -70,12 +72,13 @@ public final class Deployer implements AutoCloseable {
         quarantine = new Quarantine(where.markers());
         ConfigAdmin configAdmin = new ConfigAdmin(context);
         settings = new ConfigurationFiles(configAdmin, System::nanoTime);
+        readers = new SettingsReaders(context);
         RefusedBundles refused = new RefusedBundles(
                 Stream.of(context.getBundles()).map(Bundle::getSymbolicName).collect(Collectors.toSet()));
         acceptedJars = new AcceptedJars(where.markers().map(path -> path.resolveSibling("accepted-plugins")));
         deployment = new Deployment(runtime, refused, quarantine, configAdmin, acceptedJars);
         Optional<ClusterStore> store = where.cluster().map(ClusterStore::new);
-        changes = store.map(it -> new ClusterChanges(deployment, it, quarantine));
+        changes = store.map(it -> new ClusterChanges(deployment, it, quarantine, settings, configAdmin, readers));
         service = store.map(it -> new PlugInService(runtime, inventory, refused, it, changes.orElseThrow(), settings));
     }
 
@@ -139,7 +142,9 @@ public final class Deployer implements AutoCloseable {
         boolean busy = false;
         try {
             while (!closed) {
-                sleep(interval.next(busy || settings.isPending()));
+                sleep(interval.next(busy
+                        || settings.isPending()
+                        || changes.filter(ClusterChanges::isWaiting).isPresent()));
                 if (System.nanoTime() - lastRetry > RETRY_INTERVAL.toNanos()) {
                     lastRetry = System.nanoTime();
                     deployment.retryAfterExhaustion();
@@ -200,7 +205,11 @@ public final class Deployer implements AutoCloseable {
             lastCheck = System.nanoTime();
             deployment.checkActive();
         }
+        if (!busy) {
+            unreadSettings = readers.unread(settings.pids());
+        }
         problems.addAll(settings.problems());
+        problems.addAll(unreadSettings);
         problems.addAll(deployment.removalProblems());
         inventory.publish(
                 deployment,
