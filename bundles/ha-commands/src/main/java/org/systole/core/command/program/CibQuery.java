@@ -1,6 +1,7 @@
 package org.systole.core.command.program;
 
 import java.util.List;
+import java.util.Map;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.access.Access;
@@ -24,12 +25,12 @@ final class CibQuery {
             throw new UsageError("--show-access requires --user USER");
         }
         if (words.has("user")) {
-            Access access = access(cib, words.need("user"));
+            Map<String, Access> cases = UserAccess.of(session, cib, words.need("user"));
             if (words.has("show-access")) {
-                session.print(access.shown(form(words.value("show-access").orElse(""))));
+                show(session, cases, form(words.value("show-access").orElse("")));
                 return ExitCode.OK;
             }
-            cib = access.readable().orElseThrow(() -> mayNot(words.value("user").orElse("")));
+            cib = readable(session, cases, words.need("user"));
         }
         List<Place> places = places(cib, xpath);
         if (words.has("node-path")) {
@@ -49,10 +50,21 @@ final class CibQuery {
         return ExitCode.OK;
     }
 
-    private static Access access(Element cib, String user) throws Refusal {
-        return Access.of(cib, user)
-                .orElseThrow(() -> new Refusal(
-                        ExitCode.NO_SUCH_OBJECT, "no ACL applies to " + user + ", or enable-acl is not true"));
+    private static void show(Session session, Map<String, Access> cases, Access.Form form) {
+        if (cases.values().stream().map(access -> access.shown(form)).distinct().count() == 1) {
+            session.print(cases.values().iterator().next().shown(form));
+        } else {
+            cases.forEach((label, access) -> session.print("<!-- " + label + " -->\n" + access.shown(form)));
+        }
+    }
+
+    private static Element readable(Session session, Map<String, Access> cases, String user) throws Refusal {
+        Map.Entry<String, Access> first = cases.entrySet().iterator().next();
+        if (cases.values().stream().map(Access::readable).distinct().count() > 1) {
+            session.warn(
+                    "Warning: this applies to " + user + " " + first.getKey() + "; --show-access shows all cases.");
+        }
+        return first.getValue().readable().orElseThrow(() -> mayNot(user));
     }
 
     private static Refusal mayNot(String user) {
