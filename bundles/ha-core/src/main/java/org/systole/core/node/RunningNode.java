@@ -143,8 +143,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.versions = services.add(new VersionFiles(settings.base()));
         this.audit = services.add(new AuditRounds(new AuditFiles(settings.base(), self), dispatch));
         LocalCheck localCheck = localCheck();
-        this.changeCheck = new ChangeCheck(self, localCheck, dispatch)
-                .withNotifiers(plugIns.alerts().notifiers()::parameters);
+        this.changeCheck = services.add(new ChangeCheck(self, localCheck, dispatch)
+                .withNotifiers(plugIns.alerts().notifiers()::parameters));
         this.requests = leaderRequests();
         services.add(new TargetChecker(
                 self, this::now, localCheck, requests::submit, System::nanoTime, TargetChecker.LIMIT));

@@ -41,6 +41,7 @@ public final class Dispatch implements NodeServices.Service {
     public static final byte FILES = 'F';
     public static final byte INSPECT = 'I';
     public static final byte SETTINGS = 'G';
+    public static final byte NOTIFIER = 'n';
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.agent.AgentTemplate;
@@ -39,6 +40,7 @@ import org.systole.cib.view.Score;
 import org.systole.core.controller.Brain;
 import org.systole.core.controller.PolicyBrain;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.validation.ParameterCheck.Finding;
 import org.systole.core.node.validation.ParameterCheck.Question;
@@ -56,7 +58,7 @@ import org.systole.support.DaemonThreads;
  * Asks, before a change of the configuration is committed, the agents of the nodes that may run what it changes. Nodes
  * that do not know the question, or do not answer in time, are done without.
  */
-public final class ChangeCheck {
+public final class ChangeCheck implements NodeServices.Service {
     /** For the agents' answers. */
     static final Duration LIMIT = Duration.ofSeconds(2);
 
@@ -82,18 +84,24 @@ public final class ChangeCheck {
     private final LocalCheck local;
     private final Dispatch dispatch;
 
-    private volatile Function<String, List<Parameter>> notifiers = type -> List.of();
+    private volatile NotifierParameters notifiers;
 
     public ChangeCheck(NodeId self, LocalCheck local, Dispatch dispatch) {
         this.self = self;
         this.local = local;
         this.dispatch = dispatch;
+        this.notifiers = new NotifierParameters(type -> List.of(), dispatch, threads);
     }
 
     /** The same, which also checks alerts against the parameters of each type of notifier. */
     public ChangeCheck withNotifiers(Function<String, List<Parameter>> parameters) {
-        notifiers = parameters;
+        notifiers = new NotifierParameters(parameters, dispatch, threads);
         return this;
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onRequest(Dispatch.NOTIFIER, (from, body) -> notifiers.answer(body));
     }
 
     /**
@@ -153,7 +161,8 @@ public final class ChangeCheck {
                         () -> CibChanges.draft(cib(now), request).childOrEmpty("configuration"), threads)
                 .thenComposeAsync(
                         draft -> ask(sheets(now, request, draft, secrets))
-                                .thenApply(verdict -> withLockedOutUsers(withAlerts(verdict, now, draft), now, draft))
+                                .thenCombine(checkAlerts(now, draft), (verdict, alerts) -> alerts.apply(verdict))
+                                .thenApply(verdict -> withLockedOutUsers(verdict, now, draft))
                                 .thenApply(verdict -> verdict.warning(SecretWarnings.of(now.state(), draft, secrets))),
                         threads)
                 .exceptionally(e -> new Verdict(
@@ -176,12 +185,26 @@ public final class ChangeCheck {
         return new Verdict(verdict.refusals(), warnings, verdict.forceable());
     }
 
-    private Verdict withAlerts(Verdict verdict, NodeSnapshot now, Element draft) {
+    private CompletableFuture<UnaryOperator<Verdict>> checkAlerts(NodeSnapshot now, Element draft) {
         if (draft.child("alerts").equals(now.state().configuration().child("alerts"))) {
-            return verdict;
+            return CompletableFuture.completedFuture(UnaryOperator.identity());
         }
         List<Alert> before = alerts(now.state().configuration(), now);
         List<Alert> after = alerts(draft, now);
+        Set<String> types = after.stream()
+                .filter(alert -> !before.contains(alert))
+                .map(Alert::notifierType)
+                .collect(Collectors.toSet());
+        List<NodeId> others = now.view().members().keySet().stream()
+                .filter(node -> !node.equals(self) && !now.state().isWorker(node))
+                .toList();
+        return notifiers
+                .of(types, others, LIMIT)
+                .thenApply(declared -> verdict -> withAlerts(verdict, before, after, declared));
+    }
+
+    private static Verdict withAlerts(
+            Verdict verdict, List<Alert> before, List<Alert> after, Function<String, List<Parameter>> notifiers) {
         List<String> refusals = AlertParameters.missing(after, notifiers);
         refusals.removeAll(AlertParameters.missing(before, notifiers));
         refusals.addAll(verdict.refusals());

@@ -137,11 +137,11 @@ public final class ParameterCheck {
                 .toList();
     }
 
-    private static byte[] bytes(Element element) {
+    static byte[] bytes(Element element) {
         return Xml.compact(element).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static Element parse(byte[] bytes) {
+    static Element parse(byte[] bytes) {
         try {
             return Xml.parse("message", new String(bytes, StandardCharsets.UTF_8));
         } catch (Xml.Malformed e) {

@@ -98,6 +98,10 @@ class ChangeCheckTest {
         Messenger others = new Messenger() {
             @Override
             public CompletableFuture<byte[]> ask(NodeId node, byte[] question, Duration timeout) {
+                if (question[0] == Dispatch.NOTIFIER && node.value().equals("n2")) {
+                    return CompletableFuture.completedFuture(NotifierParameters.encode(
+                            List.of(ResourceAgent.Parameter.required("server", "the mail server"))));
+                }
                 return switch (node.value()) {
                     case "n2" -> local(node)
                             .check(ParameterCheck.sheet(Arrays.copyOfRange(question, 1, question.length)))
@@ -212,6 +216,22 @@ class ChangeCheckTest {
             <primitive id="web"><instance_attributes id="web-p">
               <nvpair id="web-m" name="mode" value="maybe"/></instance_attributes></primitive>
             """;
+
+    @Test
+    void aCoordinatorWithoutTheNotifierChecksAnAlertWithThatOfAnotherNode() throws Exception {
+        String alerts =
+                """
+                <cib><configuration><alerts><alert id="mail" path="email"><instance_attributes id="mail-p">
+                  <nvpair id="mail-s" name="%s" value="mx"/></instance_attributes>
+                  <recipient id="mail-r" value="ops"/></alert></alerts></configuration></cib>
+                """;
+
+        assertThat(change(Operation.MODIFY_OR_CREATE, alerts.formatted("sever"), false))
+                .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.sentence())
+                        .contains("Alert mail lacks the required parameter server (the mail server)"));
+        assertThat(change(Operation.MODIFY_OR_CREATE, alerts.formatted("server"), false))
+                .isInstanceOf(Answer.Done.class);
+    }
 
     @Test
     void aValueThatCanNeverBeRightIsRefusedWithNodeParameterValueAndRemedy() throws Exception {
