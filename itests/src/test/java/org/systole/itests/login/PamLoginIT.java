@@ -107,10 +107,14 @@ class PamLoginIT {
         String section = Page.of("how-to/access.md").text().split("## Directory users", 2)[1];
         List<String> steps = new Page("access", section.replaceAll("(?m)^   ", "")).commands();
 
-        cluster.require(NODE, "cd /var/tmp; " + steps.get(1).replace("viewers", "readers"));
-        eventually(() -> assertThat(status()).contains("login-pam.cfg: unknown setting readers"));
+        assertThat(cluster.require(
+                        NODE,
+                        "cd /var/tmp; exec 2>&1; "
+                                + steps.get(1).replace("viewers", "readers").strip() + " || echo failed with $?"))
+                .contains("login-pam.cfg: unknown setting readers", "failed with 1");
         cluster.require(NODE, "cd /var/tmp; " + steps.get(1));
         eventually(() -> assertThat(log()).contains("SY-2173 No user can log in through PAM: /etc/pam.d/systole"));
+        eventually(() -> assertThat(status()).contains("no user can log in through PAM: /etc/pam.d/systole"));
         eventually(() -> assertThat(http(NODE, "ben", PASSWORD, VERSION)).endsWith(" 503"));
         cluster.require(NODE, steps.get(0));
         cluster.require(WORKER, steps.get(0));

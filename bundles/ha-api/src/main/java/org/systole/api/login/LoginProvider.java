@@ -2,6 +2,7 @@ package org.systole.api.login;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -22,6 +23,14 @@ public interface LoginProvider {
 
     /** Whether the site has configured this provider. The node asks once, when the service is registered. */
     boolean isEnabled();
+
+    /**
+     * Why no user can log in on this node, as a sentence with the remedy for the status. The node asks an enabled
+     * provider every few seconds, so do not contact the directory here.
+     */
+    default Optional<String> problem() {
+        return Optional.empty();
+    }
 
     /**
      * Checks the password, and then does what {@link #recheck} does.

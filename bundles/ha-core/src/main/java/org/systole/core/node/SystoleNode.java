@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -52,6 +53,7 @@ import org.systole.core.node.sync.ClockRounds;
 import org.systole.core.node.sync.NodeNames;
 import org.systole.core.node.validation.ReservedAddresses;
 import org.systole.core.registry.FencingDrivers;
+import org.systole.core.registry.LoginProblems;
 import org.systole.core.registry.Notifiers;
 import org.systole.core.registry.ResourceAgents;
 import org.systole.core.request.Answer;
@@ -85,6 +87,7 @@ public final class SystoleNode implements ClusterAccess, Drainable {
 
     private final NodeProcess process;
     private final NodePlugins bundles;
+    private final LoginProblems logins;
     private final Optional<RunningNode> node;
     private final StartupDelay startup = StartupDelay.untilFirstPause();
     private Optional<ProcessReporter> reporter = Optional.empty();
@@ -95,7 +98,9 @@ public final class SystoleNode implements ClusterAccess, Drainable {
             @Reference ResourceAgents agents,
             @Reference FencingDrivers drivers,
             @Reference Notifiers notifiers,
-            @Reference NodePlugins bundles) {
+            @Reference NodePlugins bundles,
+            @Reference LoginProblems logins) {
+        this.logins = logins;
         this.bundles = bundles;
         this.process = process;
         this.node = begin(ledger -> new PlugIns(agents.offers(), drivers.offers(), notifiers.offers(), ledger));
@@ -129,7 +134,8 @@ public final class SystoleNode implements ClusterAccess, Drainable {
                             : JGroupsLink.open(settings),
                     plugIns.apply(ledger),
                     process.witness(),
-                    process::deploymentProblems);
+                    () -> Stream.concat(process.deploymentProblems().stream(), logins.problems().stream())
+                            .toList());
             running.left().thenAccept(left -> process.exit(left.code(), settings.self() + " left: " + left.why()));
             running.manage(bundles, !process.minimal());
             running.start();

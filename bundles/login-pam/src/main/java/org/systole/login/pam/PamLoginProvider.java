@@ -59,6 +59,11 @@ public final class PamLoginProvider implements LoginProvider {
         log.warn("SY-2173 No user can log in through PAM: {}.", problem);
     }
 
+    @Override
+    public Optional<String> problem() {
+        return missingPrerequisite().map(cause -> "no user can log in through PAM: " + cause);
+    }
+
     /** Checked for each call, so that a correction needs no restart. */
     private Optional<String> missingPrerequisite() {
         if (python().isEmpty()) {

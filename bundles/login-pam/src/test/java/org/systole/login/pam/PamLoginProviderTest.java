@@ -61,6 +61,9 @@ class PamLoginProviderTest {
         assertThat(provider.recheck(ANA).toString()).contains("Unavailable", "install the package python3");
         install("usr/bin/python3");
         assertThat(provider.recheck(ANA).toString()).contains("Unavailable", "etc/pam.d/systole is missing; create it");
+        assertThat(provider.problem().orElseThrow()).contains("no user can log in", "etc/pam.d/systole is missing");
+        install("etc/pam.d/systole");
+        assertThat(provider.problem()).isEmpty();
     }
 
     @Test
