@@ -87,7 +87,9 @@ class StandardBundlesIT {
     @Tag("slow")
     void clusterSettingsThatAComponentRejectsAreRefusedAndThePreviousOnesStay() throws Exception {
         String members = "@Activate public Sample(Map<String, String> s) {"
-                + " text = \"port \" + Integer.parseInt(s.getOrDefault(\"port\", \"25\")); }";
+                + " text = \"port \" + Integer.parseInt(s.getOrDefault(\"port\", \"25\")); }"
+                // Like a component with a call in progress, it stays active for a while after the change.
+                + " @Deactivate void stop() throws InterruptedException { Thread.sleep(1000); }";
         platform.drop(new SampleBundles(work).notifier("chat", "1.0.0", "", members, Map.of()), "chat.jar");
         platform.awaitNotifier("chat", "port 25");
 

@@ -1,13 +1,18 @@
 package org.systole.launcher.deploy;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.FrameworkUtil;
+import org.osgi.framework.ServiceRegistration;
 
 /** The shipped Config Admin. It is started on first use, so that a node without plug-ins starts faster. */
 public final class ConfigAdmin implements ConfigurationFiles.Target {
@@ -19,6 +24,8 @@ public final class ConfigAdmin implements ConfigurationFiles.Target {
 
     /** Every bundle may read the configuration; during an update, two versions of a plug-in do. */
     private static final String ANY_LOCATION = "?";
+
+    private static final String LISTENER = "org.osgi.service.cm.ConfigurationListener";
 
     private final BundleContext context;
     private final Map<String, SortedMap<String, String>> current = new HashMap<>();
@@ -57,6 +64,35 @@ public final class ConfigAdmin implements ConfigurationFiles.Target {
     public void delete(String pid) {
         configuration(pid).call("delete");
         current.remove(pid);
+    }
+
+    /**
+     * Completes when the components have been told of all earlier changes. Config Admin sends its events in order on one
+     * thread, so this waits for the event of a configuration that exists only for that purpose.
+     */
+    CompletableFuture<Void> delivered() {
+        String marker = "org.systole.marker." + UUID.randomUUID();
+        ForeignService configuration = configuration(marker);
+        CompletableFuture<Void> delivered = new CompletableFuture<>();
+        InvocationHandler listener = (proxy, method, arguments) -> {
+            if (method.getDeclaringClass() == Object.class) {
+                return method.invoke(marker, arguments);
+            }
+            if (marker.equals(new ForeignService(method.getParameterTypes()[0], arguments[0]).call("getPid"))) {
+                delivered.complete(null);
+            }
+            return null;
+        };
+        ClassLoader loader = configuration.type().getClassLoader();
+        try {
+            Class<?>[] types = {loader.loadClass(LISTENER)};
+            ServiceRegistration<?> registration =
+                    context.registerService(LISTENER, Proxy.newProxyInstance(loader, types, listener), null);
+            configuration.call("delete");
+            return delivered.thenRun(registration::unregister);
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException("Config Admin lacks " + LISTENER, e);
+        }
     }
 
     private ForeignService configuration(String pid) {

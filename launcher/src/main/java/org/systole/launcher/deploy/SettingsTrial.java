@@ -3,19 +3,16 @@ package org.systole.launcher.deploy;
 import static org.systole.launcher.deploy.ForeignService.field;
 
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.osgi.framework.Constants;
 
 /** Gives new settings of the cluster to their components before they are stored. Used by the deployer's thread. */
 final class SettingsTrial {
     /** A component that takes longer is reported by {@link ActivePlugIn} if it fails. */
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final ConfigAdmin admin;
     private final SettingsReaders readers;
@@ -23,6 +20,7 @@ final class SettingsTrial {
     private final SortedMap<String, String> values;
     private final Optional<SortedMap<String, String>> previous;
     private final List<String> failedBefore;
+    private final CompletableFuture<Void> delivered;
     private final long begin = System.nanoTime();
 
     /** Applies the values. Config Admin delivers them on a thread of its own. */
@@ -34,14 +32,15 @@ final class SettingsTrial {
         this.previous = admin.current(pid);
         this.failedBefore = failures().toList();
         admin.update(pid, values);
+        this.delivered = admin.delivered();
     }
 
     /** Whether each component has accepted or rejected the values, or the time is up. */
     boolean hasEnded() {
         return System.nanoTime() - begin > LIMIT.toNanos()
-                || readers.of(pid).stream().allMatch(reader -> reader.instances().stream()
-                        .anyMatch(instance ->
-                                hasValues(reader.component(), instance) && isSettled(reader.component(), instance)));
+                || (delivered.isDone()
+                        && readers.of(pid).stream().allMatch(reader -> reader.instances().stream()
+                                .allMatch(instance -> isSettled(reader.component(), instance))));
     }
 
     /** What fails with these values, and did not fail in the same way with the previous ones. */
@@ -61,18 +60,6 @@ final class SettingsTrial {
                 .filter(instance -> (Integer) field(instance, "state") == ComponentStates.FAILED_ACTIVATION)
                 .map(instance -> "component " + field(reader.component(), "name") + " "
                         + ComponentStates.failure(reader.component(), instance)));
-    }
-
-    private boolean hasValues(Object component, Object instance) {
-        Map<?, ?> actual = (Map<?, ?>) field(instance, "properties");
-        Map<?, ?> defaults = (Map<?, ?>) field(component, "properties");
-        Object source = actual.get(Constants.SERVICE_PID);
-        return (source instanceof Collection<?> several ? several.contains(pid) : pid.equals(source))
-                && actual.entrySet().containsAll(values.entrySet())
-                && previous.stream()
-                        .flatMap(settings -> settings.keySet().stream())
-                        .filter(key -> !values.containsKey(key))
-                        .allMatch(key -> Objects.deepEquals(actual.get(key), defaults.get(key)));
     }
 
     /** The node uses each service of its API at once, so such a component is satisfied only while it starts. */

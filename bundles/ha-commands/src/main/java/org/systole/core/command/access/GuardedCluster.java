@@ -292,8 +292,9 @@ public final class GuardedCluster implements ClusterAccess {
     /** Logs speak of everything, also in the words of agents and devices. */
     @Override
     public NodeReports reports() {
-        throw new NotAllowed(caller.name()
-                + " may not create a report, which contains the log files of all nodes; this requires root.");
+        throw new NotAllowed(
+                caller.name()
+                        + " may not create a report, which contains the log files of all nodes; this requires the administrator role.");
     }
 
     /** A plug-in runs as root on every node, so only administrators may store a jar. */
@@ -319,7 +320,8 @@ public final class GuardedCluster implements ClusterAccess {
     /** Messages wake people, and their outcome tells of servers. */
     @Override
     public TestMessages testMessages() {
-        throw new NotAllowed("permission denied: " + caller.name() + " may not send test alerts; this requires root.");
+        throw new NotAllowed("permission denied: " + caller.name()
+                + " may not send test alerts; this requires the administrator role.");
     }
 
     /** A machine that joins gets the cluster's keys. */
@@ -363,7 +365,8 @@ public final class GuardedCluster implements ClusterAccess {
             @Override
             public Optional<byte[]> file(NodeId node, String name) {
                 throw new NotAllowed(
-                        caller.name() + " may not read scheduler inputs, which contain secrets; this requires root.");
+                        caller.name()
+                                + " may not read scheduler inputs, which contain secrets; this requires the administrator role.");
             }
         };
     }
