@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,12 +90,20 @@ class StandardBundlesIT {
     void clusterSettingsThatAComponentRejectsAreRefusedAndThePreviousOnesStay() throws Exception {
         String members = "@Activate public Sample(Map<String, String> s) {"
                 + " text = \"port \" + Integer.parseInt(s.getOrDefault(\"port\", \"25\")); }"
-                // Like a component with a call in progress, it stays active for a while after the change.
-                + " @Deactivate void stop() throws InterruptedException { Thread.sleep(1000); }";
+                + " @Deactivate void stop() { while (Boolean.getBoolean(\"demo.busy\")) { Thread.yield(); } }";
         platform.drop(new SampleBundles(work).notifier("chat", "1.0.0", "", members, Map.of()), "chat.jar");
         platform.awaitNotifier("chat", "port 25");
 
-        assertThat(install("demo.Sample.cfg", "port=x").message()).contains("refused", "NumberFormatException");
+        // A component with a call in progress stays active after the change, until that call ends.
+        FutureTask<NodePlugins.Outcome> first = new FutureTask<>(() -> install("demo.Sample.cfg", "port=x"));
+        System.setProperty("demo.busy", "true");
+        try {
+            new Thread(first).start();
+            await().during(Duration.ofSeconds(1)).atMost(SOON).until(() -> !first.isDone());
+        } finally {
+            System.clearProperty("demo.busy");
+        }
+        assertThat(first.get().message()).contains("refused", "NumberFormatException");
         platform.awaitNotifier("chat", "port 25");
         assertThat(install("demo.Sample.cfg", "port=80").succeeded()).isTrue();
         platform.awaitNotifier("chat", "port 80");

@@ -67,8 +67,8 @@ public final class ConfigAdmin implements ConfigurationFiles.Target {
     }
 
     /**
-     * Completes when the components have been told of all earlier changes. Config Admin sends its events in order on one
-     * thread, so this waits for the event of a configuration that exists only for that purpose.
+     * Completes when the components have been told of all earlier changes. Config Admin sends its events in order,
+     * so this waits for the event of a configuration that exists only for that purpose.
      */
     CompletableFuture<Void> delivered() {
         String marker = "org.systole.marker." + UUID.randomUUID();

@@ -3,9 +3,9 @@ package org.systole.launcher.deploy;
 import static org.systole.launcher.deploy.ForeignService.field;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -38,7 +38,7 @@ final class SettingsReaders {
         if (applied.isEmpty() || plugIns().anyMatch(SettingsReaders::usesConfigAdmin)) {
             return List.of();
         }
-        SortedSet<String> read = new TreeSet<>();
+        Set<String> read = new HashSet<>();
         ForeignService.find(context, ComponentStates.RUNTIME)
                 .ifPresent(runtime ->
                         components(runtime).flatMap(SettingsReaders::pids).forEach(read::add));
