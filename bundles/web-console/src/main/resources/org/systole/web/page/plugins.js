@@ -39,7 +39,7 @@ function install(jar) {
   const reader = new FileReader();
   reader.addEventListener("error", () => refuse(`The file cannot be read: ${reader.error.message}`));
   reader.addEventListener("load", () => propose(heading, "api/plugin-install", {},
-    { shown: `systole plugin install ${quoted(jar.name)}`, upload: reader.result.slice(reader.result.indexOf(",") + 1) }));
+    { shown: () => `systole plugin install ${quoted(jar.name)}`, upload: reader.result.slice(reader.result.indexOf(",") + 1) }));
   reader.readAsDataURL(jar);
 }
 
