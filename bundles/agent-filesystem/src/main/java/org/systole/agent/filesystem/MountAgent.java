@@ -20,6 +20,9 @@ import org.systole.api.process.Deadline;
 
 /** What both agents of this bundle do; they differ in one default. */
 final class MountAgent {
+    /** In OCF 1.1, {@code validate-all} checks the local host only at this level. */
+    private static final int HOST_CHECK_LEVEL = 10;
+
     private final Machine machine;
     private final Metadata metadata;
     private final Probes probes = new Probes();
@@ -80,11 +83,17 @@ final class MountAgent {
         return point.isRefused() ? () -> true : new StillMounted(mountinfo, point.value());
     }
 
-    /** Disk and mount point may be missing on this node and there on the others. */
+    /** The device may exist only on other nodes, so only a check of this host looks for it. */
     private static Result validate(Call call) throws InterruptedException {
         Optional<String> conflict = new MountConflicts(call).find();
         if (conflict.isPresent()) {
             return call.steps().end(Status.INVALID_PARAMETER, conflict.get());
+        }
+        if (call.settings().request().checkLevel() >= HOST_CHECK_LEVEL) {
+            Checked<Source> source = call.finder().find(call.settings(), call.mounts());
+            if (source.isRefused()) {
+                return call.steps().refused(source);
+            }
         }
         Command.Completed completed =
                 call.run(Command.of("mount", "--version"), call.deadline().left());

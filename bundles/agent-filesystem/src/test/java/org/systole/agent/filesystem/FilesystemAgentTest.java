@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
@@ -57,6 +58,26 @@ class FilesystemAgentTest {
                 Path.of("/sys"),
                 source -> Optional.empty(),
                 new MountRecords(records));
+    }
+
+    @Test
+    void onlyTheValidationOfThisHostNeedsTheDevice() throws Exception {
+        Machine machine = machine(
+                () -> MountTable.parse(ROOT),
+                command -> new Command.Completed(
+                        command.words(), command.words().contains("findfs") ? 1 : 0, "", "", false, Duration.ZERO));
+        for (String device : List.of("/dev/absent", "LABEL=absent")) {
+            AgentCalls calls = calls(machine, device, "ext4");
+            assertThat(calls.validate().status()).isEqualTo(Status.OK);
+            assertThat(calls.run(Operation.VALIDATE, 10, false)).satisfies(result -> {
+                assertThat(result.status()).isEqualTo(Status.NOT_INSTALLED);
+                assertThat(result.reason()).contains("device=" + device);
+            });
+        }
+        assertThat(calls(machine, "server:/export", "nfs")
+                        .run(Operation.VALIDATE, 10, false)
+                        .status())
+                .isEqualTo(Status.OK);
     }
 
     @Test

@@ -39,6 +39,9 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
                     Operation.MONITOR, Duration.ofSeconds(20),
                     Operation.VALIDATE, Duration.ofSeconds(20)));
 
+    /** In OCF 1.1, {@code validate-all} checks the local host only at this level. */
+    private static final int HOST_CHECK_LEVEL = 10;
+
     private final CommandRunner commands;
     private final Ticker ticker;
     private final Records records;
@@ -86,8 +89,13 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
         if (refusal.isPresent()) {
             return unconfigured(request, settings, refusal.get());
         }
-        boolean lost = settings.namespace().isMissing() && request.operation() != Operation.VALIDATE;
+        boolean lost = settings.namespace().isMissing() && concernsThisHost(request);
         return lost ? withoutNamespace(request, settings) : carryOut(request, settings);
+    }
+
+    /** An ordinary validation accepts a device or a namespace that exists only on other nodes. */
+    private static boolean concernsThisHost(Request request) {
+        return request.operation() != Operation.VALIDATE || request.checkLevel() >= HOST_CHECK_LEVEL;
     }
 
     @Override
@@ -260,7 +268,6 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
                 .map(why -> "address " + settings.address() + " is on this node, but " + why);
     }
 
-    /** The device is not looked at: it may be missing on this node and there on the others. */
     private Result validate(Settings settings, Deadline deadline, Steps steps) throws InterruptedException {
         Optional<Integer> edge = settings.prefix().filter(settings::isBroadcast);
         if (edge.isPresent()) {
@@ -270,7 +277,17 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
                             + " is the broadcast address of its subnet, which no host can have (/" + edge.get()
                             + "); correct ip or cidr_netmask");
         }
-        Checked<Look> look = new Iproute(commands, deadline).look(settings.address(), List.of());
-        return look.isRefused() ? steps.refused(look) : steps.ok();
+        boolean checksHost = concernsThisHost(settings.request());
+        Checked<Look> look =
+                new Iproute(checksHost ? commands(settings) : commands, deadline).look(settings.address(), List.of());
+        if (look.isRefused()) {
+            return steps.refused(look);
+        }
+        if (!checksHost || !Holding.of(settings, look.value().links()).isEmpty()) {
+            return steps.ok();
+        }
+        Checked<Place> place =
+                Place.choose(settings, look.value().links(), look.value().towards());
+        return place.isRefused() ? steps.refused(place) : steps.ok();
     }
 }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.agent.ResourceAgent.Step;
@@ -57,6 +58,18 @@ class IpaddrAgentNetworkTest implements ResourceAgentContract {
     @Override
     public boolean runs() throws Exception {
         return hosts.addresses().contains(IP + "/");
+    }
+
+    @Test
+    void onlyTheValidationOfThisHostNeedsTheInterface() throws Exception {
+        for (AgentCalls calls :
+                List.of(calls("10.97.0.1"), calls().with("nic", "eth9"), calls().with("network_namespace", "absent"))) {
+            assertThat(calls.validate().status()).isEqualTo(Status.OK);
+            assertThat(calls.run(Operation.VALIDATE, 10, false).status()).isEqualTo(Status.NOT_INSTALLED);
+        }
+        for (AgentCalls calls : List.of(calls(), calls("10.97.0.1").with("nic", "eth1"))) {
+            assertThat(calls.run(Operation.VALIDATE, 10, false).status()).isEqualTo(Status.OK);
+        }
     }
 
     @Test

@@ -44,6 +44,9 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
     /** A server that answers does so in a tenth of a second; silent for so long and idle, it hangs. */
     private static final Duration HANGS_AFTER = Duration.ofSeconds(5);
 
+    /** In OCF 1.1, {@code validate-all} checks the local host only at this level. */
+    private static final int HOST_CHECK_LEVEL = 10;
+
     private final Machine machine;
 
     @Activate
@@ -298,6 +301,16 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
         if (lacksCheckProgram(call.settings())) {
             return noCheckProgram(call.settings());
         }
+        if (call.request().checkLevel() >= HOST_CHECK_LEVEL) {
+            Path logs = Path.of(config.value().logFile()).getParent();
+            if (logs != null && logs.isAbsolute() && Files.notExists(logs)) {
+                return call.steps()
+                        .end(
+                                Status.NOT_INSTALLED,
+                                "the directory " + logs
+                                        + " of the server's LogFile is missing on this node; create it");
+            }
+        }
         return takesOneFile(call)
                 ? call.steps().end(Status.NOT_CONFIGURED, NO_SERVERCONFIG)
                 : call.steps().ok();
@@ -364,16 +377,19 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
     }
 
     private static Result noServerProgram(Settings settings) {
-        return noProgram(Programs.SERVER, "server_path", settings.serverPath(), "/usr/local/sbin, /usr/sbin");
+        return noProgram(Programs.SERVER, "server_path", settings.serverPath(), "sbin");
     }
 
     private static Result noCheckProgram(Settings settings) {
-        return noProgram(Programs.CHECK, "check_path", settings.checkPath(), "/usr/local/bin, /usr/bin");
+        return noProgram(Programs.CHECK, "check_path", settings.checkPath(), "bin");
     }
 
-    private static Result noProgram(String program, String parameter, String path, String places) {
+    /** A failover check counts this result because it names a missing file. */
+    private static Result noProgram(String program, String parameter, String path, String directory) {
+        String file = directory + "/" + program;
         String reason = path.isEmpty()
-                ? "there is no program " + program + " in " + places + " or the PATH; install PVFS2 or set " + parameter
+                ? "there is no program /usr/local/" + file + " or /usr/" + file
+                        + ", and none in the PATH; install PVFS2 or set " + parameter
                 : parameter + "=" + path + " is "
                         + (Files.isRegularFile(Path.of(path))
                                 ? "not executable; run: chmod +x " + path

@@ -92,7 +92,8 @@ public interface ResourceAgent {
      * @param node the local node
      * @param parameters the resource's parameters, defaults of the metadata already filled in; may hold secrets
      * @param timeout how long the core will wait before it interrupts the call and fails the operation
-     * @param checkLevel how deep a monitor should look: {@code OCF_CHECK_LEVEL}, 0 if the configuration is silent
+     * @param checkLevel how deep a monitor should look: {@code OCF_CHECK_LEVEL}, 0 if the configuration is silent; from
+     *     10 on, a validation also checks what the resource needs on this host
      * @param probe whether a monitor is a probe: "not running" is then an ordinary answer, and missing software means
      *     "not running" rather than an error wherever the agent can tell
      * @param meta what else the caller has to say, under the names that OCF scripts know behind

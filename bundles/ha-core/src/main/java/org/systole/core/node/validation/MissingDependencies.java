@@ -36,6 +36,10 @@ final class MissingDependencies {
     private static final Set<String> UNPREDICTABLE =
             Set.of("CTDB", "ManageRAID", "ZFS", "docker-compose", "nfsserver", "smb-share");
 
+    /** Stock agents, other than those for addresses, that can create a network interface or a route. */
+    private static final Pattern CHANGES_NETWORK = Pattern.compile(
+            "iface-.*|Route|ipsec|anything|VirtualDomain|Xen|vmware|ManageVE|lxc|docker|podman|rkt|openstack-.*");
+
     private static final Set<String> KNOWN_PROVIDERS = Set.of("heartbeat", "linbit", "pacemaker");
     /** What is in these appears when a device is activated or a daemon starts. */
     private static final List<String> RUNTIME_DIRECTORIES =
@@ -77,13 +81,33 @@ final class MissingDependencies {
                         prerequisites(resource).stream().filter(isActive.negate()))
                 .distinct()
                 .toList();
-        boolean isLocalFault = missing.stream().allMatch(MissingDependencies::isPredictable)
+        if (missing.stream().allMatch(MissingDependencies::isPredictable)
                 && (paths(reason).anyMatch(MissingDependencies::isMissingLocalFile)
-                        || lacksImage(resource, reason, values, missing)
-                        || (status == Status.NOT_INSTALLED
-                                && missing.stream()
-                                        .allMatch(other -> ReservedAddresses.isAddressAgent(other.agent()))));
-        return isLocalFault ? Optional.empty() : missing.stream().findFirst().map(Primitive::id);
+                        || lacksImage(resource, reason, values, missing))) {
+            return Optional.empty();
+        }
+        return missing.stream()
+                .filter(other -> status != Status.NOT_INSTALLED || mayInstall(other, resource, values))
+                .findFirst()
+                .map(Primitive::id);
+    }
+
+    /** Whether the dependency may provide what the resource reports as "not installed". */
+    private boolean mayInstall(Primitive dependency, Primitive resource, String values) {
+        if (!isPredictable(dependency)) {
+            return true;
+        }
+        boolean isAddress = ReservedAddresses.isAddressAgent(dependency.agent());
+        if (ReservedAddresses.isAddressAgent(resource.agent())) {
+            // Without nic, an address needs its subnet, which an earlier address can add.
+            return isAddress
+                    ? parameters.apply(resource).getOrDefault("nic", "").isBlank()
+                    : CHANGES_NETWORK.matcher(dependency.type()).matches();
+        }
+        if (resource.type().startsWith("Filesystem") && providedPath(dependency).isPresent()) {
+            return mentions(values, dependency);
+        }
+        return !isAddress;
     }
 
     /** A disk that the container does not use as a volume may hold the images. */

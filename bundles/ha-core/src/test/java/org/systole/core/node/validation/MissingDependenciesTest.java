@@ -28,6 +28,8 @@ class MissingDependenciesTest {
             "link", primitive("link", "ocf:heartbeat:symlink", "link", "@/etc/made"),
             "ip", primitive("ip", "ocf:heartbeat:IPaddr2"),
             "drbd", primitive("drbd", "ocf:linbit:drbd"),
+            "vlan", primitive("vlan", "ocf:heartbeat:iface-vlan"),
+            "lvm", primitive("lvm", "ocf:heartbeat:LVM-activate"),
             "pool", primitive("pool", "ocf:heartbeat:ZFS"),
             "site", primitive("site", "ocf:site:Mounter"));
 
@@ -99,6 +101,33 @@ class MissingDependenciesTest {
                 .findFirst()
                 .orElseThrow();
         assertThat(explanation("<group id='g'>" + members + web(options) + "</group>", "", "", status, reason))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            ip        | Filesystem | device | LABEL=a     | ''
+            ip disk   | Filesystem | device | /dev/sdz9   | ''
+            ip disk   | Filesystem | device | @/san/image | disk
+            lvm       | Filesystem | device | /dev/vg/a   | lvm
+            drbd      | Filesystem | device | LABEL=a     | drbd
+            lvm disk  | Filesystem | device | /dev/vg/b   | lvm
+            site      | Filesystem | device | /dev/sdz9   | site
+            drbd disk | IPaddr2    | ip     | 10.1.1.1    | ''
+            ip disk   | IPaddr2    | nic    | eth9        | ''
+            ip        | IPaddr2    | ip     | 10.1.1.1    | ip
+            vlan      | IPaddr2    | nic    | eth0.9      | vlan
+            site      | IPaddr2    | nic    | eth9        | site
+            """)
+    void aMissingDeviceCountsUnlessADependencyCanCreateIt(
+            String before, String type, String parameter, String value, String expected) {
+        String members = Stream.of(before.split(" ")).map(OTHERS::get).collect(Collectors.joining())
+                + primitive("web", "ocf:heartbeat:" + type, parameter, value);
+        String reason = parameter + "=" + value + " is missing";
+        assertThat(explanation("<group id='g'>" + members + "</group>", "", "", Status.NOT_INSTALLED, reason))
                 .isEqualTo(expected);
     }
 
