@@ -205,6 +205,7 @@ class ConsoleFormsIT {
                 .until(() -> cluster.example().serving(1).isPresent());
         assertThat(steps.run("node1", "! systole status")).contains("storage-creation:files-server");
         steps.run("node1", "systole resource update files-server create_storage=no");
+        steps.run("node1", "systole acknowledge pvfs2-server-missing"); // the file has four servers
         steps.awaitHealthy();
     }
 

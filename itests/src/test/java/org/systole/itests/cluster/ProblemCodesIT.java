@@ -39,6 +39,7 @@ class ProblemCodesIT {
             "diverged-logs",
             "duplicate-name",
             "failover-check-failed",
+            "pvfs2-server-missing",
             "shared-file",
             "shared-file-conflict",
             "storage-creation",

@@ -88,6 +88,7 @@ class Pvfs2SetupIT {
             changesTheFile();
             changesTheFileWhileAllServersAreStopped();
             addsAServer();
+            reportsAndRestoresADeletedServer();
             assertThat(voters.fencings()).isEmpty();
         }
     }
@@ -172,6 +173,14 @@ class Pvfs2SetupIT {
                 .as("the new server holds a part of the file")
                 .anyMatch(files -> !files.isBlank());
         assertThat(refusal(add.replace("label4", "label5"), 107)).contains("already uses LABEL=label4");
+        awaitStatus("node3", "HEALTHY");
+    }
+
+    private void reportsAndRestoresADeletedServer() throws IOException, InterruptedException {
+        cluster.require("node1", "systole resource delete pvfs2-virtual5; crm_resource --wait");
+        awaitStatus("node3", "pvfs2-server-missing:" + FILE, "no resource runs virtual5");
+        cluster.require("node1", "systole pvfs2 setup " + FILE + " virtual5=LABEL=label4");
+        assertANewClientWrites("complete");
         awaitStatus("node3", "HEALTHY");
     }
 

@@ -1,6 +1,8 @@
 package org.systole.cib.view;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A configured server of a PVFS2 file system. */
 public record Pvfs2Server(Primitive primitive) {
@@ -19,6 +21,15 @@ public record Pvfs2Server(Primitive primitive) {
     public static List<Pvfs2Server> allOf(Configuration configuration, String file) {
         return allOf(configuration).stream()
                 .filter(server -> server.file().equals(normalized(file)))
+                .toList();
+    }
+
+    /** Those of the aliases that no server has. None is known if a server has no alias, as up to PVFS2 2.6. */
+    public static List<String> withoutResource(Configuration configuration, List<String> aliases) {
+        Set<String> configured =
+                allOf(configuration).stream().map(Pvfs2Server::alias).collect(Collectors.toSet());
+        return aliases.stream()
+                .filter(alias -> !configured.contains(alias) && !configured.contains(""))
                 .toList();
     }
 

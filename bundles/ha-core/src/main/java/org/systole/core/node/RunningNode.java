@@ -35,6 +35,7 @@ import org.systole.core.node.alert.ProblemAlerts;
 import org.systole.core.node.crash.PluginFaults;
 import org.systole.core.node.crash.PluginSupervisor;
 import org.systole.core.node.file.LocalSharedFiles;
+import org.systole.core.node.file.MissingPvfs2Servers;
 import org.systole.core.node.file.SharedFileTransfer;
 import org.systole.core.node.health.ForecastMonitor;
 import org.systole.core.node.health.StatusExchange;
@@ -160,6 +161,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.reports =
                 services.add(new ReportRounds(self, dispatch, LiveFacts.folder(settings, this::now, this::snapshot)));
         LocalSharedFiles localFiles = services.add(new LocalSharedFiles(this::now, plugIns.agents(), requests::submit));
+        services.add(new MissingPvfs2Servers(this::now, localFiles));
         this.sharedFiles = services.add(new SharedFileTransfer(self, localFiles, dispatch::ask));
         this.voterSettings = services.add(new VoterSettings(settings, dispatch::ask));
         services.add(new LocalCib(settings.base()));

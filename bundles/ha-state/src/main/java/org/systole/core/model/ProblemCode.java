@@ -40,6 +40,7 @@ public enum ProblemCode {
     RESOURCE_CHANGING(false, "It serves clients when the operation completes."),
     RESOURCE_DEGRADED(false, "It still runs. Fix the cause that its agent reports."),
     SHARED_FILE(false, "Put one version of the file on all nodes, and restart the resources that read it."),
+    PVFS2_SERVER_MISSING(false, "Add it with systole pvfs2 setup. If it runs outside the cluster, acknowledge this."),
     STORAGE_CREATION(false, "Withdraw the permission once the server has started."),
     INSTANCE_FAILED(false, "Fix the cause, and run: systole resource cleanup RESOURCE"),
     FAILOVER_NO_QUORUM(false, "Start the nodes that are down, or add a witness."),

@@ -57,8 +57,7 @@ final class Pvfs2FileFindings {
                 .toList();
         List<String> declared =
                 file.settings().aliases().stream().map(Pvfs2Setting::value).toList();
-        List<String> unmanaged =
-                declared.stream().filter(alias -> !configured.contains(alias)).toList();
+        List<String> unmanaged = Pvfs2Server.withoutResource(configuration, declared);
         // A server with a wrong alias, or with none, is reported with its own remedy.
         if (declared.containsAll(configured) && !unmanaged.isEmpty()) {
             findings.add(finding(

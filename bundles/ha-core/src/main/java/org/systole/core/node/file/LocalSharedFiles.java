@@ -118,6 +118,16 @@ public final class LocalSharedFiles implements NodeServices.Service {
                 readers.isEmpty() ? "" : readers.get(0).declaration().command());
     }
 
+    /** For each file, the copy that one of this node's running resources has read. */
+    SortedMap<Path, Path> loadedCopies() {
+        SortedMap<Path, Path> copies = new TreeMap<>();
+        uses(now.get()).stream()
+                .filter(this::runs)
+                .forEach(use -> copies.putIfAbsent(
+                        use.declaration().file(), use.declaration().loadedCopy()));
+        return copies;
+    }
+
     List<Use> readers(Path file) {
         return uses(now.get()).stream()
                 .filter(use -> use.declaration().file().equals(file))
