@@ -106,16 +106,19 @@ final class MountMonitor {
             trouble = call.steps().take("write and read back", () -> probes.write(call, mount));
         }
         String subject = call.settings().device() + " on " + mount.point() + " ";
-        Result result = trouble.isPresent() ? call.steps().failed(subject + trouble.get()) : paths(source, mount);
-        boolean warns = source.isExclusive()
-                && mount.readOnly()
-                && mustBeWritable(mount)
-                && !call.settings().request().probe();
-        return warns && result.status() == Status.OK
-                ? call.steps()
-                        .end(
-                                Status.DEGRADED,
-                                subject + "is read-only; if that is intended, set options=ro or check_read_only=false")
+        // Neither a restart nor a failover frees space, and the service may still read and delete files.
+        Optional<String> warning = trouble.filter(Probes.FULL::equals);
+        if (trouble.isPresent() && warning.isEmpty()) {
+            return call.steps().failed(subject + trouble.get());
+        }
+        if (source.isExclusive() && mount.readOnly() && mustBeWritable(mount)) {
+            warning = Optional.of("is read-only; if that is intended, set options=ro or check_read_only=false");
+        }
+        Result result = paths(source, mount);
+        return warning.isPresent()
+                        && result.status() == Status.OK
+                        && !call.settings().request().probe()
+                ? call.steps().end(Status.DEGRADED, subject + warning.get())
                 : result;
     }
 

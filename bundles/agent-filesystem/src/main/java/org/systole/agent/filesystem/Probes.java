@@ -17,6 +17,9 @@ final class Probes {
     private static final String BLOCK = "4096";
     private static final int BLOCK_BYTES = 4096;
 
+    /** What {@link #write} returns if it only lacks space. */
+    static final String FULL = "is full; free some space, or enlarge it";
+
     private final Map<String, ProcessId> left = new ConcurrentHashMap<>();
 
     /** Reads the device past the cache; a file system without one is asked for its state. */
@@ -47,7 +50,8 @@ final class Probes {
             if (written.abandoned() == 0) {
                 run(call, Command.of("rm", "-f", file), endBy); // on a full disk it was made, and is empty
             }
-            return trouble;
+            return trouble.map(
+                    cause -> cause.matches("(?s).*: (No space left on device|Disk quota exceeded)") ? FULL : cause);
         }
         Command read = Command.of("dd", "if=" + file, "bs=" + BLOCK, "count=1");
         Command.Completed back = direct(call, read, "iflag=direct", endBy);

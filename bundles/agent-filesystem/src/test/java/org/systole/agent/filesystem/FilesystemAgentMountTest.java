@@ -270,8 +270,9 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
 
         Result deep = calls().monitor(20);
 
-        assertThat(deep.status()).isEqualTo(Status.GENERIC_ERROR);
-        assertThat(deep.reason()).contains("cannot be written to", "No space left on device");
+        assertThat(deep.status()).as("a restart frees no space").isEqualTo(Status.DEGRADED);
+        assertThat(deep.reason()).contains("is full", "free some space");
+        assertThat(calls().run(Operation.MONITOR, 20, true).status()).isEqualTo(Status.OK);
         try (var files = Files.list(disk.point)) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .containsExactlyInAnyOrder("fill", "lost+found");
