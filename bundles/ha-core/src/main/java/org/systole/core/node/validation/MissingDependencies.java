@@ -99,15 +99,19 @@ final class MissingDependencies {
         }
         boolean isAddress = ReservedAddresses.isAddressAgent(dependency.agent());
         if (ReservedAddresses.isAddressAgent(resource.agent())) {
-            // Without nic, an address needs its subnet, which an earlier address can add.
+            // Without nic, an address needs its subnet, which an earlier address with its own prefix can add.
             return isAddress
-                    ? parameters.apply(resource).getOrDefault("nic", "").isBlank()
+                    ? !isSet(resource, "nic") && (isSet(dependency, "nic") || isSet(dependency, "cidr_netmask"))
                     : CHANGES_NETWORK.matcher(dependency.type()).matches();
         }
         if (resource.type().startsWith("Filesystem") && providedPath(dependency).isPresent()) {
             return mentions(values, dependency);
         }
         return !isAddress;
+    }
+
+    private boolean isSet(Primitive primitive, String parameter) {
+        return !parameters.apply(primitive).getOrDefault(parameter, "").isBlank();
     }
 
     /** A disk that the container does not use as a volume may hold the images. */

@@ -27,6 +27,7 @@ class MissingDependenciesTest {
             "store", primitive("store", "ocf:heartbeat:Filesystem", "directory", "/var/lib/containers"),
             "link", primitive("link", "ocf:heartbeat:symlink", "link", "@/etc/made"),
             "ip", primitive("ip", "ocf:heartbeat:IPaddr2"),
+            "subnet", primitive("subnet", "ocf:heartbeat:IPaddr2", "nic", "eth1", "cidr_netmask", "24"),
             "drbd", primitive("drbd", "ocf:linbit:drbd"),
             "vlan", primitive("vlan", "ocf:heartbeat:iface-vlan"),
             "lvm", primitive("lvm", "ocf:heartbeat:LVM-activate"),
@@ -118,7 +119,9 @@ class MissingDependenciesTest {
             site      | Filesystem | device | /dev/sdz9   | site
             drbd disk | IPaddr2    | ip     | 10.1.1.1    | ''
             ip disk   | IPaddr2    | nic    | eth9        | ''
-            ip        | IPaddr2    | ip     | 10.1.1.1    | ip
+            ip        | IPaddr2    | ip     | 10.1.1.1    | ''
+            subnet    | IPaddr2    | ip     | 10.1.1.1    | subnet
+            subnet    | IPaddr2    | nic    | eth9        | ''
             vlan      | IPaddr2    | nic    | eth0.9      | vlan
             site      | IPaddr2    | nic    | eth9        | site
             """)
