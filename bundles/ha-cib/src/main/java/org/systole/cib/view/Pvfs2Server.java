@@ -2,6 +2,7 @@ package org.systole.cib.view;
 
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** A configured server of a PVFS2 file system. */
@@ -27,7 +28,7 @@ public record Pvfs2Server(Primitive primitive) {
     /** Those of the aliases that no server has. None is known if a server has no alias, as up to PVFS2 2.6. */
     public static List<String> withoutResource(Configuration configuration, List<String> aliases) {
         Set<String> configured =
-                allOf(configuration).stream().map(Pvfs2Server::alias).collect(Collectors.toSet());
+                allOf(configuration).stream().map(Pvfs2Server::alias).collect(Collectors.toCollection(TreeSet::new));
         return aliases.stream()
                 .filter(alias -> !configured.contains(alias) && !configured.contains(""))
                 .toList();
