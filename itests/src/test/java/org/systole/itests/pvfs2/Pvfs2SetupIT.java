@@ -110,6 +110,7 @@ class Pvfs2SetupIT {
         cluster.require("node2", "rm " + FILE);
         awaitStatus("node3", "shared-file:" + FILE, "missing or unreadable on node2");
         assertThat(cluster.require("node1", APPLY)).contains("Copied").doesNotContain("Restarted");
+        assertThat(cluster.run("node1", "systole status").text()).doesNotContain("shared-file");
         awaitStatus("node3", "HEALTHY");
 
         cluster.require("node1", "echo '# a comment' >> " + FILE);
@@ -177,7 +178,8 @@ class Pvfs2SetupIT {
     }
 
     private void reportsAndRestoresADeletedServer() throws IOException, InterruptedException {
-        cluster.require("node1", "systole resource delete pvfs2-virtual5; crm_resource --wait");
+        cluster.require(
+                "node1", "systole resource disable pvfs2-virtual5 --wait; systole resource delete pvfs2-virtual5");
         awaitStatus("node3", "pvfs2-server-missing:" + FILE, "no resource runs virtual5");
         cluster.require("node1", "systole pvfs2 setup " + FILE + " virtual5=LABEL=label4");
         assertANewClientWrites("complete");

@@ -1,5 +1,6 @@
 package org.systole.core.command.program;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,10 +13,13 @@ import org.systole.core.command.SharedFiles;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.model.ProblemCode;
 import org.systole.support.Pvfs2Setting;
 
 /** {@code systole pvfs2 apply}: makes all nodes and servers use this node's version of a configuration file. */
 record Pvfs2Apply(Session session) {
+    private static final Duration REPORT_PATIENCE = Duration.ofSeconds(10);
+
     ExitCode run() throws Refusal, UsageError {
         List<String> operands = session.words().operands();
         Pvfs2File file = Pvfs2File.ofOperand(session.terminal(), operands.size() == 3 ? operands.get(2) : "");
@@ -47,8 +51,25 @@ record Pvfs2Apply(Session session) {
         copies.warnOfOfflineNodes();
         if (!copied && !restarted && !retried) {
             session.println("Nothing to do: all nodes and running servers already have this version.");
+        } else if (!session.words().has("dry-run")) {
+            awaitReports(file);
         }
         return ExitCode.OK;
+    }
+
+    /** The nodes report their versions every few seconds, and the next command must not see the old ones. */
+    private void awaitReports(Pvfs2File file) throws Refusal {
+        long end = System.nanoTime() + REPORT_PATIENCE.toNanos();
+        while (System.nanoTime() - end < 0
+                && session.snapshot()
+                        .status()
+                        .health()
+                        .all()
+                        .anyMatch(problem -> problem.subject().equals(file.path())
+                                && (problem.code() == ProblemCode.SHARED_FILE
+                                        || problem.code() == ProblemCode.SHARED_FILE_CONFLICT))) {
+            ResourceRepair.pause();
+        }
     }
 
     /** An earlier version of the file may be why they failed. A new server is left to {@code setup}. */
