@@ -2,7 +2,6 @@ package org.systole.agent.podman;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.systole.agent.podman.ContainerProcesses.Snapshot;
 import org.systole.api.agent.Checked;
@@ -23,6 +22,7 @@ final class Container {
 
     private final Podman podman;
     private final ProcessTable table;
+    private final ContainerNames names;
     private final Deadline deadline;
     private final ContainerProcesses processes;
 
@@ -40,13 +40,29 @@ final class Container {
         boolean isRunning() {
             return hasStatus("running") && !kernel.inside().isEmpty();
         }
+
+        /** Names are unique, so a container of unknown name is then another one. */
+        boolean isFound() {
+            return own.isPresent() || !kernel.inside().isEmpty();
+        }
+
+        /** Why the container may be running although it was not found. */
+        Optional<String> doubt(Container container) {
+            return kernel.unnamed().values().stream()
+                    .filter(pid -> !isFound())
+                    .findFirst()
+                    .map(pid -> "cannot determine whether " + container + " is running: process " + pid
+                            + " belongs to a container that has lost its conmon and that podman does not identify;"
+                            + " repair podman or terminate that container");
+        }
     }
 
-    Container(Podman podman, ProcessTable table, Deadline deadline) {
+    Container(Podman podman, ProcessTable table, ContainerNames names, Deadline deadline) {
         this.podman = podman;
         this.table = table;
+        this.names = names;
         this.deadline = deadline;
-        this.processes = new ContainerProcesses(table, podman.settings().name());
+        this.processes = new ContainerProcesses(table, names, podman.settings().name());
     }
 
     Podman podman() {
@@ -72,6 +88,15 @@ final class Container {
         Optional<ContainerRecord> found = answer.isRefused() ? Optional.empty() : answer.value();
         Optional<ContainerRecord> own = found.filter(container -> !container.isUnrelatedTo(podman.settings()));
         found.map(ContainerRecord::id).ifPresent(own.isPresent() ? processes::include : processes::exclude);
+        found.ifPresent(container -> names.add(container.id(), container.name()));
+        State state = new State(answer, own, processes.read());
+        if (state.isFound() || state.kernel().unnamed().isEmpty()) {
+            return state;
+        }
+        Deadline lookup = deadline.within(deadline.left().dividedBy(2));
+        for (String id : state.kernel().unnamed().keySet()) {
+            podman.nameOf(id, lookup).ifPresent(name -> names.add(id, name));
+        }
         return new State(answer, own, processes.read());
     }
 
@@ -101,7 +126,7 @@ final class Container {
             return steps.failed(describe(state) + ", and has the processes "
                     + state.kernel().all());
         }
-        Optional<String> doubt = doubt(state.kernel());
+        Optional<String> doubt = state.doubt(this);
         return doubt.isPresent() ? steps.failed(doubt.get()) : steps.end(Status.NOT_RUNNING, describe(state));
     }
 
@@ -116,20 +141,6 @@ final class Container {
         return completed.ok()
                 ? Optional.empty()
                 : Optional.of("monitor_cmd failed in " + this + ": " + podman.summary(completed));
-    }
-
-    /** Why the container may be running although none of its processes was found. */
-    Optional<String> doubt(Snapshot kernel) throws InterruptedException {
-        for (Map.Entry<String, Long> unnamed : kernel.unnamed().entrySet()) {
-            boolean isOther = podman.run(deadline.left().dividedBy(3), "container", "exists", unnamed.getKey())
-                    .ok();
-            if (!isOther && processes.read().unnamed().containsKey(unnamed.getKey())) {
-                return Optional.of("cannot determine whether " + this + " is running: process " + unnamed.getValue()
-                        + " belongs to a container that has lost its conmon and that podman does not identify;"
-                        + " repair podman or terminate that container");
-            }
-        }
-        return Optional.empty();
     }
 
     String describe(State state) {

@@ -25,6 +25,7 @@ final class ContainerProcesses {
 
     private final ProcessTable table;
     private final long self = ProcessHandle.current().pid();
+    private final ContainerNames names;
     private final String name;
     private final Set<String> ids = new HashSet<>();
     private final Set<String> unrelatedIds = new HashSet<>();
@@ -36,12 +37,13 @@ final class ContainerProcesses {
      * @param main the container's first process, if its conmon is alive
      * @param inside all processes in the container
      * @param all those, and the processes of conmon and podman that could still start it
-     * @param unnamed a process for the ID of each other container that has lost its conmon, and thus its name
+     * @param unnamed a process for the ID of each container that has lost its conmon and whose name is unknown
      */
     record Snapshot(List<ProcessId> main, List<ProcessId> inside, List<ProcessId> all, Map<String, Long> unnamed) {}
 
-    ContainerProcesses(ProcessTable table, String name) {
+    ContainerProcesses(ProcessTable table, ContainerNames names, String name) {
         this.table = table;
+        this.names = names;
         this.name = name;
     }
 
@@ -70,17 +72,24 @@ final class ContainerProcesses {
                 // The conmon of "podman exec" has another value for -u.
                 if (id.equals(option(words, "-u"))) {
                     supervised.add(id);
-                    if ((option(words, "-n").equals(name) || ids.contains(id))
-                            && !unrelatedIds.contains(id)
-                            && isPeer(process.id().pid())) {
-                        ids.add(id);
-                        conmons.add(process.id().pid());
-                        seen.add(process.id());
+                    if (isPeer(process.id().pid())) {
+                        names.add(id, option(words, "-n"));
+                        if (isOwn(id)) {
+                            conmons.add(process.id().pid());
+                            seen.add(process.id());
+                        }
                     }
                 }
             }
         }
         return classify(processes, conmons, supervised);
+    }
+
+    private boolean isOwn(String id) {
+        if (names.of(id).contains(name) && !unrelatedIds.contains(id)) {
+            ids.add(id);
+        }
+        return ids.contains(id);
     }
 
     private Snapshot classify(List<ProcessTable.Stat> processes, Set<Long> conmons, Set<String> supervised) {
@@ -95,7 +104,7 @@ final class ContainerProcesses {
             boolean isMain = !conmons.isEmpty() && conmons.contains(parent(pid));
             // The program in the container may be podman too.
             if (process.name().equals("podman")
-                    && containerId(pid, idByNamespace).filter(ids::contains).isEmpty()
+                    && containerId(pid, idByNamespace).filter(this::isOwn).isEmpty()
                     && (isMain || startsContainer(pid))) {
                 seen.add(process.id());
             } else if (isMain) {
@@ -104,9 +113,12 @@ final class ContainerProcesses {
             } else if (!table.link(pid, "ns/mnt").equals(ownNamespace)) {
                 Optional<String> id =
                         containerId(pid, idByNamespace).filter(found -> !ownId.equals(Optional.of(found)));
-                if (id.filter(ids::contains).isPresent()) {
+                if (id.filter(this::isOwn).isPresent()) {
                     inside.add(process.id());
-                } else if (id.isPresent() && !supervised.contains(id.get()) && sharesNamespace(pid, "user")) {
+                } else if (id.isPresent()
+                        && !supervised.contains(id.get())
+                        && names.of(id.get()).isEmpty()
+                        && sharesNamespace(pid, "user")) {
                     unnamed.putIfAbsent(id.get(), pid);
                 }
             }

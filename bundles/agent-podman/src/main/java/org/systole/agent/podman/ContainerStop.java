@@ -46,7 +46,7 @@ final class ContainerStop {
             return steps.failed(container + " still has the processes "
                     + container.processes().all() + " after SIGKILL; they may be blocked on a device");
         }
-        Optional<String> doubt = state.own().isPresent() ? Optional.empty() : container.doubt(container.processes());
+        Optional<String> doubt = state.doubt(container);
         if (doubt.isPresent()) {
             return steps.failed(doubt.get());
         }

@@ -36,6 +36,7 @@ public final class PodmanAgent implements ResourceAgent, ShowsLife {
     private final Ticker ticker;
     private final Path transientUnits;
     private final ProcessTable table = ProcessTable.local();
+    private final ContainerNames names = new ContainerNames();
 
     /** Creates the agent for this machine. */
     @Activate
@@ -65,6 +66,7 @@ public final class PodmanAgent implements ResourceAgent, ShowsLife {
         Container container = new Container(
                 new Podman(commands, settings, new Steps(ticker)),
                 table,
+                names,
                 Deadline.in(request.timeout().minus(request.timeout().dividedBy(20)), ticker));
         return switch (operation) {
             case START -> new ContainerStart(container, transientUnits).start();
@@ -92,7 +94,7 @@ public final class PodmanAgent implements ResourceAgent, ShowsLife {
     @Override
     public BooleanSupplier signOfLife(Request request) {
         List<ProcessId> main = new ContainerProcesses(
-                        table, ContainerSettings.of(request).name())
+                        table, names, ContainerSettings.of(request).name())
                 .read()
                 .main();
         return () -> main.stream().allMatch(table::lives);

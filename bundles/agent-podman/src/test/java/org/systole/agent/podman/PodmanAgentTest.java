@@ -71,7 +71,7 @@ class PodmanAgentTest implements ResourceAgentContract {
     }
 
     private Completed runWithFaults(Command command, Duration limit) throws InterruptedException {
-        if (!isInstalled) {
+        if (!isInstalled && command.words().get(0).equals("podman")) {
             return Command.of("/nonexistent/podman").run(limit);
         }
         isPaused &= !command.words().contains("unpause");
@@ -134,6 +134,11 @@ class PodmanAgentTest implements ResourceAgentContract {
 
     private void resetStorage() throws InterruptedException {
         podman.require("rm -rf /var/lib/containers/storage/* /run/containers/storage/*/*.* || true");
+    }
+
+    /** Keeps the containers' mounts, which identify their processes here, where they have no control group. */
+    private void loseRecords() throws InterruptedException {
+        podman.require("cd /var/lib/containers/storage; rm -f db.sql libpod/bolt_state.db *-containers/*.json");
     }
 
     private static void assertResult(Result result, Status status, String... reason) {
@@ -219,20 +224,50 @@ class PodmanAgentTest implements ResourceAgentContract {
         assertStops(calls.within(SHORT));
     }
 
-    @Test
-    void withoutConmonAndPodmanTheStateIsUnknown() throws Exception {
-        assertResult(calls.start(), Status.OK);
-        kill(inspect(".State.ConmonPid"));
-        assertResult(calls.monitor(), Status.OK);
-        assertResult(calls.with("name", "other").probe(), Status.NOT_RUNNING);
+    /** The agent knows the name from an earlier operation, or else from podman's storage. */
+    @ParameterizedTest
+    @ValueSource(strings = {"records lost", "podman missing", "inspect hangs"})
+    void aContainerWithoutConmonConcernsOnlyItsOwnResource(String fault) throws Exception {
+        podman.require("podman run -d --name=" + name + " " + BARE_IMAGE + " " + server);
+        AgentCalls other = calls.within(SHORT).with("name", "other").with("run_cmd", "/bin/busybox sleep 600");
+        String conmon = inspect(".State.ConmonPid");
+        if (fault.equals("records lost")) {
+            assertResult(other.within(SOON).start(), Status.OK);
+            loseRecords();
+        }
+        kill(conmon);
+        isInstalled = !fault.equals("podman missing");
+        hangs = words -> fault.equals("inspect hangs") && words.contains("inspect");
 
-        isInstalled = false;
+        assertResult(other.stop(), Status.OK);
+        assertResult(other.probe(), Status.NOT_RUNNING);
+        assertThat(runs()).isTrue();
+
+        assertThat(calls.within(SHORT).probe().status()).isIn(Status.DEGRADED, Status.GENERIC_ERROR);
+        assertStops(calls.within(SHORT));
+    }
+
+    @Test
+    void aContainerOfUnknownNameMayBeAnyResourceThatIsNotFound() throws Exception {
+        podman.require("podman run -d --name=" + name + " " + BARE_IMAGE + " " + server);
+        kill(inspect(".State.ConmonPid"));
+        podman.require("podman run -d --name=other " + BARE_IMAGE + " /bin/busybox sleep 600");
+        loseRecords();
+
+        assertResult(calls.within(SHORT).with("name", "other").stop(), Status.OK);
         assertResult(calls.probe(), Status.GENERIC_ERROR, "cannot determine");
         assertResult(calls.stop(), Status.GENERIC_ERROR, "cannot determine");
         assertThat(runs()).isTrue();
+    }
 
-        isInstalled = true;
-        assertStops(calls);
+    /** The storage is not at its default path, and podman responds only to the second question. */
+    @Test
+    void podmanNamesAContainerWithoutConmon() throws Exception {
+        podman.require("podman run -d --name=" + name + " " + BARE_IMAGE + " " + server);
+        kill(inspect(".State.ConmonPid"));
+        hangs = words -> words.contains(name) || words.get(0).equals("sh");
+
+        assertStops(calls.within(SHORT.multipliedBy(2)));
     }
 
     @Test
@@ -240,6 +275,7 @@ class PodmanAgentTest implements ResourceAgentContract {
         assertResult(calls.start(), Status.OK);
         String pid = inspect(".State.Pid");
         kill(inspect(".State.ConmonPid"));
+        assertResult(calls.monitor(), Status.OK);
         kill(pid);
 
         await().atMost(SOON).untilAsserted(() -> assertResult(calls.probe(), Status.NOT_RUNNING));
