@@ -70,8 +70,10 @@ final class MissingDependencies {
                 .filter(other -> !other.id().equals(resource.id()))
                 .filter(other -> providedPath(other).isPresent() && !isActive.test(other))
                 .toList();
-        Optional<Primitive> blamed =
-                disks.stream().filter(disk -> mentions(reason, disk)).findFirst();
+        Optional<Primitive> blamed = disks.stream()
+                .filter(disk -> mentions(reason, disk))
+                .findFirst()
+                .or(() -> namedAddress(resource, reason));
         if (blamed.isPresent()) {
             return blamed.map(Primitive::id);
         }
@@ -123,6 +125,16 @@ final class MissingDependencies {
                 && missing.stream()
                         .filter(other -> providedPath(other).isPresent())
                         .allMatch(disk -> mentions(values, disk) && !mentions(String.join(" ", IMAGE_STORES), disk));
+    }
+
+    /** An inactive address that the resource depends on and that the text names. */
+    private Optional<Primitive> namedAddress(Primitive resource, String text) {
+        return prerequisites(resource).stream()
+                .filter(other -> ReservedAddresses.isAddressAgent(other.agent()) && !isActive.test(other))
+                .filter(other -> Stream.ofNullable(parameters.apply(other).get("ip"))
+                        .map(ip -> Pattern.compile("(?<![\\w.])" + Pattern.quote(ip) + "(?!\\w)"))
+                        .anyMatch(ip -> ip.matcher(text).find()))
+                .findFirst();
     }
 
     private static boolean isPredictable(Primitive primitive) {

@@ -66,6 +66,16 @@ class MissingDependenciesTest {
         return primitive("web", "ocf:heartbeat:podman", "image", "registry/shop:1", "run_opts", options);
     }
 
+    /** IPsrcaddr exits with "not installed" on every node that does not have the address. */
+    @ParameterizedTest
+    @CsvSource({"192.0.2.1, ip", "192.0.2.10, ''"})
+    void anAddressExplainsAFailureThatNamesIt(String named, String expected) {
+        String group = "<group id='g'>" + primitive("ip", "ocf:heartbeat:IPaddr2", "ip", "192.0.2.1")
+                + primitive("web", "ocf:heartbeat:IPsrcaddr") + "</group>";
+        assertThat(explanation(group, "", "", Status.NOT_INSTALLED, "[" + named + "] is not served"))
+                .isEqualTo(expected);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
