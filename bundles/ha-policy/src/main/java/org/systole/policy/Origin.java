@@ -84,6 +84,11 @@ public record Origin(boolean systole, List<Rule> adopted) {
         return follows(Rule.ALWAYS_PROBES);
     }
 
+    /** A healthy resource stops only after the probes of all that it depends on; a plan follows every result. */
+    public boolean stopsAfterProbes() {
+        return systole;
+    }
+
     /** A start does not wait for the fencing of a node outside the resource's discovery scope. */
     public boolean scopesFencing() {
         return follows(Rule.SCOPES_FENCING);

@@ -128,11 +128,23 @@ public final class Placement {
                 .forEach(r -> reached.remove(r.connection())); // it cannot be made without the container
         NodeStatuses end = remotes.isEmpty() ? health : health.connected(reached);
         List<ResourceId> order = sorted.stream().map(RuntimeResource::id).toList();
-        Set<ResourceId> mayStay = defersStops(snapshot, end) ? mayStay(instances, end, table, assigner) : Set.of();
+        Set<ResourceId> mayStay = defersStops(snapshot, end) || awaitsProbes(snapshot, whole, end)
+                ? mayStay(instances, end, table, assigner)
+                : Set.of();
         return new Placement(table, causes.all(), end, order, turns.all(), known.keySet(), mayStay);
     }
 
-    private static boolean defersStops(ClusterSnapshot snapshot, NodeStatuses health) {
+    private static boolean awaitsProbes(ClusterSnapshot snapshot, Instances instances, NodeStatuses health) {
+        return snapshot.origin().stopsAfterProbes()
+                && health.quorate()
+                && instances
+                        .all()
+                        .anyMatch(one -> one.active().isEmpty()
+                                && !instances.probedBy(one, health.nodes().size()));
+    }
+
+    /** Whether healthy resources keep running while a node waits to be fenced. That needs workers or scopes. */
+    public static boolean defersStops(ClusterSnapshot snapshot, NodeStatuses health) {
         return snapshot.origin().scopesFencing()
                 && health.quorate()
                 && health.nodes().stream().anyMatch(NodeStatus::unclean)
@@ -157,8 +169,8 @@ public final class Placement {
     }
 
     /**
-     * Whether the instance is healthy, and its own constraints let it stay on its node while another node waits to be
-     * fenced. Always false in a cluster without workers and discovery scopes.
+     * Whether the instance is healthy, and its own constraints let it stay on its node. Always false unless a stop
+     * can be deferred for a fencing or a probe.
      */
     public boolean mayStay(Instance instance) {
         return mayStay.contains(instance.id());

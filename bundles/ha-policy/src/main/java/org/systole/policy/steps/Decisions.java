@@ -44,6 +44,7 @@ public final class Decisions {
         Unfencing unfencing = Unfencing.of(snapshot, instances, health);
         List<Instance> all = new ArrayList<>(instances.all().toList());
         all.addAll(instances.orphans());
+        boolean defersStops = Placement.defersStops(snapshot, health);
         for (Instance instance : all) {
             Management management =
                     Management.of(instance, health, snapshot.configuration().options());
@@ -53,7 +54,8 @@ public final class Decisions {
             if (work.managed() && work.atHome() && unfencing.renews(instance.primitive(), work.assignment.node())) {
                 work.requireStop(Unfencing.RESTART);
             }
-            work.mayKeepRunning = placement.mayStay(instance) && !needsOwnRestart(work) && !notifies(work, instances);
+            work.mustStop = !placement.mayStay(instance) || needsOwnRestart(work);
+            work.mayKeepRunning = defersStops && !work.mustStop && !notifies(work, instances);
             if (work.start && work.places.isEmpty()) { // what runs is known: nobody else need be asked before it moves
                 siblings(instance, instances)
                         .filter(i ->

@@ -48,6 +48,10 @@ public final class Sequence {
         byWork.forEach((work, steps) -> own.order(work, steps, probes));
         new Unfences(decisions, health, draft, probes, byWork).add();
         decisions.relations().all().forEach(relation -> relate(relation, fences.independentClones()));
+        if (snapshot.origin().stopsAfterProbes() && health.quorate()) {
+            new StopsAfterProbes(instances, draft, byWork)
+                    .add(snapshot.configuration(), probes, decisions.relations().all());
+        }
         CloneNotifications notices = brackets(probes, fences);
         byWork.forEach((work, steps) -> own.monitors(work, steps, notices));
         new StoppedMonitors(snapshot, health, draft).add(byWork, probes);

@@ -1,0 +1,110 @@
+package org.systole.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** After a cleanup, {@code base} is not known to run until its probes have ended. Its dependents keep running. */
+class CleanupKeepsDependentsTest {
+    private static final String CLEANED =
+            """
+            online n1 n2
+            defaults resource-stickiness=1
+            unprobed base n1
+            unprobed base n2
+            attribute n1 master-base=10 master-app=10
+            primitive app
+            primitive top
+            """;
+
+    private static final String CHAIN =
+            """
+            primitive base
+            order base then app
+            order app then top
+            running app n1
+            running top n1
+            """;
+
+    static Stream<String> dependents() {
+        return Stream.of(
+                CHAIN,
+                CHAIN + "under-way monitor base n1\nunder-way monitor base n2",
+                CHAIN.replace("primitive base", "primitive base is-managed=false"),
+                """
+                primitive base
+                clone bases = base promotable=true
+                order bases then app first-action=promote then-action=start
+                colocation app with bases INFINITY with-rsc-role=Promoted
+                running app n1""",
+                """
+                primitive base
+                clone bases = base interleave=true
+                clone apps = app interleave=true
+                order bases then apps
+                running app n1
+                running app n2""",
+                """
+                primitive base
+                clone bases = base promotable=true interleave=true
+                clone apps = app promotable=true interleave=true notify=true
+                order bases then apps first-action=promote then-action=promote
+                promoted app n1
+                running app n2""",
+                """
+                primitive base
+                location base n2 100
+                colocation app with base INFINITY
+                running app n1""",
+                """
+                primitive base
+                group site = base app
+                order site then top
+                running app n1
+                running top n1""");
+    }
+
+    @ParameterizedTest
+    @MethodSource("dependents")
+    void nothingStopsBeforeTheProbesHaveEnded(String configuration) {
+        assertThat(stopsWithoutProbes(CLEANED + configuration)).isEmpty();
+    }
+
+    @Test
+    void aFailedResourceAndItsDependentsDoNotWait() {
+        assertThat(stopsWithoutProbes(CLEANED + CHAIN + "primitive disk monitor=10s\norder disk then top\n"
+                        + "running disk n1\nfailed 10s disk n1 rc=1"))
+                .containsExactlyInAnyOrder("top", "disk");
+    }
+
+    @Test
+    void aDisabledResourceDoesNotWait() {
+        assertThat(stopsWithoutProbes(CLEANED + CHAIN + "primitive top target-role=Stopped"))
+                .containsExactly("top");
+    }
+
+    private static List<String> stopsWithoutProbes(String scenario) {
+        List<Plan.Step> steps = Scenario.read(scenario).cluster().plan().steps();
+        List<Plan.Step> stops = steps.stream()
+                .filter(step -> is(step, Action.Operation.STOP) || is(step, Action.Operation.DEMOTE))
+                .toList();
+        assertThat(stops).isNotEmpty();
+        return stops.stream()
+                .filter(stop -> !waitsForProbe(stop, steps))
+                .map(stop -> ((Action.ResourceAction) stop.action()).instance().value())
+                .toList();
+    }
+
+    private static boolean waitsForProbe(Plan.Step step, List<Plan.Step> steps) {
+        return is(step, Action.Operation.PROBE)
+                || step.after().stream().anyMatch(before -> waitsForProbe(steps.get(before), steps));
+    }
+
+    private static boolean is(Plan.Step step, Action.Operation operation) {
+        return step.action() instanceof Action.ResourceAction action && action.operation() == operation;
+    }
+}
