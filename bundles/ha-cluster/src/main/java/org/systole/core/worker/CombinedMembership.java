@@ -21,6 +21,7 @@ import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.View;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeRecord;
 
 /** A voter's view: the members of the JGroups view, and the workers that any of them hears. Thread-safe. */
 final class CombinedMembership implements Membership {
@@ -71,17 +72,31 @@ final class CombinedMembership implements Membership {
         }
     }
 
+    /** A voter that is still replaying the log may have accepted a copy. That leaves the view with its entry. */
+    void dropCopies() {
+        ClusterState current = state.get();
+        if (view.members().entrySet().stream()
+                .anyMatch(member -> RebootClaims.isLoggedCopy(current.node(member.getKey()), member.getValue()))) {
+            synchronized (this) {
+                publish();
+            }
+        }
+    }
+
     /** The number stays that of the JGroups view, to which a two-node takeover refers. */
     private void publish() {
         SortedMap<NodeId, Incarnation> all = new TreeMap<>();
         withoutWorkers.members().keySet().forEach(voter -> workersByVoter
                 .getOrDefault(voter, Collections.emptySortedMap())
-                .forEach((worker, incarnation) -> all.merge(
-                        worker,
-                        incarnation,
-                        (one, other) -> one.equals(other)
-                                ? one
-                                : WorkerLeases.preferred(state.get().node(worker), one, other))));
+                .forEach((worker, incarnation) -> {
+                    NodeRecord node = state.get().node(worker);
+                    if (!RebootClaims.isLoggedCopy(node, incarnation)) {
+                        all.merge(
+                                worker,
+                                incarnation,
+                                (one, other) -> one.equals(other) ? one : WorkerLeases.preferred(node, one, other));
+                    }
+                }));
         all.putAll(withoutWorkers.members());
         View next = new View(withoutWorkers.number(), all);
         if (!next.equals(view)) {

@@ -1,6 +1,7 @@
 package org.systole.core.worker;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +20,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 
@@ -37,6 +40,8 @@ final class RebootClaims {
     /** A refused machine tries again within this time for as long as it runs. */
     private static final Duration REPORTED_FOR = Duration.ofSeconds(30);
 
+    private static final String COPY_ATTRIBUTE = NodeRecord.PRIVATE + "#copy-";
+
     private final LongSupplier nanoTime;
     private final Map<NodeId, Claims> claims = new HashMap<>();
     private final Map<NodeId, Refusal> refusals = new TreeMap<>();
@@ -48,8 +53,7 @@ final class RebootClaims {
     private static final class Claims {
         final Incarnation recorded;
 
-        /** When each was first heard. */
-        final Map<String, Long> open = new HashMap<>();
+        final Map<String, Overlap> open = new HashMap<>();
 
         int disproved;
 
@@ -66,6 +70,9 @@ final class RebootClaims {
         }
     }
 
+    /** The time for which a new boot was heard without a gap, and the recorded boot was in the view. */
+    private record Overlap(long sinceNanos, long untilNanos) {}
+
     private record Refusal(String address, long nanos) {}
 
     RebootClaims(LongSupplier nanoTime) {
@@ -74,9 +81,14 @@ final class RebootClaims {
 
     /** @throws IOException with the reason for a refusal */
     synchronized void requireNotDisproved(Incarnation sender, NodeRecord node, String address) throws IOException {
+        if (WorkerLeases.isRunningBoot(node, sender)) {
+            return;
+        }
+        if (isLoggedCopy(node, sender)) {
+            remember(node.node(), sender.boot());
+        }
         Deque<String> known = copies.get(node.node());
-        boolean copy = known != null && known.contains(sender.boot()) && !WorkerLeases.isRunningBoot(node, sender);
-        if (copy
+        if ((known != null && known.contains(sender.boot()))
                 || against(node)
                         .filter(all -> all.isNewBoot(sender) && all.isExhausted())
                         .isPresent()) {
@@ -99,12 +111,18 @@ final class RebootClaims {
                 List.copyOf(known.open.keySet()).forEach(boot -> disprove(node.node(), known, boot));
             } else if (known.isNewBoot(sender)) {
                 long now = nanoTime.getAsLong();
-                if (known.open.size() < MAX_FALSE_CLAIMS) {
-                    known.open.putIfAbsent(sender.boot(), now);
+                // A paused voter's leases do not age, so the clock alone proves nothing.
+                long since = Optional.ofNullable(known.open.get(sender.boot()))
+                        .filter(overlap -> now - overlap.untilNanos() <= deadtime.toNanos())
+                        .filter(overlap ->
+                                member.filter(known.recorded::sameBoot).isPresent())
+                        .map(Overlap::sinceNanos)
+                        .orElse(now);
+                if (known.open.size() < MAX_FALSE_CLAIMS || known.open.containsKey(sender.boot())) {
+                    known.open.put(sender.boot(), new Overlap(since, now));
                 }
-                Duration longestLease = deadtime.multipliedBy(2).plus(LONGEST_LEASE_DELAY);
-                if (member.filter(known.recorded::sameBoot).isPresent()
-                        && now - known.open.getOrDefault(sender.boot(), now) > longestLease.toNanos()) {
+                if (now - since
+                        > deadtime.multipliedBy(2).plus(LONGEST_LEASE_DELAY).toNanos()) {
                     disprove(node.node(), known, sender.boot());
                 }
             }
@@ -115,11 +133,7 @@ final class RebootClaims {
         known.open.remove(boot);
         if (!known.isExhausted()) {
             known.disproved++;
-            Deque<String> boots = copies.computeIfAbsent(node, name -> new ArrayDeque<>());
-            boots.addLast(boot);
-            if (boots.size() > MAX_FALSE_CLAIMS) {
-                boots.removeFirst();
-            }
+            remember(node, boot);
             LOG.warn(
                     "SY-2140 Another machine claims to be {} after a reboot, but {} is still running. {}",
                     node,
@@ -128,6 +142,46 @@ final class RebootClaims {
                             ? "Its next reboot counts only after a shutdown or a fencing"
                             : "That machine is refused");
         }
+    }
+
+    private void remember(NodeId node, String boot) {
+        Deque<String> boots = copies.computeIfAbsent(node, name -> new ArrayDeque<>());
+        if (!boots.contains(boot)) {
+            boots.addLast(boot);
+        }
+        if (boots.size() > MAX_FALSE_CLAIMS) {
+            boots.removeFirst();
+        }
+    }
+
+    /** Whether a voter has written to the log that this boot is a copy. That lasts as long as the recorded boot. */
+    static boolean isLoggedCopy(NodeRecord node, Incarnation candidate) {
+        return node.life() != Life.DOWN
+                && !WorkerLeases.isRunningBoot(node, candidate)
+                && node.attributes().containsKey(attribute(candidate.boot()));
+    }
+
+    /** The entries that the log lacks, so that the copies stay refused by a voter that restarts or was absent. */
+    synchronized List<Entry> missingEntries(ClusterState state) {
+        copies.keySet().removeIf(name -> !state.isWorker(name));
+        List<Entry> entries = new ArrayList<>();
+        copies.forEach((name, boots) -> {
+            NodeRecord node = state.node(name);
+            node.incarnation().filter(recorded -> node.life() != Life.DOWN).ifPresent(recorded -> {
+                boots.remove(recorded.boot());
+                boots.stream()
+                        .map(RebootClaims::attribute)
+                        .filter(attribute -> !node.attributes().containsKey(attribute))
+                        .forEach(attribute ->
+                                entries.add(new Entry.SetAttribute(name, attribute, Optional.of("1"), state.time())));
+            });
+        });
+        return entries;
+    }
+
+    /** A digest, because the sender chooses the text of its boot. */
+    private static String attribute(String boot) {
+        return COPY_ATTRIBUTE + UUID.nameUUIDFromBytes(boot.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Empty if the node has no boot that may be running. */

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ import org.systole.core.model.Problem;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
@@ -81,6 +83,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private final AtomicBoolean changed = new AtomicBoolean();
     private volatile BiFunction<NodeId, byte[], CompletableFuture<byte[]>> handler;
     private volatile RequestFilter filter = RequestFilter.DENY_ALL;
+    private volatile Consumer<Entry> submitter = entry -> {};
     private volatile ClusterState state = ClusterState.empty();
     private volatile SortedMap<NodeId, Incarnation> heard = new TreeMap<>();
     private volatile Duration deadtime;
@@ -117,6 +120,11 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         filter = next;
     }
 
+    /** The submitter must not block. An entry that does not reach the log is submitted again. */
+    public void submitWith(Consumer<Entry> next) {
+        submitter = next;
+    }
+
     public void setDeadtime(Duration next) {
         deadtime = next;
     }
@@ -149,6 +157,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             var unused = timer.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
         }
         if (started.get()) {
+            membership.dropCopies();
             feed.applied(position, entry, next);
         }
     }
@@ -185,6 +194,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         }
         lease = currentLease().encode();
         if (refresh) {
+            reboots.missingEntries(current).forEach(submitter);
             listener.bind();
             listener.closeRevoked();
             conditions.update(membership.view().members().keySet(), listener::addressOfEachNetwork);

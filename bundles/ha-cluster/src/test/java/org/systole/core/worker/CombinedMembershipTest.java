@@ -2,8 +2,10 @@ package org.systole.core.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -29,7 +31,7 @@ class CombinedMembershipTest implements Membership {
     private static final Incarnation FIRST = new Incarnation("uuid", "boot", 1);
     private static final Incarnation REBOOTED = new Incarnation("uuid", "another-boot", 3);
 
-    private final ClusterState state = Applier.apply(
+    private ClusterState state = Applier.apply(
                     ClusterState.empty(),
                     new Position(1, 1),
                     new Entry.Seed(
@@ -91,6 +93,27 @@ class CombinedMembershipTest implements Membership {
         hear(REBOOTED);
 
         assertLastHeardAt(100);
+    }
+
+    @Test
+    void aCopyLeavesTheViewWhenItsEntryIsReplayed() {
+        state = Applier.apply(state, new Position(1, 2), new Entry.Barrier(1, SELF, 1))
+                .state();
+        state = Applier.apply(state, new Position(1, 3), new Entry.Joined(1, WORKER, FIRST, 1))
+                .state();
+        RebootClaims earlier = new RebootClaims(() -> 0);
+        for (Incarnation sender : List.of(REBOOTED, FIRST)) {
+            earlier.heard(sender, state.node(WORKER), Optional.of(FIRST), Duration.ofSeconds(3));
+        }
+        report(OTHER, REBOOTED);
+        assertThat(membership.view().members()).containsKey(WORKER);
+
+        state = Applier.apply(
+                        state, new Position(1, 4), earlier.missingEntries(state).get(0))
+                .state();
+        membership.dropCopies();
+
+        assertThat(membership.view().members()).doesNotContainKey(WORKER);
     }
 
     @Override

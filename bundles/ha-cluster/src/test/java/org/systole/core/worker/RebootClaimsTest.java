@@ -27,7 +27,7 @@ class RebootClaimsTest {
     private static final Incarnation COPY = new Incarnation("uuid", "another-boot", 2);
 
     private long seconds;
-    private final RebootClaims claims = new RebootClaims(() -> TimeUnit.SECONDS.toNanos(seconds));
+    private RebootClaims claims = new RebootClaims(() -> TimeUnit.SECONDS.toNanos(seconds));
     private ClusterState state = ClusterState.empty();
     private long index;
 
@@ -65,13 +65,33 @@ class RebootClaimsTest {
 
     @Test
     void aCopyIsRefusedIfOnlyOtherVotersHearTheWorker() throws IOException {
-        heartbeat(COPY, RECORDED);
-        seconds = 40;
-        heartbeat(COPY, RECORDED);
-        seconds = 50;
-        heartbeat(COPY, RECORDED);
+        for (seconds = 0; seconds <= 47; seconds++) {
+            heartbeat(COPY, RECORDED);
+        }
 
         assertThatIOException().isThrownBy(() -> heartbeat(COPY, RECORDED));
+    }
+
+    @Test
+    void aPauseOfThisVoterDoesNotDisproveAReboot() throws IOException {
+        heartbeat(COPY, RECORDED);
+        seconds = 60;
+        heartbeat(COPY, RECORDED);
+        heartbeat(COPY, COPY);
+
+        assertThat(claims.problems(state)).isEmpty();
+    }
+
+    @Test
+    void theLeaseOfAVoterThatReturnsFromAPauseDoesNotDisproveAReboot() throws IOException {
+        heartbeat(COPY, RECORDED);
+        for (seconds = 1; seconds < 60; seconds++) {
+            heartbeat(COPY, COPY);
+        }
+        heartbeat(COPY, RECORDED);
+        heartbeat(COPY, RECORDED);
+
+        assertThat(claims.problems(state)).isEmpty();
     }
 
     @Test
@@ -81,6 +101,21 @@ class RebootClaimsTest {
         commit(new Entry.Lost(1, WORKER, Optional.of(RECORDED), "is absent", 2));
         commit(new Entry.ConfirmDown(WORKER, "root", 2));
         assertThat(state.node(WORKER).isDownAndIdle()).isTrue();
+
+        assertThatIOException().isThrownBy(() -> heartbeat(COPY, COPY));
+        Incarnation rebooted = new Incarnation("uuid", "third-boot", 2);
+        heartbeat(rebooted, rebooted);
+    }
+
+    @Test
+    void aVoterThatRestartsWhileTheWorkerIsCutOffRefusesTheCopyButNotAReboot() throws IOException {
+        heartbeat(COPY, RECORDED);
+        heartbeat(RECORDED, RECORDED);
+        claims.missingEntries(state).forEach(this::commit);
+        assertThat(claims.missingEntries(state)).isEmpty();
+        commit(new Entry.Lost(1, WORKER, Optional.of(RECORDED), "is absent", 2));
+
+        claims = new RebootClaims(() -> 0);
 
         assertThatIOException().isThrownBy(() -> heartbeat(COPY, COPY));
         Incarnation rebooted = new Incarnation("uuid", "third-boot", 2);

@@ -26,6 +26,7 @@ import org.systole.core.replication.ReplicatedLog;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
 import org.systole.core.transport.BrokenLink;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
@@ -102,6 +103,11 @@ final class JGroupsLink implements ClusterLink {
     @Override
     public void filterWorkersWith(RequestFilter filter) {
         workers.filterWith(filter);
+    }
+
+    @Override
+    public void submitWith(Consumer<Entry> submitter) {
+        workers.submitWith(submitter);
     }
 
     @Override

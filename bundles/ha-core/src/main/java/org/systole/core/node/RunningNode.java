@@ -218,6 +218,9 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     /** Begins to take part. */
     public void start() {
         link.filterWorkersWith(new WorkerRights(() -> now().time(), System::nanoTime));
+        link.submitWith(entry -> {
+            var unused = dispatch.submit(entry);
+        });
         link.messenger().answerWith(services::answer);
         services.start(link.membership());
         runtime.repeat(

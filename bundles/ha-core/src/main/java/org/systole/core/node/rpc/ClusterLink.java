@@ -15,6 +15,7 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.replication.ReplicatedLog;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
 import org.systole.core.worker.RequestFilter;
@@ -65,6 +66,9 @@ public interface ClusterLink extends NodeServices.Service, AutoCloseable {
 
     /** Sets what decides on the requests of workers with the workers' key. */
     default void filterWorkersWith(RequestFilter filter) {}
+
+    /** Sets how the link writes to the log. */
+    default void submitWith(Consumer<Entry> submitter) {}
 
     /** The keys in use, except those kept only for outdated workers; empty for a link that is not encrypted. */
     default Optional<KeyRing> keys() {
