@@ -151,10 +151,7 @@ final class NodeChanges {
         afterRollCall(ticket, () -> {
             boolean covered = !(verb.change() instanceof Replace replace) || isCovered(replace, verb);
             NodesChange change = covered ? verb.change() : ((Replace) verb.change()).inStandby();
-            put(
-                    ticket,
-                    entry(verb, change),
-                    verb.change().sentence() + (covered ? "" : uncovered(change)) + awaited(change));
+            put(ticket, entry(verb, change), outcome(verb.change()) + (covered ? "" : uncovered(change)));
         });
     }
 
@@ -164,11 +161,24 @@ final class NodeChanges {
         return goingDown ? Requests.NOT_NOW : UNSAFE;
     }
 
-    private String awaited(NodesChange change) {
-        return change instanceof NodesChange.AddWorkers workers && workers.mayBeActive()
-                ? "; until a new worker has joined, resources that it may run cannot start, and after "
-                        + known.settings.initdead().toSeconds() + " s it counts as lost. For idle machines, use --new"
-                : "";
+    private String outcome(NodesChange change) {
+        if (!(change instanceof NodesChange.AddWorkers workers)) {
+            return change.sentence();
+        }
+        List<NodeId> added = workers.nodes().stream()
+                .filter(node -> !known.state.isWorker(node))
+                .toList();
+        if (added.isEmpty()) {
+            return workers.nodes().size() == 1
+                    ? workers.nodes().get(0) + " is already a worker"
+                    : "all of these are already workers";
+        }
+        return new NodesChange.AddWorkers(added, workers.mayBeActive()).sentence()
+                + (workers.mayBeActive()
+                        ? "; until a new worker has joined, resources that it may run cannot start, and after "
+                                + known.settings.initdead().toSeconds()
+                                + " s it counts as lost. For idle machines, use --new"
+                        : "");
     }
 
     private void pace(long ticket, Verb.ChangeNodes verb, Pace pace) {

@@ -277,6 +277,16 @@ class NodeChangesTest {
     }
 
     @Test
+    void aRegisteredWorkerIsNotAnnouncedAsNew() {
+        members = new Members(NAMED, LogLevel.WORD + LogLevel.NEWEST);
+        changes = new NodeChanges(members.known);
+        NodesChange add = new NodesChange.AddWorkers(List.of(NODE4), true);
+
+        assertThat(change(add).toString()).contains("node4 may join", "--new");
+        assertThat(change(add).toString()).contains("node4 is already a worker").doesNotContain("--new");
+    }
+
+    @Test
     void aRefusedWorkerIsNotRetried() {
         Verb.ChangeNodes request =
                 new Verb.ChangeNodes(new NodesChange.AddWorkers(List.of(NODE1), false), "root", "test");
