@@ -68,6 +68,20 @@ class DrillIT {
     }
 
     @Test
+    void aNodeThatRebootsWithinMsgwaitDoesNotTakeTheServiceBackEarly() throws IOException {
+        try (TestCluster running =
+                start("drill-sbd", ClusterSpec.of(Layout.THREE_VOTERS).withSbd())) {
+            drills.awaitHealthy();
+
+            assertThat(running.require("node3", "systole drill service --fence --yes"))
+                    .contains("runs on node3", "runs on node2", "The drill has passed.");
+
+            assertThat(running.ranTwice()).isFalse();
+            drills.assertClean();
+        }
+    }
+
+    @Test
     void aPrimaryOnWorkers() throws IOException {
         try (TestCluster running =
                 start("drill-workers", ClusterSpec.of(Layout.TWO_WORKERS).withDatabase())) {

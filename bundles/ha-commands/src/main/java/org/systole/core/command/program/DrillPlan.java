@@ -131,10 +131,10 @@ record DrillPlan(
                         .toList());
     }
 
-    /** Whether the preference for the source would bring the service back, and leave nothing else stopped. */
-    boolean canReturn(Session session, Snapshot now, Element preference) {
+    /** Whether the preference for the node would bring the service there, and leave nothing else stopped. */
+    boolean canMove(Session session, Snapshot now, Element preference, String node) {
         Plan plan = planWith(session, now, preference);
-        return service.isPlacedOn(plan, now, source)
+        return service.isPlacedOn(plan, now, node)
                 && stoppedBy(plan, session.planned(now)).isEmpty();
     }
 

@@ -104,6 +104,10 @@ final class DrillRun {
         for (Verb request : firstRequests(before)) {
             submit(request);
         }
+        check.ifPresent(DrillCheck::reset);
+        if (plan.fence()) {
+            awaitFailover(before);
+        }
         awaitService(before, plan.target());
         if (plan.fence()) {
             report.print("Waiting for " + plan.source() + " to rejoin.");
@@ -139,8 +143,9 @@ final class DrillRun {
         Element preference = preference(now, plan.source());
         if (service.node(now).equals(Optional.of(plan.source()))) {
             report.print(service.name() + " runs on " + plan.source() + " again.");
-        } else if (plan.canReturn(session, now, preference)) {
+        } else if (plan.canMove(session, now, preference, plan.source())) {
             replaceConstraint(preference);
+            check.ifPresent(DrillCheck::reset);
             awaitService(now, plan.source());
         } else if (!expectsScore && !service.canBePromotedOn(now, plan.source())) {
             report.print(service.name() + " is not moved back, because its agent gives " + plan.source()
@@ -151,17 +156,30 @@ final class DrillRun {
         }
     }
 
-    /** One way. The check runs all the time, so that it measures the outage as a client sees it. */
-    private void awaitService(Snapshot before, String node) throws Refusal {
-        check.ifPresent(DrillCheck::reset);
-        Predicate<Snapshot> hasArrived = now -> service.node(now).equals(Optional.of(node));
+    /** A node that reboots before its fencing is confirmed, as within SBD's msgwait, could take the service again. */
+    private void awaitFailover(Snapshot before) throws Refusal {
+        awaitArrival(before, plan.target(), this::hasSourceRejoined);
+        Snapshot now = session.snapshot();
+        if (hasSourceRejoined(now) && obstacle(before, now, plan.target()).isEmpty()) {
+            replaceConstraint(preference(now, plan.target()));
+        }
+    }
+
+    private void awaitArrival(Snapshot before, String node, Predicate<Snapshot> endsEarly) throws Refusal {
         await(service.name() + " has not reached " + node, now -> {
-            boolean ended = hasArrived.test(now) || obstacle(before, now, node).isPresent();
+            boolean ended = service.node(now).equals(Optional.of(node))
+                    || endsEarly.test(now)
+                    || obstacle(before, now, node).isPresent();
             if (!ended) {
                 check.ifPresent(command -> command.run(false));
             }
             return ended;
         });
+    }
+
+    /** One way. The check runs all the time, so that it measures the outage as a client sees it. */
+    private void awaitService(Snapshot before, String node) throws Refusal {
+        awaitArrival(before, node, now -> false);
         Optional<String> obstacle = obstacle(before, session.snapshot(), node);
         if (obstacle.isEmpty()) {
             if (plan.fence() && node.equals(plan.target())) {
@@ -198,7 +216,8 @@ final class DrillRun {
                 && !incarnation(now, plan.source()).equals(sourceIncarnation);
         return service.node(now)
                 .filter(other -> failedOver && !other.equals(node))
-                .filter(other -> !other.equals(plan.source()) || hasSourceRejoined(now))
+                .filter(other -> !other.equals(plan.source())
+                        || (hasSourceRejoined(now) && !plan.canMove(session, now, preference(now, node), node)))
                 .map(other -> "It runs on " + other + ", and not on " + node + " as forecast.");
     }
 
