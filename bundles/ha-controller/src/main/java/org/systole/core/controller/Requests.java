@@ -10,6 +10,7 @@ import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.Entry;
+import org.systole.core.state.FencingOrder;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.RenderedCib;
 
@@ -19,6 +20,7 @@ final class Requests {
     static final int NO_SUCH_OBJECT = 105;
 
     static final int NOT_NOW = 102;
+    static final int UNSAFE = 107;
     private static final int EXISTS = 108;
     static final int OUT_OF_DATE = 103;
     private static final int INTERNAL_ERROR = 70;
@@ -266,6 +268,11 @@ final class Requests {
             known.effect(NodeController.refuse(ticket, NOT_NOW, refusal.get()));
             return;
         }
+        Optional<String> futile = whyCannotSwitchOff(v);
+        if (futile.isPresent()) {
+            known.effect(NodeController.refuse(ticket, UNSAFE, futile.get()));
+            return;
+        }
         boolean merged = known.state.fencing().demand(v.node()).isPresent();
         String brake = known.state
                 .fencing()
@@ -277,6 +284,19 @@ final class Requests {
                 new Entry.FenceRequest(v.node(), v.how(), v.origin(), v.reason(), known.at(), v.delay()),
                 v.node() + (merged ? " already has a fencing request; the requests were merged" : " will be fenced")
                         + " (" + v.how() + ")" + brake);
+    }
+
+    /** The request would make a node that is down unclean, which blocks all starts until a fencing succeeds. */
+    private Optional<String> whyCannotSwitchOff(Verb.Fence v) {
+        if (!v.how().equals(FencingOrder.OFF)
+                || !known.state.nodes().containsKey(v.node())
+                || !known.state.node(v.node()).isDownAndIdle()) {
+            return Optional.empty();
+        }
+        return new FencingReadiness(known.state)
+                .of(v.node(), known)
+                .obstacle()
+                .map(problem -> v.node() + " is already down, and no device can switch it off: " + problem.cause());
     }
 
     private void cleanUp(long ticket, Verb.CleanUp v) {

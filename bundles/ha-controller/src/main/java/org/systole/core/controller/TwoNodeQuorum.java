@@ -169,14 +169,14 @@ final class TwoNodeQuorum {
         }
         if (TwoNodeMode.isAwaitedAfterCleanStop(known.peer()) && !known.seesPeer()) {
             return Optional.of("both nodes were shut down, so " + known.self() + " starts resources when " + peer
-                    + " has joined. To continue without it, run: systole fence off " + peer);
+                    + " has joined. To continue without it, run: " + continueCommand());
         }
         Optional<Instant> paused = FenceLoopGuard.pausedUntil(known, known.peer());
         if (paused.isPresent() && !known.seesPeer()) {
             return Optional.of(known.self() + " has rebooted soon after it fenced " + peer + " again, so " + peer
                     + " may have fenced " + known.self() + " and be serving. Repair the cluster network. "
                     + known.self()
-                    + " waits until " + paused.get() + "; to continue now, run: systole fence off " + peer);
+                    + " waits until " + paused.get() + "; to continue now, run: " + continueCommand());
         }
         if (known.peer().life() == Life.UNSEEN && !known.seesPeer()) {
             return Optional.of(known.self() + " was the last voter. It starts resources when " + peer
@@ -188,10 +188,18 @@ final class TwoNodeQuorum {
         if (TwoNodeMode.wouldBeAwaitedAfterRestart(known.state, known.peer())) {
             return Optional.of("if " + known.self() + " restarts while " + peer
                     + " is shut down, its resources stay stopped until " + peer
-                    + " joins or you run: systole fence off " + peer);
+                    + " joins or you run: " + continueCommand());
         }
         return fencing.whyNoTakeover(known.me(), vote.mayTakeOver())
                 .or(() -> fencing.delays().problem());
+    }
+
+    /** SBD, for example, cannot fence a node that is recorded as down. */
+    private String continueCommand() {
+        NodeId peer = known.peer().node();
+        return new FencingReadiness(known.state).of(peer, known).obstacle().isEmpty()
+                ? "systole fence off " + peer
+                : "systole fence confirm " + peer + ", after you have switched it off";
     }
 
     private String confirmAdvice() {
