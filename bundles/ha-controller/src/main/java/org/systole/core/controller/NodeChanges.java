@@ -23,6 +23,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.Belonging;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
@@ -39,7 +40,6 @@ final class NodeChanges {
                     + " nodes first";
 
     private static final int INVALID_CONFIGURATION = 78;
-    private static final int UNSAFE = 107;
     private static final long RETRY_MILLIS = 100;
 
     private final Knowledge known;
@@ -158,7 +158,7 @@ final class NodeChanges {
     /** The sender repeats a request that is refused with NOT_NOW. That helps only while the node is going down. */
     private int refusalCode(NodeId node) {
         boolean goingDown = known.view.members().containsKey(node) || Belonging.isBusy(known.state, node);
-        return goingDown ? Requests.NOT_NOW : UNSAFE;
+        return goingDown ? Requests.NOT_NOW : Requests.UNSAFE;
     }
 
     private String outcome(NodesChange change) {
@@ -271,7 +271,8 @@ final class NodeChanges {
                 .toList();
         SortedSet<NodeId> wanted = VoterSelection.select(
                 known.state, candidates, known.view.members().keySet());
-        Optional<NodeId> come = wanted.stream().filter(n -> !voters.contains(n)).findFirst();
+        Optional<NodeId> come =
+                wanted.stream().filter(n -> !voters.contains(n)).findFirst().or(() -> absentThirdVoter(voters));
         Optional<NodeId> surplus = voters.stream()
                 .filter(n -> !wanted.contains(n))
                 .min(Comparator.comparing(known.view.members()::containsKey));
@@ -296,6 +297,26 @@ final class NodeChanges {
                 known.info("SY-1017 cannot change the voters to " + next + " yet: " + said.text());
             }
         });
+    }
+
+    /**
+     * The node of a former pair that was down when the third node joined. Two of three votes are as easy to get as two of
+     * two, and without its vote, it could not restore quorum after a failure of one of the others.
+     */
+    private Optional<NodeId> absentThirdVoter(Collection<NodeId> voters) {
+        List<NodeRecord> joined = known.state.fullMembers().stream()
+                .map(known.state::node)
+                .filter(node -> !node.isAwaited())
+                .toList();
+        if (voters.size() != 2 || joined.size() != 3) {
+            return Optional.empty();
+        }
+        // A node that has published its level has received the Raft log, without which it cannot vote.
+        return joined.stream()
+                .filter(node -> node.life() == Life.DOWN && node.level() >= LogLevel.TWO_NODES)
+                .map(NodeRecord::node)
+                .filter(node -> !voters.contains(node))
+                .findFirst();
     }
 
     private boolean isAnnounced(NodeId node) {

@@ -55,6 +55,21 @@ class GrowingPairTest {
         assertThat(node.losePeer().after(60).steps).isEmpty();
     }
 
+    /** Otherwise the two original nodes would have no quorum after a failure of the third. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPeerThatIsDownRegainsItsVoteWhenTheThirdNodeVotes(boolean witness) {
+        OneOfTwo node = new OneOfTwo(NODE1, ON).addThirdNode(witness);
+        node.losePeer().after(10).endStep(How.ACCEPTED).endStep(How.ACCEPTED);
+        node.tell(new Event.FencingEnded(node.state.fencings().get(NODE2), Fencing.Outcome.CONFIRMED, ""))
+                .after(1);
+        assertThat(node.state.voters()).containsExactly(NODE1);
+
+        node.startThirdNode();
+
+        assertThat(node.state.voters()).containsExactly(NODE1, NODE2, NODE3);
+    }
+
     @Test
     void aNodeThatIsRestartedAsAWitnessReportsThatItsResourcesMayBeRunning() {
         OneOfTwo active = new OneOfTwo(NODE2, ON).tell(new Event.AgentsChanged(OneOfTwo.agents(Capabilities.WITNESS)));

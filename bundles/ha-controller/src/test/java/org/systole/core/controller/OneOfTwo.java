@@ -168,9 +168,11 @@ final class OneOfTwo {
     }
 
     OneOfTwo startThirdNode() {
-        tell(new Event.ViewChanged(new View(
-                ++views,
-                new TreeMap<>(Map.of(self, incarnation, peer, Members.life(peer), NODE3, Members.life(NODE3))))));
+        TreeMap<NodeId, Incarnation> members = new TreeMap<>(Map.of(self, incarnation, NODE3, Members.life(NODE3)));
+        if (state.node(peer).online()) {
+            members.put(peer, Members.life(peer));
+        }
+        tell(new Event.ViewChanged(new View(++views, members)));
         commit(new Entry.Agents(NODE3, Members.life(NODE3), agents(), 100));
         return after(1);
     }
