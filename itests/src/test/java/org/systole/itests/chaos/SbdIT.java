@@ -113,6 +113,7 @@ class SbdIT {
 
         cluster.sbd().disconnect("node1", 1);
         cluster.sbd().disconnect("node1", 2);
+        cluster.awaitStatus("node2", "node2 cannot be fenced: sbd failed its device check on node1");
         network.add(link);
         cluster.awaitServedBy("node2");
         assertThat(cluster.bed().pid1("node1")).isEmpty();

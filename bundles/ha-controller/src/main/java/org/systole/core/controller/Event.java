@@ -81,6 +81,9 @@ public sealed interface Event {
         }
     }
 
+    /** This node has lost or regained access to a part of a fence device, such as an SBD disk. */
+    record DeviceChanged(String device) implements Event {}
+
     /** The result of {@link Effect.ReadPower}. A node whose state could not be read is not among those that are off. */
     record PowerRead(String device, SortedSet<NodeId> off) implements Event {}
 

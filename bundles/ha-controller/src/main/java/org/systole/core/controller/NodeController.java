@@ -130,6 +130,8 @@ public final class NodeController {
             participant.ended(e);
         } else if (event instanceof Event.DeviceProved e) {
             participant.proved(e);
+        } else if (event instanceof Event.DeviceChanged e) {
+            participant.deviceChanged(e.device());
         } else if (event instanceof Event.PowerRead e) {
             coordinator.powerRead(e);
         } else if (event instanceof Event.AgentsChanged e) {

@@ -244,6 +244,10 @@ final class Participant {
         proofs.proved(e);
     }
 
+    void deviceChanged(String device) {
+        proofs.deviceChanged(device);
+    }
+
     void decide() {
         if (promise.word(offered)) {
             agreedOn = null;

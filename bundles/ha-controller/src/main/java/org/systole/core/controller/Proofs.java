@@ -24,6 +24,7 @@ import org.systole.core.state.NodeRecord;
 final class Proofs {
     private static final long GOOD_SECONDS = 3600;
     private static final long BAD_SECONDS = 60;
+    private static final long CHANGED_MILLIS = 5000;
     private static final long TURN_MILLIS = 3000;
     private static final long RESEND_MILLIS = 2000;
 
@@ -33,6 +34,8 @@ final class Proofs {
     private final Knowledge known;
     private final SortedSet<String> underWay = new TreeSet<>();
     private final SortedMap<String, DeviceReport> found = new TreeMap<>();
+    private final Map<String, Long> changedAt = new TreeMap<>();
+    private final Map<String, Long> startedAt = new TreeMap<>();
     private boolean reportUnderWay;
     private long quietUntil;
     private long begun = -1;
@@ -89,6 +92,7 @@ final class Proofs {
                 .toList();
         for (Device device : due) {
             underWay.add(device.id());
+            startedAt.put(device.id(), known.nowMillis);
             known.effect(new Effect.ProveDevice(device.id(), known.state.nodes().keySet()));
         }
     }
@@ -123,7 +127,14 @@ final class Proofs {
         long wait = turn * TURN_MILLIS / 1000;
         return age >= (last.get().ok() ? GOOD_SECONDS : BAD_SECONDS)
                 || last.get().at() < asked && known.at() >= asked + wait
-                || failedBeforeUnfencing(last.get());
+                || failedBeforeUnfencing(last.get())
+                || isDueAfterChange(device.id());
+    }
+
+    /** The pause limits the log entries that a flapping disk causes. */
+    private boolean isDueAfterChange(String device) {
+        return changedAt.containsKey(device)
+                && known.nowMillis >= startedAt.getOrDefault(device, Long.MIN_VALUE) + CHANGED_MILLIS;
     }
 
     /** A fabric device such as fence_scsi fails its check until it has unfenced this node. */
@@ -136,11 +147,18 @@ final class Proofs {
         return report.at() <= unfencedAt && unfencedAt < known.at();
     }
 
+    /** Makes a check of the device due, because its last result may be outdated. */
+    void deviceChanged(String device) {
+        changedAt.put(device, known.nowMillis);
+    }
+
     void proved(Event.DeviceProved e) {
         underWay.remove(e.device());
         evaluated = List.of();
         String digest = digests.get(e.device());
         if (digest != null && e.looked()) {
+            long started = startedAt.getOrDefault(e.device(), Long.MIN_VALUE);
+            changedAt.computeIfPresent(e.device(), (device, changed) -> changed < started ? null : changed);
             found.put(
                     e.device(),
                     new DeviceReport(e.device(), known.self(), digest, e.ok(), e.nodes(), e.said(), known.at()));

@@ -69,6 +69,27 @@ class ProofsTest {
         assertThat(at(3_671_000)).hasSize(1);
     }
 
+    @Test
+    void aChangedDeviceIsCheckedAgainWithinSeconds() {
+        at(0);
+        at(9_000);
+        found(true);
+        at(9_200);
+        proofs.deviceChanged("power");
+        assertThat(at(13_000)).as("a flapping disk must not fill the log").isEmpty();
+        assertThat(at(14_000)).hasSize(1);
+
+        cluster.known.nowMillis = 14_100;
+        proofs.deviceChanged("power");
+        found(true);
+        assertThat(at(19_000)).as("the check began before the change").hasSize(1);
+        proofs.proved(new Event.DeviceProved("power", false, false, new TreeSet<>(), ""));
+        assertThat(at(24_000)).as("the check was not made").hasSize(1);
+        found(false);
+        assertThat(at(40_000)).isEmpty();
+        assertThat(reports()).singleElement().matches(report -> !report.ok());
+    }
+
     /** fence_scsi fails its monitor until the node has registered a key. */
     @Test
     void aCheckThatFailedBeforeTheNodeWasUnfencedIsRepeatedOnce() {

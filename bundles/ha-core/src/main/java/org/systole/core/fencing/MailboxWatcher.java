@@ -3,6 +3,7 @@ package org.systole.core.fencing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -50,6 +51,9 @@ public final class MailboxWatcher {
 
         void mailboxesChanged();
 
+        /** A disk of this fence device has failed or recovered. */
+        void deviceChanged(String device);
+
         void reset(Message message, String reason);
     }
 
@@ -64,6 +68,7 @@ public final class MailboxWatcher {
     private final AtomicBoolean stale = new AtomicBoolean(true);
     private volatile MailboxDevices devices = MailboxDevices.NONE;
     private volatile SortedSet<String> offered = new TreeSet<>();
+    private Map<String, Set<String>> failingDisks = Map.of();
     private Element configuration;
     private long refreshedAt;
     private boolean feeding;
@@ -94,6 +99,22 @@ public final class MailboxWatcher {
             host.setAttribute(LEASE_ATTRIBUTE, leasePrefix + now);
         }
         publish();
+        reportChangedDevices(now);
+    }
+
+    /** A node that cannot read the disks cannot fence through them either, which only a device check records. */
+    private void reportChangedDevices(long now) {
+        Map<String, Set<String>> before = failingDisks;
+        failingDisks = pollers.entrySet().stream()
+                .filter(entry -> entry.getValue().problem(now).isPresent())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.groupingBy(
+                        address -> address.device().id(),
+                        Collectors.mapping(MailboxPoller.Address::disk, Collectors.toSet())));
+        Stream.concat(before.keySet().stream(), failingDisks.keySet().stream())
+                .distinct()
+                .filter(device -> !Objects.equals(before.get(device), failingDisks.get(device)))
+                .forEach(host::deviceChanged);
     }
 
     private void publish() {

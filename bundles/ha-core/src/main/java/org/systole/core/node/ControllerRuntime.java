@@ -84,8 +84,8 @@ final class ControllerRuntime {
         this.now = NodeSnapshot.of(settings.self(), controller);
         this.logTrouble = services.add(new LogTrouble(settings, this::tell, timer, exit::fail));
         this.planFiles = services.add(new PlanFiles(settings.base(), settings.self()));
-        LocalFencing fencing =
-                services.add(new LocalFencing(settings, plugIns, this::now, dispatch, this::publishCapabilities));
+        LocalFencing fencing = services.add(
+                new LocalFencing(settings, plugIns, this::now, dispatch, this::publishCapabilities, this::tell));
         this.capabilities = new NodeCapabilities(settings, plugIns, driverTraits(), timings(), fencing);
         this.signs = new SignsOfLife(plugIns.ledger(), resource -> ControllerRuntime.this.edge.look(resource));
         this.stamper = stamper(dispatch);

@@ -7,12 +7,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.MailboxDriver.Message;
+import org.systole.core.controller.Event;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.MachineReset;
 import org.systole.core.fencing.MailboxWatcher;
@@ -44,6 +46,7 @@ final class LocalFencing implements NodeServices.Service, MailboxWatcher.Host, A
 
     private final Dispatch dispatch;
     private final Runnable changed;
+    private final Consumer<Event> controller;
     private final Offers<FencingDriver> drivers;
     private final FencingWorker fencing;
     private final Optional<Watchdog> watchdog;
@@ -54,7 +57,13 @@ final class LocalFencing implements NodeServices.Service, MailboxWatcher.Host, A
     private final ScheduledExecutorService timer = new PeriodicExecutor(EssentialThread.factory("systole-mailboxes"));
 
     LocalFencing(
-            NodeSettings settings, PlugIns plugIns, Supplier<NodeSnapshot> now, Dispatch dispatch, Runnable changed) {
+            NodeSettings settings,
+            PlugIns plugIns,
+            Supplier<NodeSnapshot> now,
+            Dispatch dispatch,
+            Runnable changed,
+            Consumer<Event> controller) {
+        this.controller = controller;
         this.now = now;
         this.dispatch = dispatch;
         this.changed = changed;
@@ -130,6 +139,11 @@ final class LocalFencing implements NodeServices.Service, MailboxWatcher.Host, A
     @Override
     public void mailboxesChanged() {
         changed.run();
+    }
+
+    @Override
+    public void deviceChanged(String device) {
+        controller.accept(new Event.DeviceChanged(device));
     }
 
     @Override

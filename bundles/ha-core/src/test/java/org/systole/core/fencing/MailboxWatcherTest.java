@@ -34,6 +34,7 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
     private final Offers<FencingDriver> drivers = new Offers<>("driver", FencingDriver.TYPE);
     private final List<Runnable> blockedReads = new ArrayList<>();
     private final List<Message> resets = new ArrayList<>();
+    private final List<String> changedDevices = new ArrayList<>();
     private ClusterState state = ClusterState.empty();
     private MailboxWatcher watcher;
     private boolean commits = true;
@@ -116,6 +117,21 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
         assertThat(watcher.problems()).containsExactly("cannot watch /disk of fence device sbd: I/O error");
         commit(new Entry.Lost(1, SELF, Optional.of(INCARNATION), "test", 1));
         assertResetWithinMessageWait();
+    }
+
+    @Test
+    void reportsEachFailureAndRecoveryOfADiskOnce() {
+        runFor(10);
+        assertThat(changedDevices).isEmpty();
+        driver.lost = true;
+        runFor(10);
+        assertThat(changedDevices).containsExactly("sbd");
+        driver.lost = false;
+        runFor(10);
+        assertThat(changedDevices).hasSize(2);
+        hangs = true;
+        runFor(10);
+        assertThat(changedDevices).hasSize(3);
     }
 
     @Test
@@ -221,6 +237,11 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
         SortedSet<String> words = new TreeSet<>(Set.of(Capabilities.WATCHDOG + 12_000));
         watcher.offered().forEach(id -> words.add(Capabilities.MAILBOX + "boot:" + id));
         commit(new Entry.Agents(SELF, INCARNATION, words, 1));
+    }
+
+    @Override
+    public void deviceChanged(String device) {
+        changedDevices.add(device);
     }
 
     @Override
