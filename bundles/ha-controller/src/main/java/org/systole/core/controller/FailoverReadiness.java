@@ -27,6 +27,9 @@ import org.systole.policy.Plan;
  * a view without that node, and makes no plan. Immutable.
  */
 public final class FailoverReadiness {
+    private static final String WATCHDOG_RESETS =
+            ". So would a clean shutdown, and the remaining nodes' watchdogs would reset them";
+
     private final ClusterState state;
     private final View view;
     private final long at;
@@ -178,7 +181,17 @@ public final class FailoverReadiness {
                         : ProblemCode.FAILOVER_NO_QUORUM.of(
                                 "",
                                 "one more failure would leave fewer than the " + known.majority()
-                                        + " votes that quorum needs"));
+                                        + " votes that quorum needs"
+                                        + (resetsWithoutQuorum() ? WATCHDOG_RESETS : "")));
+    }
+
+    /** Whether a loss of quorum would make a watchdog reset one of the nodes that are online. */
+    public boolean resetsWithoutQuorum() {
+        return SelfFencing.isCountedOn(state)
+                && fullMembers.stream()
+                        .map(state::node)
+                        .anyMatch(node ->
+                                node.online() && node.certainlyOffMillis().isPresent());
     }
 
     private static Problem breaker(String target) {

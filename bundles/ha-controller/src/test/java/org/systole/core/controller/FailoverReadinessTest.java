@@ -129,6 +129,20 @@ class FailoverReadinessTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"-1, true, true", "-1, false, false", "0, true, false"})
+    void warnsThatALossOfQuorumResetsNodesWithWatchdogs(String timeout, boolean armed, boolean warns) {
+        String options = CoordinatedCluster.options("stonith-watchdog-timeout=" + timeout);
+        configure(PDU, options, armed ? new String[] {WATCHDOG} : new String[0]);
+        cluster.see(List.of(Members.NODE1, Members.SELF));
+
+        String cause =
+                readiness().ifLost(Members.NODE1).obstacle().orElseThrow().cause();
+
+        assertThat(cause).startsWith("one more failure");
+        assertThat(cause.contains("clean shutdown") && cause.contains("reset")).isEqualTo(warns);
+    }
+
+    @ParameterizedTest
     @CsvSource({"systole:mailbox:boot:id, 0", "systole:sbd:boot:uuid, 0", "systole:mailbox:earlier:id, 3"})
     void anSbdDiskCoversOnlyANodeThatWatchesIt(String watch, int uncovered) {
         configure(device("sbd", "external/sbd", ""), "", "stonith:external/sbd", WATCHDOG, watch);

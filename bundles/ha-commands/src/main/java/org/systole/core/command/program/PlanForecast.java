@@ -67,7 +67,8 @@ public final class PlanForecast implements Session.Forecast {
         if (endsQuorum(now, verb, change)) {
             return "Dry run, nothing was changed.\n" + change.sentence()
                     + "\nThe remaining nodes would have no quorum: they would start nothing, and handle their resources"
-                    + " according to no-quorum-policy.\n";
+                    + " according to no-quorum-policy.\n"
+                    + (now.status().readiness().resetsWithoutQuorum() ? "Their watchdogs would reset them.\n" : "");
         }
         Plan before = plan(now, now.cib());
         Plan after = plan(now, change.cib());
