@@ -300,8 +300,8 @@ final class NodeChanges {
     }
 
     /**
-     * The node of a former pair that was down when the third node joined. Two of three votes are as easy to get as two of
-     * two, and without its vote, it could not restore quorum after a failure of one of the others.
+     * The node of a former pair that was down when the third node joined. Its vote does not raise the majority, and
+     * lets it restore quorum after a failure of one of the others.
      */
     private Optional<NodeId> absentThirdVoter(Collection<NodeId> voters) {
         List<NodeRecord> joined = known.state.fullMembers().stream()
