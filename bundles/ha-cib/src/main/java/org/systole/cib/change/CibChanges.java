@@ -3,6 +3,7 @@ package org.systole.cib.change;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibVersion;
@@ -24,7 +25,8 @@ import org.systole.cib.view.Turns;
  * must verify: a change that adds an error is refused with the findings. The status section belongs to the cluster: a
  * request that would change it is refused, and the status inside a whole {@code <cib>} given as payload is ignored.
  * Stars in place of a secret, as they are shown to most, mean the secret that is stored. Replacing or erasing all
- * options keeps those that Systole sets for a new cluster, and no replacement starts or ends a drill or a reboot.
+ * options keeps those that Systole sets for a new cluster, and no replaced or merged section starts or ends a drill or
+ * a reboot.
  */
 public final class CibChanges {
     /** Attributes of the root that the cluster writes; a payload can only raise the version. */
@@ -97,13 +99,15 @@ public final class CibChanges {
             return Edit.bad("<" + crowded.get().name() + "> exceeds the limit of " + MAX_CHILDREN + " elements");
         }
         Placing placing = new Placing(cib, payload);
+        UnaryOperator<Edit> retaining =
+                edit -> payload.name().matches("cib|configuration|crm_config|nodes|node|constraints")
+                        ? edit.then(next -> withRetainedSettings(cib, next))
+                        : edit;
         return switch (request.operation()) {
             case CREATE -> placing.create(request.target());
-            case MODIFY -> placing.modify(request.target(), false);
-            case MODIFY_OR_CREATE -> placing.modify(request.target(), true);
-            case REPLACE -> payload.name().matches("cib|configuration|crm_config|nodes|node|constraints")
-                    ? placing.replace(request.target()).then(next -> withRetainedSettings(cib, next))
-                    : placing.replace(request.target());
+            case MODIFY -> retaining.apply(placing.modify(request.target(), false));
+            case MODIFY_OR_CREATE -> retaining.apply(placing.modify(request.target(), true));
+            case REPLACE -> retaining.apply(placing.replace(request.target()));
             case DELETE -> delete(cib, request, true);
             case DELETE_ALL -> delete(cib, request, false);
             case ERASE -> erase(cib).then(next -> withRetainedSettings(cib, next));

@@ -160,11 +160,32 @@ class RebootTurnChangesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"cib", "configuration", "nodes", "node", "constraints"})
+    void aMergeOfAnOldDocumentRevivesNoTurn(String part) {
+        CibRequest drill = request(CibRequest.Operation.CREATE, DRILL.formatted("x"));
+        for (CibRequest taking : List.of(drill, from(start).store(turn("a", "one")))) {
+            cib = start;
+            apply(taking);
+            Element during = cib;
+
+            for (var merge : List.of(CibRequest.Operation.MODIFY, CibRequest.Operation.MODIFY_OR_CREATE)) {
+                cib = start;
+                assertThat(send(merge, part, during)).isEmpty();
+                assertThat(cib.child("configuration")).isEqualTo(start.child("configuration"));
+            }
+        }
+    }
+
     private String replace(String part, Element document) {
+        return send(CibRequest.Operation.REPLACE, part, document);
+    }
+
+    private String send(CibRequest.Operation operation, String part, Element document) {
         Optional<Element> payload = Stream.concat(Stream.of(document.with("epoch", "9")), document.descendants())
                 .filter(element -> element.name().equals(part))
                 .findFirst();
-        return apply(new CibRequest(CibRequest.Operation.REPLACE, "", payload, "root", "cibadmin", ""));
+        return apply(new CibRequest(operation, "", payload, "root", "cibadmin", ""));
     }
 
     @Test
