@@ -108,6 +108,22 @@ class ClusterNetworkIT {
         awaitStatus("HEALTHY");
     }
 
+    @Test
+    void aNodeThatReceivesNoMulticastIsAProblem() throws Exception {
+        cluster = TestCluster.start("no-multicast", spec(true, 1), SystoleStack::new);
+        awaitStatus("HEALTHY");
+
+        cluster.require(
+                "node3",
+                "nft add table ip t; nft add chain ip t i '{type filter hook input priority 0;}';"
+                        + " nft add rule ip t i ip daddr 224.0.0.0/4 drop");
+        awaitStatus("delivers no multicast");
+
+        cluster.require("node3", "nft delete table ip t");
+        awaitStatus("HEALTHY");
+        assertThat(cluster.fencings()).isEmpty();
+    }
+
     private static ClusterSpec spec(boolean multicast, int networks) {
         return ClusterSpec.ofNodes(3).withNetwork(new NetworkLayout(multicast, networks, false));
     }

@@ -234,12 +234,16 @@ public final class ClusterChannel implements AutoCloseable {
         return lost.narrow();
     }
 
-    /** The ports that are blocked, or in use by another program. */
+    /** The ports that are blocked, or in use by another program, and multicast that does not arrive. */
     public List<String> portProblems() {
         ConnectionWatch watch = channel.getProtocolStack().findProtocol(ConnectionWatch.class);
-        return Stream.concat(
+        Optional<MergeSearch> merging =
+                Optional.ofNullable(channel.getProtocolStack().findProtocol(MergeSearch.class));
+        return Stream.of(
                         transport.portProblems().stream(),
+                        merging.map(MergeSearch::longestSilenceMillis).flatMap(transport::multicastProblem).stream(),
                         Optional.ofNullable(watch).flatMap(ConnectionWatch::problem).stream())
+                .flatMap(problems -> problems)
                 .toList();
     }
 

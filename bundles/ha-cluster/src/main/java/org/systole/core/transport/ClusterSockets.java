@@ -41,7 +41,7 @@ final class ClusterSockets implements Closeable {
     private final Queue<Datagram> queue = new ArrayDeque<>();
     private int queuedBytes;
 
-    record Datagram(int network, InetSocketAddress sender, ByteBuffer content) {
+    record Datagram(int network, InetSocketAddress sender, boolean multicast, ByteBuffer content) {
         private int cost() {
             return Math.max(content.capacity(), PacketCodec.MAX_DATAGRAM_BYTES);
         }
@@ -124,7 +124,10 @@ final class ClusterSockets implements Closeable {
                 }
                 if (!sender.equals(port.local())) {
                     Datagram datagram = new Datagram(
-                            port.network(), sender, ByteBuffer.wrap(Arrays.copyOf(buffer.array(), buffer.position())));
+                            port.network(),
+                            sender,
+                            port.isGroup(key.channel()),
+                            ByteBuffer.wrap(Arrays.copyOf(buffer.array(), buffer.position())));
                     queuedBytes += datagram.cost();
                     queue.add(datagram);
                 }

@@ -110,10 +110,15 @@ final class ClusterTransport extends TP {
     protected void handleConnect() throws Exception {
         super.handleConnect();
         updateTcp();
-        sockets.start(datagram -> accept(
-                datagram.network(),
-                new IpAddress(datagram.sender()),
-                datagram.content().array()));
+        sockets.start(datagram -> {
+            if (datagram.multicast()) {
+                traffic.multicast(millis());
+            }
+            accept(
+                    datagram.network(),
+                    new IpAddress(datagram.sender()),
+                    datagram.content().array());
+        });
         formats.start(timer, probe -> {
             probe.ifPresent(this::sendProbe);
             try {
@@ -193,6 +198,16 @@ final class ClusterTransport extends TP {
                         + String.join(", ", blocked.getValue()) + ", but nothing to UDP port "
                         + networks.get(blocked.getKey()).port() + ", so it is no fallback")
                 .toList();
+    }
+
+    /** Members stay connected without multicast, so only this shows that it has failed. */
+    Optional<String> multicastProblem(long silenceMillis) {
+        return networks.get(0) instanceof Transport.Multicast multicast
+                        && traffic.lacksMulticast(millis(), silenceMillis)
+                ? Optional.of(networkNames.get(0) + " delivers no multicast for " + multicast.group()
+                        + ", so a node that restarts may be unable to rejoin. Allow IGMP and that group in the"
+                        + " firewalls and switches, or use ucast")
+                : Optional.empty();
     }
 
     private static long millis() {

@@ -10,6 +10,7 @@ import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.UnsupportedAddressTypeException;
@@ -39,7 +40,7 @@ final class DatagramPort implements Closeable {
     private final DatagramChannel shared;
     private final Map<InetSocketAddress, DatagramChannel> peers = new ConcurrentHashMap<>();
     private volatile InetSocketAddress groupAddress;
-    private DatagramChannel group;
+    private volatile DatagramChannel group;
     private int joinedDevice = -1;
 
     /** Its sockets are registered with the selector, with this port as their attachment. */
@@ -99,6 +100,10 @@ final class DatagramPort implements Closeable {
             groupAddress = new InetSocketAddress(address, multicast.port());
             joinedDevice = device.getIndex();
         }
+    }
+
+    boolean isGroup(SelectableChannel channel) {
+        return channel.equals(group);
     }
 
     void sendToGroup(List<byte[]> datagrams) {

@@ -98,6 +98,12 @@ final class MergeSearch extends MERGE3 {
         slowestResponseMillis = timings.verify();
     }
 
+    /** Within this time, every other node announces its view about four times. */
+    long longestSilenceMillis() {
+        int rounds = Lookouts.isLarge(nodes) ? nodes : ROUNDS_PER_STABLE_INFO;
+        return Math.round(4 * rounds * LONGEST_MILLIS * ALL_ARE_HERE * Timings.pairs(nodes));
+    }
+
     /** From now on the cluster has so many nodes; counts from the next view on. */
     void nodes(int now) {
         nodes = now;
