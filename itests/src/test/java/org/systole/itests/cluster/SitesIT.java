@@ -81,6 +81,25 @@ class SitesIT {
         }
     }
 
+    @Test
+    void aSiteWhoseBoothHangsStopsTheServiceBeforeTheOtherStartsIt() throws IOException {
+        try (TestCluster started =
+                TestCluster.start("sites-hung", ClusterSpec.empty(3).withSpareMachines(3))) {
+            cluster = started;
+            bed = cluster.bed();
+            setUp();
+            cluster.require("node4", PAGE.commands().get(2).replace(FIRST_SITE, address(SOUTH)));
+            awaitShopAt(SOUTH);
+            await().atMost(SOON).until(() -> booth(NORTH).contains("leader: " + address(SOUTH)));
+
+            SOUTH.forEach(node -> cluster.require(node, "for pid in $(pidof boothd); do kill -STOP $pid; done"));
+
+            awaitShopAt(NORTH);
+            assertThat(cluster.require("node5", "crm_ticket -t shop -G granted"))
+                    .contains("false");
+        }
+    }
+
     private void setUp() throws IOException {
         for (String node : SOUTH) {
             SystoleStack.installOtherCluster(

@@ -39,6 +39,7 @@ public final class NodeController {
     private final TwoNodeQuorum twoNodes;
     private final DeferredBreakerRelease breakerRelease;
     private final MissingMemberTimer missingMembers;
+    private final TicketLeases ticketLeases;
     private final SettingProblems settingProblems = new SettingProblems();
 
     private boolean leaving;
@@ -56,6 +57,7 @@ public final class NodeController {
         twoNodes = new TwoNodeQuorum(known, participant.reboots());
         breakerRelease = new DeferredBreakerRelease(known);
         missingMembers = new MissingMemberTimer(known);
+        ticketLeases = new TicketLeases(known);
     }
 
     /**
@@ -89,6 +91,7 @@ public final class NodeController {
             }
             requests.decide();
             breakerRelease.decide();
+            ticketLeases.decide();
             leaveIfDrained();
         }
         return activity.withRecords(known.takeEffects());
@@ -264,6 +267,7 @@ public final class NodeController {
         all.addAll(outsiders.problems());
         unrecorded.problem().ifPresent(all::add);
         all.addAll(ProblemCode.CLOCK.each("", known.clock.problems()));
+        all.addAll(ProblemCode.CLOCK.each("", ticketLeases.problems()));
         all.addAll(ProblemCode.SETTINGS.each("", settingProblems.of(known.state)));
         return all;
     }

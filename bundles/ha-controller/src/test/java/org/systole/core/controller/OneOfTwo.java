@@ -73,6 +73,7 @@ final class OneOfTwo {
     private long views;
     private long millis;
     private long stepTicket;
+    private long clockStep;
 
     OneOfTwo(NodeId self, String... options) {
         this(self, false, options);
@@ -185,6 +186,12 @@ final class OneOfTwo {
         return this;
     }
 
+    /** Steps the wall clocks of both nodes. */
+    OneOfTwo stepClocks(long seconds) {
+        clockStep += seconds;
+        return tell(new Event.ClockRead(peer, (100 + clockStep) * 1000 + millis, millis));
+    }
+
     /** Ends the latest step that is not a cancellation. */
     OneOfTwo endStep(How how) {
         TakeoverStep step = steps.get(steps.size() - 1);
@@ -212,7 +219,9 @@ final class OneOfTwo {
     OneOfTwo tell(Event event) {
         events.add(event);
         while (!events.isEmpty()) {
-            controller.handle(events.remove(), millis, 100 + millis / 1000).forEach(this::execute);
+            controller
+                    .handle(events.remove(), millis, 100 + clockStep + millis / 1000)
+                    .forEach(this::execute);
             if (leads && state.seeded()) {
                 state.node(peer).resources().forEach(this::answerForPeer);
             }

@@ -12,6 +12,7 @@ import org.systole.cib.view.Configuration;
 import org.systole.cib.view.TargetRole;
 import org.systole.cib.view.Text;
 import org.systole.cib.view.TicketConstraint;
+import org.systole.cib.view.TicketLease;
 
 /**
  * Which tickets the site holds, and what their absence means for a resource (Pacemaker Explained, Multi-Site Clusters
@@ -19,13 +20,12 @@ import org.systole.cib.view.TicketConstraint;
  * stops in an orderly way, so that it can be given away.
  *
  * <p>booth cannot revoke a ticket while it does not run, and gives it to another site when its lease expires. So
- * nothing is started or promoted under an expired lease. What is active stays, because the clock may be wrong.
+ * nothing is started or promoted under an expired lease. What is active stays until the controller revokes the
+ * ticket, because the clock may be wrong.
  */
 public final class Tickets {
     /** Why a node is fenced that runs what needs a lost ticket with {@code loss-policy=fence}. */
     static final String LOST = "deadman ticket was lost";
-
-    private static final String SECONDS = "[0-9]{1,18}";
 
     private final List<TicketConstraint> constraints;
     private final SortedSet<String> granted = new TreeSet<>();
@@ -63,20 +63,10 @@ public final class Tickets {
         return !constraints.isEmpty();
     }
 
-    /** Whether the lease that booth wrote into a {@code <ticket_state>} is over. A manual grant is newer than it. */
-    private static boolean hasExpired(Element state, Instant now) {
-        String since = state.attribute("last-granted", "");
-        String until = state.attribute("expires", "");
-        return since.matches(SECONDS)
-                && until.matches(SECONDS)
-                && Long.parseLong(since) < Long.parseLong(until)
-                && Long.parseLong(until) < now.getEpochSecond();
-    }
-
     private void read(Element state, Instant now) {
-        if (hasExpired(state, now)) {
-            expired.add(state.id());
-        }
+        TicketLease.of(state)
+                .filter(lease -> lease.hasExpired(now.getEpochSecond()))
+                .ifPresent(lease -> expired.add(lease.ticket()));
         if (Text.truth(state.attribute("granted", "false"), false)) {
             granted.add(state.id());
         }

@@ -1,5 +1,7 @@
 package org.systole.core.command.program;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.cib.Element;
 import org.systole.cib.change.TicketChange;
+import org.systole.cib.view.TicketLease;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
@@ -20,7 +23,8 @@ import org.systole.core.request.Verb;
 
 /** {@code crm_ticket}: the tickets by which one of several sites may run something. */
 final class CrmTicket implements Command {
-    private static final String EXPIRES = "expires";
+    /** A smaller difference between two clocks may be due to rounding. */
+    private static final long MIN_OFFSET_SECONDS = 2;
 
     @Override
     public Syntax syntax() {
@@ -127,8 +131,15 @@ final class CrmTicket implements Command {
                     TicketList.LAST_GRANTED,
                     String.valueOf(session.clock().instant().getEpochSecond()));
         }
-        if (set.getOrDefault(TicketList.GRANTED, "").equals("true") && !set.containsKey(EXPIRES)) {
-            removed.add(EXPIRES); // a grant that bypasses booth is not limited by its lease
+        if (set.getOrDefault(TicketList.GRANTED, "").equals("true") && !set.containsKey(TicketLease.EXPIRES)) {
+            removed.add(TicketLease.EXPIRES); // a grant that bypasses booth is not limited by its lease
+        }
+        // booth has computed the expiry time from this machine's clock.
+        long offset = Duration.between(Instant.now(), session.clock().instant()).toSeconds();
+        if (set.containsKey(TicketLease.EXPIRES) && Math.abs(offset) >= MIN_OFFSET_SECONDS) {
+            set.put(TicketLease.CLOCK_OFFSET, String.valueOf(offset));
+        } else if (set.containsKey(TicketLease.EXPIRES) || removed.contains(TicketLease.EXPIRES)) {
+            removed.add(TicketLease.CLOCK_OFFSET);
         }
         set.entrySet().removeIf(e -> e.getValue().equals(before.attribute(e.getKey(), null)));
         removed.removeIf(name -> before.attribute(name).isEmpty());
