@@ -54,15 +54,23 @@ final class FencingOrders {
             return ExitCode.OK;
         }
         FencingRecord result = await(node, before, patience);
-        if (how.equals("off")
-                && result.how().equals("reboot")
-                && result.outcome().equals("confirmed")) {
-            // The request was merged with a reboot that had already begun.
+        if (how.equals("off") && leavesOn(result)) {
             before = ended(node).size();
             session.submit(request);
             await(node, before, patience);
         }
         return ExitCode.OK;
+    }
+
+    /** Whether the request was merged with a reboot that had already begun, or ended because the node joined. */
+    private boolean leavesOn(FencingRecord result) {
+        return result.outcome().equals("confirmed")
+                ? result.how().equals("reboot")
+                : session.snapshot()
+                        .report()
+                        .node(result.target().value())
+                        .filter(line -> line.online())
+                        .isPresent();
     }
 
     private List<FencingRecord> ended(NodeId node) {

@@ -26,4 +26,18 @@ class FencingOrdersTest {
 
         assertThat(cluster.snapshot().fencing()).extracting(FencingRecord::how).containsExactly("reboot", "off");
     }
+
+    @Test
+    void aNodeThatJoinsDuringTheAttemptIsStillSwitchedOff() {
+        FakeCluster cluster =
+                FakeCluster.of(FakeCluster.document("/commands/healthy.xml")).endingNextFencingAs("overtaken");
+
+        assertThat(Typed.on(cluster, terminal, "systole", "fence", "off", "node2"))
+                .as(terminal::err)
+                .isEqualTo(ExitCode.OK);
+
+        assertThat(cluster.snapshot().fencing())
+                .extracting(FencingRecord::outcome)
+                .containsExactly("overtaken", "confirmed");
+    }
 }

@@ -53,6 +53,7 @@ public final class FakeCluster implements ClusterAccess {
     public static final Clock CLOCK = Clock.fixed(NOW, ZoneOffset.UTC);
 
     private final List<Verb> asked = new ArrayList<>();
+    private String nextFencingOutcome = "confirmed";
     private final TreeSet<NodeId> givenUp = new TreeSet<>();
     private final SortedMap<String, String> secrets = new TreeMap<>();
     private final SortedMap<CibVersion, Element> configurations = new TreeMap<>();
@@ -342,6 +343,11 @@ public final class FakeCluster implements ClusterAccess {
         return Optional.ofNullable(secrets.get(resource + " " + name));
     }
 
+    public FakeCluster endingNextFencingAs(String outcome) {
+        nextFencingOutcome = outcome;
+        return this;
+    }
+
     private Answer act(Verb verb) {
         if (verb instanceof Verb.KeepSecret secret) {
             String key = secret.resource() + " " + secret.name();
@@ -365,12 +371,13 @@ public final class FakeCluster implements ClusterAccess {
                     begun.map(FencingRecord::how).orElse(fence.how()),
                     "strip",
                     "node1",
-                    "confirmed",
+                    nextFencingOutcome,
                     fence.reason(),
                     fence.origin(),
                     now - 2,
                     now));
             withFencing(all);
+            nextFencingOutcome = "confirmed";
         }
         if (!(verb instanceof Verb.ChangeConfiguration change)) {
             return new Answer.Done("asked for " + verb);
