@@ -152,7 +152,7 @@ public final class ClusterChannel implements AutoCloseable {
 
         @Override
         public void judged(Judgement judgement) {
-
+            transport.expectMulticast();
             lost.judged(judgement.losses());
         }
 
@@ -241,7 +241,11 @@ public final class ClusterChannel implements AutoCloseable {
                 Optional.ofNullable(channel.getProtocolStack().findProtocol(MergeSearch.class));
         return Stream.of(
                         transport.portProblems().stream(),
-                        merging.map(MergeSearch::longestSilenceMillis).flatMap(transport::multicastProblem).stream(),
+                        merging
+                                .filter(search -> lost.now().isEmpty())
+                                .map(MergeSearch::longestSilenceMillis)
+                                .flatMap(transport::multicastProblem)
+                                .stream(),
                         Optional.ofNullable(watch).flatMap(ConnectionWatch::problem).stream())
                 .flatMap(problems -> problems)
                 .toList();

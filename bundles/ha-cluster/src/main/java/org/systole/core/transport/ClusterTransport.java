@@ -59,6 +59,10 @@ final class ClusterTransport extends TP {
     private volatile IpAddress primary;
     private volatile boolean sendsDuplicates;
     private volatile boolean muted;
+    private volatile boolean hasPeers;
+
+    /** When a multicast of another node arrived, or when one could first be expected. */
+    private volatile long lastMulticast;
 
     ClusterTransport(NodeSettings settings, SealedBox box, SealReports reports, FormatSwitch formats)
             throws IOException {
@@ -112,7 +116,7 @@ final class ClusterTransport extends TP {
         updateTcp();
         sockets.start(datagram -> {
             if (datagram.multicast()) {
-                traffic.multicast(millis());
+                lastMulticast = millis();
             }
             accept(
                     datagram.network(),
@@ -200,10 +204,16 @@ final class ClusterTransport extends TP {
                 .toList();
     }
 
+    /** Restarts the wait for a multicast, because none could arrive until now. */
+    void expectMulticast() {
+        lastMulticast = millis();
+    }
+
     /** Members stay connected without multicast, so only this shows that it has failed. */
     Optional<String> multicastProblem(long silenceMillis) {
         return networks.get(0) instanceof Transport.Multicast multicast
-                        && traffic.lacksMulticast(millis(), silenceMillis)
+                        && hasPeers
+                        && millis() - lastMulticast > silenceMillis
                 ? Optional.of(networkNames.get(0) + " delivers no multicast for " + multicast.group()
                         + ", so a node that restarts may be unable to rejoin. Allow IGMP and that group in the"
                         + " firewalls and switches, or use ucast")
@@ -236,6 +246,10 @@ final class ClusterTransport extends TP {
     public Object down(Event event) {
         Object result = super.down(event);
         if (event.getType() == Event.VIEW_CHANGE) {
+            if (!hasPeers) {
+                expectMulticast();
+            }
+            hasPeers = event.<View>getArg().size() > 1;
             tcp.ifPresent(open -> open.retainAll(event.<View>getArg().getMembers().stream()
                     .<Address>map(this::getPhysicalAddressFromCache)
                     .filter(Objects::nonNull)

@@ -18,7 +18,6 @@ final class PortTraffic {
     private static final long SILENCE_MILLIS = 10_000;
 
     private final Map<Source, Arrivals> sources = new HashMap<>();
-    private long lastMulticast = Long.MIN_VALUE;
 
     private record Source(int network, InetAddress address) {}
 
@@ -46,18 +45,6 @@ final class PortTraffic {
         if (arrivals != null) {
             arrivals.lastMessage = now;
         }
-    }
-
-    synchronized void multicast(long now) {
-        lastMulticast = now;
-    }
-
-    /** Whether the first network has delivered a node's heartbeats for so long, but no multicast. */
-    synchronized boolean lacksMulticast(long now, long silenceMillis) {
-        return sources.entrySet().stream()
-                .filter(source ->
-                        source.getKey().network() == 0 && source.getValue().isAlive(now))
-                .anyMatch(source -> Math.max(source.getValue().firstHeartbeat, lastMulticast) < now - silenceMillis);
     }
 
     /** For each network, the nodes whose messages arrive only on other networks. */

@@ -38,20 +38,6 @@ class PortTrafficTest {
     }
 
     @Test
-    void reportsMissingMulticastOnlyWhileTheFirstNetworkDeliversHeartbeats() {
-        run(40, Set.of(1), Set.of(1));
-        run(20, Set.of(0, 1), Set.of(0, 1));
-        assertThat(traffic.lacksMulticast(now, 30_000)).isFalse();
-
-        run(20, Set.of(0, 1), Set.of(0, 1));
-        assertThat(traffic.lacksMulticast(now, 30_000)).isTrue();
-        assertThat(traffic.lacksMulticast(now + 5000, 30_000)).isFalse();
-
-        traffic.multicast(now);
-        assertThat(traffic.lacksMulticast(now, 30_000)).isFalse();
-    }
-
-    @Test
     void ignoresANodeThatSendsNoMessages() {
         run(30, Set.of(0, 1), Set.of());
         assertThat(traffic.blocked(now)).isEmpty();
