@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
+import org.systole.cib.settings.AgentRecords;
 import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.Turns;
 
@@ -16,13 +16,9 @@ import org.systole.cib.view.Turns;
  */
 public final class Authorship {
     /** Ends the id of a pair that an agent has written. */
-    public static final String AGENT_SUFFIX = ".agent-record";
+    public static final String AGENT_SUFFIX = AgentRecords.SUFFIX;
 
     static final Set<String> SETS = Set.of("cluster_property_set", "instance_attributes", "utilization");
-
-    /** What well-known agents and their hooks store, for the pairs that lack the suffix. */
-    private static final Pattern RECORDED_PROPERTY =
-            Pattern.compile("plugin-crashes|.+_REPL_INFO|hana_.+_site_srHook_.+");
 
     private static final String DATA_STATUS = "-data-status";
     private static final String PROMOTION_SCORE = "master-";
@@ -75,7 +71,8 @@ public final class Authorship {
             case "two-node", "no-quorum-grace", "failure-retry" -> Kind.INITIAL_OPTION;
             case "enable-acl" -> Kind.ACCESS_CONTROL;
             case "acknowledged-problems" -> Kind.TEMPORARY;
-            default -> RECORDED_PROPERTY.matcher(name).matches() ? Kind.RECORD : Kind.USER;
+            case "plugin-crashes" -> Kind.RECORD;
+            default -> AgentRecords.isProperty(name) ? Kind.RECORD : Kind.USER;
         };
     }
 

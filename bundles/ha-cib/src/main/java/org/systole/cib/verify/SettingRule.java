@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.systole.cib.Element;
+import org.systole.cib.settings.AgentRecords;
 import org.systole.cib.settings.Literals;
 import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.Setting;
@@ -157,7 +158,8 @@ final class SettingRule implements Rule {
 
     /** The other parameters of a device belong to its agent. */
     private static void unknown(Occurrence at, Scope scope, String name, Report report) {
-        if (scope != Scope.DEVICE && !ObsoleteRule.isObsolete(at)) {
+        boolean recorded = at.id().endsWith(AgentRecords.SUFFIX) || AgentRecords.isProperty(name);
+        if (scope != Scope.DEVICE && !recorded && !ObsoleteRule.isObsolete(at)) {
             report.warning(
                     "unknown-option",
                     at,

@@ -32,6 +32,13 @@ class VerifyOptionsTest {
         only(option("my-own", "1"), Severity.WARNING, "unknown-option", "n", "an external tool reads it");
     }
 
+    @Test
+    void theRecordOfAnAgentIsNotUnknown() {
+        assertThat(option("redis_REPL_INFO", "node1")).isEmpty();
+        assertThat(verify("<nvpair id='n.agent-record' name='primary' value='node1'/>", "", dummy("a"), ""))
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "no-quorum-policy,freez,bad-value",
