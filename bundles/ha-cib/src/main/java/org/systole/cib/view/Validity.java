@@ -57,6 +57,16 @@ public enum Validity {
         return early ? NOT_YET : late ? EXPIRED : IN_EFFECT;
     }
 
+    /** Whether the lifetime of a move or ban has ended. */
+    public static boolean hasEnded(Element constraint, Instant now) {
+        return constraint
+                .descendants()
+                .filter(e -> e.name().equals("date_expression"))
+                .flatMap(e -> e.attribute("end").stream())
+                .flatMap(end -> IsoTime.instant(end).stream())
+                .anyMatch(end -> !end.isAfter(now));
+    }
+
     private static Validity of(Element spec, ZonedDateTime time) {
         for (Map.Entry<String, TemporalField> field : FIELDS.entrySet()) {
             Optional<String> range = spec.attribute(field.getKey());

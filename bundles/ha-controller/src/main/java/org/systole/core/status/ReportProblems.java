@@ -16,6 +16,7 @@ import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.OperationLine;
 import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.Turns;
+import org.systole.cib.view.Validity;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -62,6 +63,7 @@ final class ReportProblems {
         report.resources().forEach(problems::resource);
         configuration.childOrEmpty("constraints").children().stream()
                 .filter(constraint -> report.leftovers().contains(constraint.id()))
+                .filter(constraint -> !Validity.hasEnded(constraint, now))
                 .forEach(constraint -> problems.found.add(ProblemCode.LEFTOVER_CONSTRAINT.of(
                         constraint.attribute("rsc", ""),
                         "leftover constraint " + constraint.id() + " (systole resource clear removes it)")));

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
-import org.systole.cib.view.IsoTime;
+import org.systole.cib.view.Validity;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -189,7 +189,7 @@ final class ResourceMoves {
                 .filter(c -> session.words().has("force") && c.id().startsWith(PREFER));
         List<String> ids = Stream.concat(left(session.cib(), id, node), forced)
                 .distinct()
-                .filter(c -> !expired || isOver(c, now))
+                .filter(c -> !expired || Validity.hasEnded(c, now))
                 .map(Element::id)
                 .toList();
         if (node.isPresent() && left(session.cib(), id, node).findAny().isEmpty()) {
@@ -203,16 +203,6 @@ final class ResourceMoves {
         String xpath = "/cib/configuration/constraints/rsc_location["
                 + String.join(" or ", ids.stream().map(i -> "@id='" + i + "'").toList()) + "]";
         return session.change(Operation.DELETE_ALL, xpath, Optional.empty());
-    }
-
-    /** Whether the constraint was given an end, and that has passed. */
-    private static boolean isOver(Element constraint, Instant now) {
-        return constraint
-                .descendants()
-                .filter(e -> e.name().equals("date_expression"))
-                .flatMap(e -> e.attribute("end").stream())
-                .flatMap(end -> IsoTime.instant(end).stream())
-                .anyMatch(end -> !end.isAfter(now));
     }
 
     /** Ids of the constraints that a move or ban of the resource left behind. */
