@@ -30,6 +30,36 @@ class CleanupKeepsDependentsTest {
             running top n1
             """;
 
+    /** The probe of {@code base} on a node that has just joined is slow. */
+    private static final String JOINED =
+            """
+            online n1 n2 n3
+            defaults resource-stickiness=1
+            attribute n1 master-db=10
+            attribute n2 master-db=5
+            primitive base
+            clone bases = base interleave=true
+            running base n1 n2
+            unprobed base n3
+            under-way monitor base n3
+            """;
+
+    private static final String DATABASE =
+            """
+            primitive db
+            primitive app
+            primitive address
+            clone dbs = db promotable=true interleave=true notify=true
+            order bases then dbs
+            order dbs then app first-action=promote then-action=start
+            colocation app with dbs INFINITY with-rsc-role=Promoted
+            colocation address with dbs INFINITY with-rsc-role=Promoted
+            promoted db n1
+            running db n2
+            running app n1
+            running address n1
+            """;
+
     static Stream<String> dependents() {
         return Stream.of(
                 CHAIN,
@@ -84,6 +114,53 @@ class CleanupKeepsDependentsTest {
     @Test
     void aDisabledResourceDoesNotWait() {
         assertThat(stopsWithoutProbes(CLEANED + CHAIN + "primitive top target-role=Stopped"))
+                .containsExactly("top");
+    }
+
+    static Stream<String> requiredDemotions() {
+        String ticket = "ticket site lost\nconstraint <rsc_ticket id='t' rsc='dbs' ticket='site' ";
+        return Stream.of(
+                DATABASE + ticket + "rsc-role='Promoted' loss-policy='demote'/>",
+                DATABASE + ticket + "loss-policy='stop'/>",
+                DATABASE + "constraint <rsc_location id='b' rsc='dbs' role='Promoted' node='n1' score='-INFINITY'/>",
+                DATABASE.replace("notify=true", "target-role=Unpromoted"),
+                DATABASE + "attribute n1 master-db=-INFINITY",
+                DATABASE + "standby n1",
+                DATABASE + "shutdown n1");
+    }
+
+    @ParameterizedTest
+    @MethodSource("requiredDemotions")
+    void aRequiredDemotionDoesNotWait(String configuration) {
+        assertThat(stopsWithoutProbes(JOINED + configuration)).contains("db:0", "app", "address");
+    }
+
+    @Test
+    void aStopThatMakesRoomForARecoveryDoesNotWait() {
+        String apart =
+                """
+                primitive db
+                primitive batch
+                location db n2 100
+                location batch n3 -INFINITY
+                colocation batch with db -INFINITY
+                colocation batch with bases INFINITY
+                running batch n2
+                """;
+        assertThat(stopsWithoutProbes(JOINED + apart + "location db n1 -INFINITY\nlocation db n3 -INFINITY"))
+                .containsExactly("batch");
+    }
+
+    @Test
+    void aStandbyDoesNotWaitBehindAnOptionalOrder() {
+        assertThat(stopsWithoutProbes(CLEANED + CHAIN + "online n3\nprimitive disk\nrunning disk n3\nstandby n3\n"
+                        + "order disk then top kind=Optional"))
+                .containsExactlyInAnyOrder("top", "disk");
+    }
+
+    @Test
+    void theRecoveryOfADependentRestartsNothingBeforeIt() {
+        assertThat(stopsWithoutProbes(CLEANED + CHAIN + "primitive top monitor=10s\nfailed 10s top n1 rc=1"))
                 .containsExactly("top");
     }
 

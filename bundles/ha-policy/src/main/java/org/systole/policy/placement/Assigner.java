@@ -29,6 +29,7 @@ final class Assigner {
     private final Causes causes;
     private final Unassignable refusal;
     private final Colocations colocations;
+    private final Promotion promotion;
     private final CloneAssigner clones;
     private final BundleAssigner bundles;
     private final BestNode choice;
@@ -55,8 +56,8 @@ final class Assigner {
         Locations locations = new Locations(snapshot, health);
         Preferences preferences = new Preferences(snapshot, instances, health, locations, causes);
         this.colocations = new Colocations(health, links, preferences, table, causes, underWay);
-        this.bundles = new BundleAssigner(
-                health, this, table, new Promotion(snapshot, health, locations, table, links, causes));
+        this.promotion = new Promotion(snapshot, health, locations, table, links, causes);
+        this.bundles = new BundleAssigner(health, this, table, promotion);
         this.clones = new CloneAssigner(health, this, locations, table, links, snapshot, causes);
     }
 
@@ -245,6 +246,11 @@ final class Assigner {
     /** Whether the instance by itself could be on the node. */
     boolean bearable(Instance instance, NodeStatus node) {
         return node.canRun() && colocations.alone(instance, node) >= 0;
+    }
+
+    /** Whether the instance may be promoted on the node, regardless of other resources. */
+    boolean promotable(Instance instance, NodeStatus node) {
+        return promotion.permits(instance, node);
     }
 
     /** What the resource would like while nothing has its place yet, by node index. */

@@ -15,6 +15,7 @@ import org.systole.policy.state.Instance;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
+import org.systole.policy.state.Role;
 import org.systole.policy.state.RuntimeResource;
 
 /** Where everything should be, and why. */
@@ -26,7 +27,10 @@ public final class Placement {
     private final List<ResourceId> order;
     private final Map<ResourceId, Turn> turns;
     private final Set<ResourceId> kept;
-    private final Set<ResourceId> mayStay;
+    private final Staying staying;
+
+    /** The instances that may stay on their nodes, and those of them that must not stay promoted. */
+    private record Staying(Set<ResourceId> instances, Set<ResourceId> demoted) {}
 
     private Placement(
             Assignments table,
@@ -35,8 +39,8 @@ public final class Placement {
             List<ResourceId> order,
             Map<ResourceId, Turn> turns,
             Set<ResourceId> kept,
-            Set<ResourceId> mayStay) {
-        this.mayStay = mayStay;
+            Staying staying) {
+        this.staying = staying;
         this.turns = turns;
         this.kept = Collections.unmodifiableSet(kept);
         this.order = List.copyOf(order);
@@ -128,10 +132,10 @@ public final class Placement {
                 .forEach(r -> reached.remove(r.connection())); // it cannot be made without the container
         NodeStatuses end = remotes.isEmpty() ? health : health.connected(reached);
         List<ResourceId> order = sorted.stream().map(RuntimeResource::id).toList();
-        Set<ResourceId> mayStay = defersStops(snapshot, end) || awaitsProbes(snapshot, whole, end)
-                ? mayStay(instances, end, table, assigner)
-                : Set.of();
-        return new Placement(table, causes.all(), end, order, turns.all(), known.keySet(), mayStay);
+        Staying staying = defersStops(snapshot, end) || awaitsProbes(snapshot, whole, end)
+                ? staying(instances, end, table, assigner)
+                : new Staying(Set.of(), Set.of());
+        return new Placement(table, causes.all(), end, order, turns.all(), known.keySet(), staying);
     }
 
     private static boolean awaitsProbes(ClusterSnapshot snapshot, Instances instances, NodeStatuses health) {
@@ -154,17 +158,22 @@ public final class Placement {
     }
 
     /** An instance that must not run at all has no scores. */
-    private static Set<ResourceId> mayStay(
-            Instances instances, NodeStatuses health, Assignments table, Assigner assigner) {
+    private static Staying staying(Instances instances, NodeStatuses health, Assignments table, Assigner assigner) {
         Map<ResourceId, int[]> scored = table.scores();
-        Set<ResourceId> found = new TreeSet<>();
+        Staying found = new Staying(new TreeSet<>(), new TreeSet<>());
         instances
                 .all()
                 .filter(one -> one.active().size() == 1 && !one.active().get(0).failed())
                 .filter(one -> scored.containsKey(one.id()))
                 .filter(one ->
                         assigner.bearable(one, health.node(one.active().get(0).node())))
-                .forEach(one -> found.add(one.id()));
+                .forEach(one -> {
+                    found.instances().add(one.id());
+                    NodeStatus node = health.node(one.active().get(0).node());
+                    if (one.role(node.id()) == Role.PROMOTED && !assigner.promotable(one, node)) {
+                        found.demoted().add(one.id());
+                    }
+                });
         return found;
     }
 
@@ -173,7 +182,12 @@ public final class Placement {
      * can be deferred for a fencing or a probe.
      */
     public boolean mayStay(Instance instance) {
-        return mayStay.contains(instance.id());
+        return staying.instances().contains(instance.id());
+    }
+
+    /** Whether it {@link #mayStay may stay}, and its own constraints also let it keep its role. */
+    public boolean mayKeepRole(Instance instance) {
+        return mayStay(instance) && !staying.demoted().contains(instance.id());
     }
 
     /** Whether what contains the guest has failed and cannot be started anew, so that the guest does not come back. */

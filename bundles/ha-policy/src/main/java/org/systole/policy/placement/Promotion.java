@@ -83,6 +83,16 @@ final class Promotion {
         promote(clones, candidates, assigner);
     }
 
+    /** Whether its own target role, tickets, promotion score and location constraints let it be promoted there. */
+    boolean permits(Instance instance, NodeStatus node) {
+        int located = Score.add(
+                locations.promotion(instance.top(), instance, node),
+                locations.promotion(instance.primitive().id(), instance, node));
+        return instance.primitive().targetRole() != TargetRole.UNPROMOTED
+                && health.tickets().lacks(instance).isEmpty()
+                && Score.add(PromotionScore.of(instance, node).orElse(0), located) >= 0;
+    }
+
     /** Whether nothing of it may be promoted, whatever its agents say. */
     private boolean never(List<RuntimeResource> copies) {
         boolean restrained = copies.stream()

@@ -55,6 +55,7 @@ public final class Decisions {
                 work.requireStop(Unfencing.RESTART);
             }
             work.mustStop = !placement.mayStay(instance) || needsOwnRestart(work);
+            work.mustDemote = work.mustStop || !placement.mayKeepRole(instance);
             work.mayKeepRunning = defersStops && !work.mustStop && !notifies(work, instances);
             if (work.start && work.places.isEmpty()) { // what runs is known: nobody else need be asked before it moves
                 siblings(instance, instances)

@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -84,6 +85,12 @@ final class Draft {
         if (first != then) {
             rather.get(then).add(first);
         }
+    }
+
+    /** The steps that this one is to wait for so far, including optional orders. */
+    List<Integer> awaited(int step) {
+        return Stream.concat(after.get(step).stream(), rather.get(step).stream())
+                .toList();
     }
 
     /** Drops an order between the two steps if the first turns out to wait for a fencing. */

@@ -45,6 +45,8 @@ final class ResourceActions {
 
     /** Whether a stop cannot wait, because its own state, configuration or node requires it. */
     boolean mustStop;
+    /** The same for a demotion. */
+    boolean mustDemote;
     /** Whether only a better node or another resource can make it stop. See {@link DeferredStops}. */
     boolean mayKeepRunning;
     /** Whether it is not promoted because of what it must be near in that role. */

@@ -48,10 +48,6 @@ public final class Sequence {
         byWork.forEach((work, steps) -> own.order(work, steps, probes));
         new Unfences(decisions, health, draft, probes, byWork).add();
         decisions.relations().all().forEach(relation -> relate(relation, fences.independentClones()));
-        if (snapshot.origin().stopsAfterProbes() && health.quorate()) {
-            new StopsAfterProbes(instances, draft, byWork)
-                    .add(snapshot.configuration(), probes, decisions.relations().all());
-        }
         CloneNotifications notices = brackets(probes, fences);
         byWork.forEach((work, steps) -> own.monitors(work, steps, notices));
         new StoppedMonitors(snapshot, health, draft).add(byWork, probes);
@@ -59,6 +55,9 @@ public final class Sequence {
         new NodeSteps(snapshot, health, draft).add(byWork, fences.all().values());
         fences.guests(byWork);
         new RemoteOrder(health, draft, decisions, byWork).apply();
+        if (snapshot.origin().stopsAfterProbes() && health.quorate()) {
+            new StopsAfterProbes(instances, draft, byWork).add(snapshot.configuration(), probes);
+        }
         return DeferredStops.apply(draft.steps(), byWork, decisions.relations().all(), health);
     }
 

@@ -3,19 +3,25 @@ package org.systole.policy.steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Colocation;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Order;
 import org.systole.policy.Action;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.Instances;
+import org.systole.policy.state.Role;
+import org.systole.policy.state.RuntimeResource;
 
 /**
  * Keeps a healthy resource running while a resource on which it depends, directly or indirectly, is being probed. After
@@ -32,7 +38,7 @@ final class StopsAfterProbes {
         this.byWork = byWork;
     }
 
-    void add(Configuration configuration, Probes probes, List<Ordering> orders) {
+    void add(Configuration configuration, Probes probes) {
         Map<ResourceId, Set<Integer>> probesByTop = new LinkedHashMap<>();
         for (ResourceActions work : byWork.keySet()) {
             if (!work.active() && !probes.of(work.instance).isEmpty()) {
@@ -44,12 +50,17 @@ final class StopsAfterProbes {
         if (probesByTop.isEmpty()) {
             return;
         }
-        Set<ResourceActions> urgent = urgent(orders);
-        Map<ResourceId, List<ResourceId>> prerequisites = prerequisites(configuration);
+        Set<Integer> urgent = urgent(
+                configuration,
+                probesByTop.values().stream().flatMap(Set::stream).toList());
+        Map<ResourceId, List<ResourceId>> links = prerequisites(configuration);
+        Function<ResourceId, List<ResourceId>> prerequisites = top -> links.getOrDefault(top, List.of());
         byWork.forEach((work, steps) -> {
-            List<Integer> stops = urgent.contains(work) ? List.of() : interruptions(steps);
+            List<Integer> stops = interruptions(steps).stream()
+                    .filter(stop -> !urgent.contains(stop))
+                    .toList();
             if (!stops.isEmpty()) {
-                closure(prerequisites.getOrDefault(work.instance.top(), List.of()), prerequisites).stream()
+                closure(prerequisites.apply(work.instance.top()), prerequisites).stream()
                         .flatMap(top -> probesByTop.getOrDefault(top, Set.of()).stream())
                         .forEach(probe -> stops.forEach(stop -> draft.orderOptional(probe, stop)));
             }
@@ -63,18 +74,64 @@ final class StopsAfterProbes {
                 .toList();
     }
 
-    /** What stops whatever the probes find, and what must stop before it. */
-    private Set<ResourceActions> urgent(List<Ordering> orders) {
-        Map<ResourceActions, List<ResourceActions>> dependents = new LinkedHashMap<>();
-        orders.stream().filter(Ordering::mandatory).forEach(order -> order.first()
-                .forEach(first -> dependents
-                        .computeIfAbsent(first, key -> new ArrayList<>())
-                        .add(order.then())));
+    /**
+     * The steps that no probe may delay: required stops and demotions, starts of stopped resources that do not wait for
+     * these probes anyway, and all that comes before them.
+     */
+    private Set<Integer> urgent(Configuration configuration, List<Integer> probes) {
+        Map<Integer, List<Integer>> followers = new LinkedHashMap<>();
+        for (int step = 0; step < draft.size(); step++) {
+            for (int first : draft.awaited(step)) {
+                followers.computeIfAbsent(first, key -> new ArrayList<>()).add(step);
+            }
+        }
+        Set<Integer> waiting = closure(probes, step -> followers.getOrDefault(step, List.of()));
+        List<Integer> goals = new ArrayList<>();
+        required(configuration).forEach(work -> goals.addAll(interruptions(byWork.get(work))));
+        byWork.forEach((work, steps) -> {
+            if (!work.active()) {
+                steps.starts.stream()
+                        .filter(start -> !waiting.contains(start) && !draft.blocked(start))
+                        .forEach(goals::add);
+            }
+        });
+        return closure(goals, draft::awaited);
+    }
+
+    /** What stops or is demoted whatever the probes find, and what must run on the same node as that. */
+    private Set<ResourceActions> required(Configuration configuration) {
+        Map<ResourceId, ResourceActions> leaving = new LinkedHashMap<>();
+        byWork.keySet().stream()
+                .filter(work -> work.active() && (work.wants(Act.STOP) || work.wants(Act.DEMOTE)))
+                .forEach(work -> leaving.put(work.instance.id(), work));
+        Map<ResourceActions, List<ResourceActions>> colocated = new LinkedHashMap<>();
+        for (Colocation colocation : configuration.colocations()) {
+            for (ResourceActions primary : among(leaving, colocation.primary())) {
+                if (colocation.mandatory() && vacates(primary, colocation.primaryPromoted())) {
+                    among(leaving, colocation.dependent()).stream()
+                            .filter(dependent -> !Collections.disjoint(dependent.places, primary.places))
+                            .forEach(colocated.computeIfAbsent(primary, key -> new ArrayList<>())::add);
+                }
+            }
+        }
         return closure(
-                byWork.keySet().stream()
-                        .filter(work -> work.mustStop && work.active() && work.wants(Act.STOP))
+                leaving.values().stream()
+                        .filter(work -> work.mustStop || (work.mustDemote && work.wants(Act.DEMOTE)))
                         .toList(),
-                dependents);
+                work -> colocated.getOrDefault(work, List.of()));
+    }
+
+    /** Whether it gives up its node, or its promotion there. A restart in place does neither. */
+    private static boolean vacates(ResourceActions work, boolean promotion) {
+        return !work.atHome() || (promotion && work.wants(Act.DEMOTE) && work.assignment.role() != Role.PROMOTED);
+    }
+
+    private List<ResourceActions> among(Map<ResourceId, ResourceActions> works, ResourceId resource) {
+        return instances.unit(resource).stream()
+                .flatMap(RuntimeResource::instances)
+                .map(instance -> works.get(instance.id()))
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** By top-level resource: those that it is ordered after or colocated with. */
@@ -101,13 +158,11 @@ final class StopsAfterProbes {
                 .orElse(resource);
     }
 
-    private static <T> Set<T> closure(Collection<T> start, Map<T, List<T>> links) {
+    private static <T> Set<T> closure(Collection<T> start, Function<T, List<T>> links) {
         Set<T> found = new LinkedHashSet<>(start);
         Deque<T> open = new ArrayDeque<>(found);
         while (!open.isEmpty()) {
-            links.getOrDefault(open.remove(), List.of()).stream()
-                    .filter(found::add)
-                    .forEach(open::add);
+            links.apply(open.remove()).stream().filter(found::add).forEach(open::add);
         }
         return found;
     }
