@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a cleanup, {@code base} is not known to run until its probes have ended. Its dependents keep running. */
 class CleanupKeepsDependentsTest {
@@ -133,6 +134,21 @@ class CleanupKeepsDependentsTest {
     @MethodSource("requiredDemotions")
     void aRequiredDemotionDoesNotWait(String configuration) {
         assertThat(stopsWithoutProbes(JOINED + configuration)).contains("db:0", "app", "address");
+    }
+
+    @Test
+    void aResourceThatIsAlreadyWithoutItsPrimaryDoesNotWait() {
+        String demoted = DATABASE.replace("promoted db n1", "running db n1").replace("running app n1\n", "");
+        assertThat(stopsWithoutProbes(JOINED + demoted + "attribute n1 master-db=-INFINITY"))
+                .containsExactly("address");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pending n3", "joining n3", "unclean n3", "maintenance n3", "agents n3 ocf:test:Other"})
+    void aNodeThatCannotRunTheProbeDelaysNoBan(String node) {
+        String ban = "\nconstraint <rsc_location id='b' rsc='dbs' role='Promoted' node='n1' score='-INFINITY'/>";
+        assertThat(stopsWithoutProbes(JOINED.replace("under-way monitor base n3\n", "") + DATABASE + node + ban))
+                .contains("db:0", "app", "address");
     }
 
     @Test

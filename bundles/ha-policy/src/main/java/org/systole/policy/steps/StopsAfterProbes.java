@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Colocation;
 import org.systole.cib.view.Configuration;
@@ -105,20 +107,36 @@ final class StopsAfterProbes {
                 .filter(work -> work.active() && (work.wants(Act.STOP) || work.wants(Act.DEMOTE)))
                 .forEach(work -> leaving.put(work.instance.id(), work));
         Map<ResourceActions, List<ResourceActions>> colocated = new LinkedHashMap<>();
+        List<ResourceActions> required = new ArrayList<>(leaving.values().stream()
+                .filter(work -> work.mustStop || (work.mustDemote && work.wants(Act.DEMOTE)))
+                .toList());
         for (Colocation colocation : configuration.colocations()) {
+            if (!colocation.mandatory()) {
+                continue;
+            }
+            List<ResourceActions> dependents = among(leaving, colocation.dependent());
+            dependents.stream().filter(work -> lacksPrimary(work, colocation)).forEach(required::add);
             for (ResourceActions primary : among(leaving, colocation.primary())) {
-                if (colocation.mandatory() && vacates(primary, colocation.primaryPromoted())) {
-                    among(leaving, colocation.dependent()).stream()
+                if (vacates(primary, colocation.primaryPromoted())) {
+                    dependents.stream()
                             .filter(dependent -> !Collections.disjoint(dependent.places, primary.places))
                             .forEach(colocated.computeIfAbsent(primary, key -> new ArrayList<>())::add);
                 }
             }
         }
-        return closure(
-                leaving.values().stream()
-                        .filter(work -> work.mustStop || (work.mustDemote && work.wants(Act.DEMOTE)))
-                        .toList(),
-                work -> colocated.getOrDefault(work, List.of()));
+        return closure(required, work -> colocated.getOrDefault(work, List.of()));
+    }
+
+    /** Whether the primary is already known not to run, or not to be promoted, on the node of its dependent. */
+    private boolean lacksPrimary(ResourceActions dependent, Colocation colocation) {
+        NodeId node = dependent.places.get(0).id();
+        Predicate<Role> missing = role -> colocation.primaryPromoted() ? role != Role.PROMOTED : role == Role.STOPPED;
+        return colocation.nodeAttribute().equals("#uname")
+                && instances.unit(colocation.primary()).stream()
+                        .flatMap(RuntimeResource::instances)
+                        .allMatch(primary -> primary.inside() == null
+                                && instances.probed(primary, node)
+                                && missing.test(primary.role(node)));
     }
 
     /** Whether it gives up its node, or its promotion there. A restart in place does neither. */
