@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.agent.ResourceAgent;
@@ -41,6 +43,9 @@ public record UpdateTrial(
     private static final Duration DEVICE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(20);
 
+    /** The launcher allows a minute for the whole trial. */
+    private static final Duration WAIT_LIMIT = Duration.ofSeconds(40);
+
     /** Returns why a new service does not fit one user. */
     private interface Check {
         Optional<String> refusal(String registeredAs, Object service) throws InterruptedException;
@@ -56,7 +61,36 @@ public record UpdateTrial(
     @Override
     public Optional<String> refusal(List<Service> previous, Map<Service, Object> candidates)
             throws InterruptedException {
-        ClusterState state = states.get();
+        Set<String> offered = candidates.keySet().stream()
+                .filter(service -> service.type().equals("agent"))
+                .map(Service::name)
+                .collect(Collectors.toSet());
+        Predicate<String> isReplaced = agent -> AgentTemplate.covers(offered, agent) && agents.count(agent) > 0;
+        ResourceActivity activity = new ResourceActivity(self, states, isReplaced, WAIT_LIMIT);
+        Optional<List<ResourceId>> tried = Optional.empty();
+        // Repeated if a resource has arrived on this node meanwhile.
+        while (true) {
+            Optional<String> refusal = activity.await();
+            ClusterState state = states.get();
+            List<ResourceId> running = state.node(self).resources().entrySet().stream()
+                    .filter(entry -> entry.getValue().runs()
+                            && isReplaced.test(entry.getValue().agent()))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if (refusal.isPresent()
+                    || tried.filter(it -> it.containsAll(running)).isPresent()) {
+                return refusal;
+            }
+            refusal = tryUsers(state, previous, candidates);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+            tried = Optional.of(running);
+        }
+    }
+
+    private Optional<String> tryUsers(ClusterState state, List<Service> previous, Map<Service, Object> candidates)
+            throws InterruptedException {
         for (Usage usage : Stream.of(resources(state), devices(state), alerts(state))
                 .flatMap(all -> all)
                 .toList()) {
