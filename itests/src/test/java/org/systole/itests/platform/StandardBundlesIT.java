@@ -127,6 +127,30 @@ class StandardBundlesIT {
         platform.awaitNoProblem();
     }
 
+    @Test
+    @Tag("slow")
+    void settingsWithAndWithoutAnInstanceNameAreNotCombined() throws Exception {
+        String members = "@Activate public Sample(Map<String, String> s) {"
+                + " text = \"port \" + Integer.parseInt(s.getOrDefault(\"port\", \"25\")); }";
+        platform.drop(new SampleBundles(work).notifier("chat", "1.0.0", "", members, Map.of()), "chat.jar");
+        assertThat(install("demo.Sample.cfg", "port=80").succeeded()).isTrue();
+
+        assertThat(install("demo.Sample~night.cfg", "port=x").message())
+                .contains("refused", "demo.Sample.cfg and demo.Sample~night.cfg cannot be combined");
+
+        settings("demo.Sample~day.cfg", "port=81");
+        platform.awaitProblem("demo.Sample.cfg and demo.Sample~day.cfg cannot be combined");
+        assertThat(install("demo.Sample.cfg", "port=82").message()).contains("refused", "cannot be combined");
+        platform.remove("demo.Sample~day.cfg");
+        platform.awaitNoProblem();
+
+        platform.plugins().remove("demo.Sample.cfg");
+        assertThat(install("demo.Sample~night.cfg", "port=x").message()).contains("NumberFormatException");
+        platform.awaitNotifier("chat", "port 25");
+        assertThat(install("demo.Sample~night.cfg", "port=83").succeeded()).isTrue();
+        platform.awaitNotifier("chat", "port 83");
+    }
+
     private NodePlugins.Outcome install(String file, String text) throws IOException, InterruptedException {
         byte[] jar = platform.plugins().packageSettings(file, text.getBytes(StandardCharsets.UTF_8));
         return platform.plugins().activate(Files.write(work.resolve("settings.jar"), jar));

@@ -116,6 +116,12 @@ final class ClusterChanges {
         try {
             if (trial.isEmpty()) {
                 String pid = SettingsJar.pid(store.pathOf(staged.symbolicName()));
+                Optional<String> conflict = SettingsReaders.conflict(pid, settings.pids());
+                if (conflict.isPresent() && settings.isPending()) {
+                    return false; // the other file may have just been removed
+                } else if (conflict.isPresent()) {
+                    throw new IllegalArgumentException(conflict.get());
+                }
                 SettingsText text = SettingsText.parse(pid, SettingsJar.content(staged.path()));
                 trial = Optional.of(new SettingsTrial(configAdmin, readers, pid, text.values()));
             }

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodePlugins;
@@ -170,9 +171,11 @@ final class ConfigurationFiles {
 
     /** One sentence for each file that cannot be used. They quote neither keys nor values, which may be secret. */
     List<String> problems() {
-        return known.values().stream()
-                .map(state -> state.problem)
-                .filter(problem -> !problem.isEmpty())
+        List<String> pids = pids();
+        return Stream.concat(
+                        known.values().stream().map(state -> state.problem).filter(problem -> !problem.isEmpty()),
+                        pids.stream().flatMap(pid -> SettingsReaders.conflict(pid, pids).stream()))
+                .distinct()
                 .toList();
     }
 }

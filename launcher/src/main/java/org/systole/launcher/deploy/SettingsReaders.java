@@ -5,6 +5,7 @@ import static org.systole.launcher.deploy.ForeignService.field;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
@@ -47,6 +48,18 @@ final class SettingsReaders {
                 .map(pid -> "no active plug-in reads the settings " + pid + ConfigurationFiles.SUFFIX
                         + "; name the file after the PID of a component, deploy its plug-in, or remove the file")
                 .toList();
+    }
+
+    /**
+     * Why the PID cannot be used beside the others. A running component keeps the kind of settings that it got first,
+     * but one that starts prefers those with an instance name.
+     */
+    static Optional<String> conflict(String pid, Collection<String> others) {
+        return others.stream()
+                .filter(other -> factoryPid(other).equals(factoryPid(pid)) && other.contains("~") != pid.contains("~"))
+                .findFirst()
+                .map(other -> factoryPid(pid) + ConfigurationFiles.SUFFIX + " and " + (pid.contains("~") ? pid : other)
+                        + ConfigurationFiles.SUFFIX + " cannot be combined; remove one of them");
     }
 
     /** Such a plug-in can read any PID without declaring it. */
