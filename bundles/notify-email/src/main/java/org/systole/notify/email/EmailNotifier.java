@@ -148,7 +148,10 @@ public final class EmailNotifier implements Notifier {
     private static MimeMessage message(Session session, MailSettings settings, Request request)
             throws MessagingException {
         InternetAddress from = addresses("from", settings.from())[0];
-        String domain = from.getAddress().replaceFirst(".*@", "");
+        // The default sender names this node, and another node may repeat the message.
+        String domain = request.parameters().getOrDefault("from", "").isBlank()
+                ? "systole.invalid"
+                : from.getAddress().replaceFirst(".*@", "");
         Letter letter = Letter.about(request.event(), request.recipient(), settings.prefix());
         MimeMessage message = new MimeMessage(session) {
             @Override

@@ -87,6 +87,15 @@ class EmailNotifierTest {
     }
 
     @Test
+    void theIdDoesNotNameTheSendingNodeBecauseAnotherOneMayRepeatTheMessage() throws Exception {
+        parameters.remove("from");
+
+        deliver("moved", "x");
+
+        assertThat(mail.getReceivedMessages()[0].getMessageID()).endsWith("@systole.invalid>");
+    }
+
+    @Test
     void aTitleCannotBecomeAHeader() throws Exception {
         deliver("moved\r\nBcc: spy@example.org\nX-Evil: 1\u2028\u0085Y: 2\u0000", "x");
         MimeMessage message = mail.getReceivedMessages()[0];
