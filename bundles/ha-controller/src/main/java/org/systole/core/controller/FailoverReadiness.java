@@ -99,6 +99,10 @@ public final class FailoverReadiness {
         return state.newResources().problems();
     }
 
+    public ClusterState state() {
+        return state;
+    }
+
     public TargetChecks targetChecks() {
         return new TargetChecks(state);
     }

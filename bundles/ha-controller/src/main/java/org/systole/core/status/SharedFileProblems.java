@@ -34,14 +34,19 @@ public final class SharedFileProblems {
     }
 
     public static List<Problem> of(ClusterState state) {
+        return reports(state).entrySet().stream()
+                .flatMap(file -> of(file.getKey(), file.getValue()).stream())
+                .toList();
+    }
+
+    /** The reports of the online nodes, by file and node. */
+    static SortedMap<String, SortedMap<String, SharedFileReport>> reports(ClusterState state) {
         SortedMap<String, SortedMap<String, SharedFileReport>> files = new TreeMap<>();
         state.nodes().values().stream().filter(NodeRecord::online).forEach(node -> published(node)
                 .forEach((name, value) -> SharedFileReport.decode(value).ifPresent(report -> files.computeIfAbsent(
                                 name.substring(ATTRIBUTE.length()), any -> new TreeMap<>())
                         .put(node.node().value(), report))));
-        return files.entrySet().stream()
-                .flatMap(file -> of(file.getKey(), file.getValue()).stream())
-                .toList();
+        return files;
     }
 
     /** The node's attributes that hold reports. */

@@ -46,6 +46,8 @@ public final class StatusModel {
     private final PlacementForecast placement;
     /** Computed when it is needed; threads may compute it twice. */
     private volatile SortedMap<String, List<Finding>> failedByService;
+    /** Computed in the same way. */
+    private volatile Optional<SharedFileRisks> sharedFiles = Optional.empty();
 
     /**
      * What the status is computed from.
@@ -81,15 +83,17 @@ public final class StatusModel {
      * @param method how the failure is detected and the node is fenced, and how long that takes
      * @param destinations the affected resources with their nodes afterwards, or none
      * @param failedChecks those of the affected resources on their destinations, where they would still be tried
+     * @param fileRisk why a shared file on a destination would keep an affected resource from working
      */
     public record Forecast(
             Optional<Problem> obstacle,
             String method,
             SortedMap<String, List<String>> destinations,
             List<String> lostServices,
-            List<Finding> failedChecks) {
+            List<Finding> failedChecks,
+            Optional<String> fileRisk) {
         public boolean survived() {
-            return obstacle.isEmpty() && lostServices.isEmpty() && failedChecks.isEmpty();
+            return obstacle.isEmpty() && lostServices.isEmpty() && failedChecks.isEmpty() && fileRisk.isEmpty();
         }
 
         public String summary() {
@@ -97,6 +101,9 @@ public final class StatusModel {
                 Finding first = failedChecks.get(0);
                 return "at risk: " + first.resource() + " fails its check on " + first.node()
                         + (failedChecks.size() > 1 ? ", and " + (failedChecks.size() - 1) + " more" : "");
+            }
+            if (lostServices.isEmpty() && fileRisk.isPresent()) {
+                return "at risk: " + fileRisk.get();
             }
             return obstacle.map(problem -> "not survived: " + problem.cause())
                     .orElseGet(() ->
@@ -294,7 +301,7 @@ public final class StatusModel {
             report.resources().stream()
                     .filter(item -> item.nodes().contains(node))
                     .forEach(item -> destinations.put(item.id(), List.of()));
-            return new Forecast(coverage.obstacle(), "", destinations, List.of(), List.of());
+            return new Forecast(coverage.obstacle(), "", destinations, List.of(), List.of(), Optional.empty());
         }
         if (runsResources(node)) {
             destinations.putAll(placement.without(node, isFenced(node)));
@@ -314,7 +321,15 @@ public final class StatusModel {
         if (!waiting.isEmpty()) {
             method += "; until the fencing, no instance of " + String.join(" or ", waiting) + " starts on any node";
         }
-        return new Forecast(Optional.empty(), method, destinations, lost, failedChecks(destinations));
+        return new Forecast(
+                Optional.empty(), method, destinations, lost, failedChecks(destinations), fileRisk(node, destinations));
+    }
+
+    private Optional<String> fileRisk(String lost, SortedMap<String, List<String>> destinations) {
+        if (sharedFiles.isEmpty()) {
+            sharedFiles = live.map(readiness -> new SharedFileRisks(readiness.state()));
+        }
+        return sharedFiles.flatMap(risks -> risks.ifLost(lost, destinations));
     }
 
     private List<Finding> failedChecks(SortedMap<String, List<String>> destinations) {

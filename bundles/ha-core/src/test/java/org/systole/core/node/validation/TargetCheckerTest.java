@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Request;
@@ -31,6 +32,7 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.node.snapshot.SnapshotCache;
 import org.systole.core.state.Entry;
 import org.systole.core.state.TargetChecks;
+import org.systole.core.status.SharedFileProblems;
 import org.systole.core.status.StatusModel;
 
 @Timeout(120)
@@ -141,6 +143,47 @@ class TargetCheckerTest {
         assertThat(forecast.survived()).isFalse();
         assertThat(forecast.summary()).isEqualTo("at risk: web fails its check on n2");
         assertThat(forecast.destinations()).isEqualTo(Map.of("shop", List.of("n2")));
+    }
+
+    /** The failover target of web is n2, and the other server runs on n3 unless its version is empty. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
+                    """
+                    true|b;       a;  at risk: web would start on n2 with another version of /fs.conf
+                    true|missing; a;  at risk: web needs /fs.conf, which is missing or unreadable on n2
+                    true|missing; ''; at risk: web needs /fs.conf, which is missing or unreadable on n2
+                    true|a;       a;  survived
+                    true|b;       ''; survived
+                    true|a; unknown;  survived
+                    false|missing; a; survived
+                    """)
+    void theForecastConsidersTheSharedFileOnTheTarget(String target, String otherServer, String summary) {
+        webOnN1("<crm_config><cluster_property_set id='o'><nvpair id='o1' name='stonith-enabled' value='false'/>"
+                + "</cluster_property_set></crm_config>"
+                + resources("<group id='shop'>" + WEB + "</group>" + primitive("other", AGENT))
+                + "<constraints><rsc_location id='a' rsc='shop' node='n1' score='9'/>"
+                + "<rsc_location id='b' rsc='shop' node='n2' score='5'/>"
+                + "<rsc_location id='c' rsc='other' node='n3' score='9'/></constraints>");
+        cluster.runs("other", N3);
+        Map.of(
+                        N1,
+                        "true|a|web=a",
+                        N2,
+                        target + "|",
+                        N3,
+                        "true|c|" + (otherServer.isEmpty() ? "" : "other=" + otherServer))
+                .forEach((node, report) -> cluster.apply(new Entry.SetAttribute(
+                        node, SharedFileProblems.ATTRIBUTE + "/fs.conf", Optional.of(report + "|apply"), 100)));
+
+        StatusModel.Forecast forecast = status().ifLost("n1");
+        assertThat(forecast.summary()).startsWith(summary);
+        assertThat(forecast.survived()).isEqualTo(summary.equals("survived"));
+        assertThat(status().ifLost("n2").survived()).isTrue();
+        assertThat(status().healthWithForecasts().problems())
+                .isNotEmpty()
+                .allMatch(problem -> problem.code() == ProblemCode.SHARED_FILE);
     }
 
     private StatusModel status() {

@@ -1,0 +1,71 @@
+package org.systole.core.status;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.systole.core.model.SharedFileReport;
+import org.systole.core.state.ClusterState;
+
+/** Whether a failover would start a resource without its shared file, or with another version. Immutable. */
+final class SharedFileRisks {
+    /** The nodes' reports of each file that has a problem. */
+    private final SortedMap<String, SortedMap<String, SharedFileReport>> files;
+    /** The top-level resource of each running resource that reads one of these files. */
+    private final Map<String, String> services = new TreeMap<>();
+
+    private record Start(String resource, String node, SharedFileReport report) {}
+
+    SharedFileRisks(ClusterState state) {
+        files = SharedFileProblems.reports(state);
+        files.entrySet().removeIf(file -> SharedFileProblems.of(file.getKey(), file.getValue())
+                .isEmpty());
+        state.view().resources().stream().filter(service -> !files.isEmpty()).forEach(service -> service.primitives()
+                .forEach(primitive ->
+                        services.put(primitive.id().value(), service.id().value())));
+    }
+
+    /** @param destinations the affected top-level resources with their nodes afterwards */
+    Optional<String> ifLost(String lost, Map<String, List<String>> destinations) {
+        return files.keySet().stream()
+                .flatMap(file -> risk(file, lost, destinations).stream())
+                .findFirst();
+    }
+
+    private Optional<String> risk(String file, String lost, Map<String, List<String>> destinations) {
+        SortedMap<String, SharedFileReport> nodes = files.get(file);
+        Set<String> remaining = new TreeSet<>();
+        List<Start> starts = new ArrayList<>();
+        nodes.forEach((node, report) -> report.loaded().forEach((resource, version) -> {
+            List<String> targets = destinations.getOrDefault(services.getOrDefault(resource, resource), List.of(node));
+            if (!node.equals(lost) && targets.contains(node)) {
+                remaining.add(version);
+                return;
+            }
+            for (String target : targets) {
+                SharedFileReport there = nodes.get(target);
+                if (there != null && there.needed() && !there.loaded().containsKey(resource)) {
+                    starts.add(new Start(resource, target, there));
+                }
+            }
+        }));
+        remaining.remove(SharedFileReport.UNKNOWN);
+        for (Start start : starts) {
+            if (!start.report().isReadable()) {
+                return Optional.of(
+                        start.resource() + " needs " + file + ", which is missing or unreadable on " + start.node());
+            }
+            if (remaining.isEmpty()) {
+                remaining.add(start.report().installed());
+            } else if (!remaining.contains(start.report().installed())) {
+                return Optional.of(
+                        start.resource() + " would start on " + start.node() + " with another version of " + file);
+            }
+        }
+        return Optional.empty();
+    }
+}
