@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.agent.Checked;
@@ -64,6 +65,11 @@ final class Ground {
     }
 
     private Optional<String> storageTrouble(Command create, Deadline deadline) throws InterruptedException {
+        Optional<String> unfinished =
+                onDisk(() -> new UnfinishedStorage(server).setAside(settings.mayCreateStorage()), deadline);
+        if (unfinished.isPresent()) {
+            return unfinished;
+        }
         Checked<Storage> look = look(deadline);
         if (look.isRefused()) {
             return Optional.of(look.refusal().reason());
@@ -117,18 +123,37 @@ final class Ground {
         return Storage.look(server, deadline.within(LOOK_LIMIT).left());
     }
 
-    /** The exit code is no proof, so it is looked again. */
+    /** The marker reaches the disk before the storage space does, and leaves it before the server starts. */
     private Optional<String> create(Command create, Deadline deadline) throws InterruptedException {
+        UnfinishedStorage unfinished = new UnfinishedStorage(server);
+        Optional<String> trouble = onDisk(unfinished::mark, deadline);
+        trouble = trouble.isPresent() ? trouble : flush(deadline, server.metadata());
+        trouble = trouble.isPresent() ? trouble : runCreation(create, deadline);
+        trouble = trouble.isPresent() ? trouble : onDisk(unfinished::unmark, deadline);
+        return trouble.isPresent() ? trouble : flush(deadline, server.metadata());
+    }
+
+    /** The exit code is no proof, so it is looked again. */
+    private Optional<String> runCreation(Command create, Deadline deadline) throws InterruptedException {
         Command.Completed completed =
                 steps.take("create the storage space", () -> machine.commands().run(create, deadline.left()));
         Checked<Storage> after = look(deadline);
         if (completed.ok() && !after.isRefused() && after.value().isWhole()) {
-            Command.Completed flush =
-                    machine.commands().run(Command.of("sync", "-f", server.data(), server.metadata()), deadline.left());
-            return flush.ok()
-                    ? Optional.empty()
-                    : Optional.of("the new storage space could not be flushed to the disk: " + flush.summary());
+            Optional<String> trouble = flush(deadline, server.data());
+            return trouble.isPresent() ? trouble : flush(deadline, server.metadata());
         }
         return Optional.of("the storage space could not be created: " + completed.summary());
+    }
+
+    private Optional<String> flush(Deadline deadline, String directory) throws InterruptedException {
+        Command.Completed flush = machine.commands().run(Command.of("sync", "-f", directory), deadline.left());
+        return flush.ok()
+                ? Optional.empty()
+                : Optional.of("the new storage space could not be flushed to the disk: " + flush.summary());
+    }
+
+    private Optional<String> onDisk(Supplier<Optional<String>> work, Deadline deadline) throws InterruptedException {
+        Duration limit = deadline.within(LOOK_LIMIT).left();
+        return Bounded.run(limit, work).orElseGet(() -> Optional.of(Storage.noResponse(server, limit)));
     }
 }

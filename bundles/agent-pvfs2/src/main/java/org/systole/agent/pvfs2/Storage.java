@@ -61,10 +61,12 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
     /** Looks; refused with the reason when the disk does not answer in time, or answers with an error. */
     static Checked<Storage> look(ServerConfig server, Duration limit) throws InterruptedException {
         return Bounded.run(limit, () -> look(server))
-                .orElseGet(() -> Checked.refused(
-                        Status.GENERIC_ERROR,
-                        "the disk under " + server.data() + " and " + server.metadata() + " does not respond within "
-                                + limit.toMillis() + " ms; check the disk and its paths"));
+                .orElseGet(() -> Checked.refused(Status.GENERIC_ERROR, noResponse(server, limit)));
+    }
+
+    static String noResponse(ServerConfig server, Duration limit) {
+        return "the disk under " + server.data() + " and " + server.metadata() + " does not respond within "
+                + limit.toMillis() + " ms; check the disk and its paths";
     }
 
     private static Checked<Storage> look(ServerConfig server) {
@@ -116,7 +118,10 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
 
     static boolean isHousekeeping(Path entry) {
         String name = entry.getFileName().toString();
-        return name.equals(LOST_AND_FOUND) || name.startsWith(MONITOR_FILE) || BOOKKEEPING.contains(name);
+        return name.equals(LOST_AND_FOUND)
+                || name.startsWith(UnfinishedStorage.NAME)
+                || name.startsWith(MONITOR_FILE)
+                || BOOKKEEPING.contains(name);
     }
 
     /** The mount points of its directories, except those of the system, which are never empty. */
