@@ -93,6 +93,7 @@ class SupportLibraryTest {
                         "DamagedLogs.java",
                         "FileAudit.java",
                         "NewNode.java",
-                        "PlanFiles.java");
+                        "PlanFiles.java",
+                        "UnfinishedStorage.java");
     }
 }

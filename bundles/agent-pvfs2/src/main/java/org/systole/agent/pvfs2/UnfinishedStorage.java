@@ -10,8 +10,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The marker file that exists while a storage space is being created. Without it, the remains of an interrupted creation
- * look like a damaged storage space, or like a sound one. The methods block on the disk, and return why they failed.
+ * The marker file that exists while a storage space is being created. Without it, the remains of an interrupted
+ * creation look like a damaged storage space, or like a sound one. The methods block on the disk, and return why they
+ * failed.
  */
 final class UnfinishedStorage {
     /** The marker's name. With a number, it names a directory of remains. */
