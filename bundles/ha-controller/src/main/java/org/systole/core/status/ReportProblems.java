@@ -167,11 +167,16 @@ final class ReportProblems {
         instance.places().stream()
                 .filter(place -> !place.failed() && !place.unclean())
                 .forEach(place -> degraded(instance, place.node()));
-        if (instance.places().size() > 1) {
+        // A fence device starts elsewhere without waiting for the fencing of its former node.
+        boolean device = instance.agent().startsWith("stonith:");
+        long nodes = instance.places().stream()
+                .filter(place -> !device || !place.unclean())
+                .count();
+        if (nodes > 1) {
             boolean migrates =
                     instance.places().stream().anyMatch(place -> place.role().equals("Migrating"));
             found.add((migrates ? ProblemCode.RESOURCE_CHANGING : ProblemCode.RESOURCE_MULTIPLE_ACTIVE)
-                    .of(primitive, id + " is active on " + instance.places().size() + " nodes"));
+                    .of(primitive, id + " is active on " + nodes + " nodes"));
         }
     }
 
