@@ -103,10 +103,12 @@ public final class CibChanges {
                 edit -> payload.name().matches("cib|configuration|crm_config|nodes|node|constraints")
                         ? edit.then(next -> withRetainedSettings(cib, next))
                         : edit;
+        // A command sets an attribute by merging one <node>, and means exactly that.
+        UnaryOperator<Edit> merging = payload.name().equals("node") ? UnaryOperator.identity() : retaining;
         return switch (request.operation()) {
             case CREATE -> placing.create(request.target());
-            case MODIFY -> retaining.apply(placing.modify(request.target(), false));
-            case MODIFY_OR_CREATE -> retaining.apply(placing.modify(request.target(), true));
+            case MODIFY -> merging.apply(placing.modify(request.target(), false));
+            case MODIFY_OR_CREATE -> merging.apply(placing.modify(request.target(), true));
             case REPLACE -> retaining.apply(placing.replace(request.target()));
             case DELETE -> delete(cib, request, true);
             case DELETE_ALL -> delete(cib, request, false);

@@ -161,7 +161,7 @@ class RebootTurnChangesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"cib", "configuration", "nodes", "node", "constraints"})
+    @ValueSource(strings = {"cib", "configuration", "nodes", "constraints"})
     void aMergeOfAnOldDocumentRevivesNoTurn(String part) {
         CibRequest drill = request(CibRequest.Operation.CREATE, DRILL.formatted("x"));
         for (CibRequest taking : List.of(drill, from(start).store(turn("a", "one")))) {
