@@ -12,10 +12,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
+import org.systole.cib.view.CloneSet;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.console.PluginView;
@@ -24,6 +26,7 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OutageHistory;
@@ -297,6 +300,26 @@ public interface ClusterAccess {
             return source.input().readiness().stream()
                     .flatMap(readiness -> readiness.get().blockedResources().stream())
                     .toList();
+        }
+
+        /** Whether a clone has {@code notify=true}. False for a snapshot that is not from a running cluster. */
+        public boolean hasNotifyingClone() {
+            return state().flatMap(state -> state.view().resources().stream())
+                    .anyMatch(resource -> resource instanceof CloneSet clone && clone.notifies());
+        }
+
+        /** Whether a clone is being notified. A plan omits the notifications that follow its last action. */
+        public boolean isNotifying() {
+            return state().flatMap(state -> state.nodes().values().stream())
+                    .filter(NodeRecord::online)
+                    .flatMap(node -> node.resources().values().stream())
+                    .flatMap(record -> record.pending().stream())
+                    .anyMatch(pending -> pending.intent().notice().isPresent());
+        }
+
+        private Stream<ClusterState> state() {
+            return source.input().readiness().stream()
+                    .map(readiness -> readiness.get().state());
         }
 
         public List<NodeId> presentWithoutWorkers() {

@@ -26,8 +26,11 @@ import org.systole.core.state.NodeRecord;
 record CompletionWait(Session session) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(100);
 
-    /** How long a node that could not ask the coordinator must find no action pending. */
-    private static final Duration FOLLOWER_DELAY = Duration.ofMillis(300);
+    /**
+     * How long no action must be pending if the coordinator may know more: because this node could not ask it, or
+     * because it may be about to notify a clone.
+     */
+    private static final Duration QUIET_TIME = Duration.ofMillis(300);
 
     private static final long MIN_PAUSE_MILLIS = 5;
     private static final long MAX_PAUSE_MILLIS = 100;
@@ -95,6 +98,7 @@ record CompletionWait(Session session) {
         List<String> shown = List.of();
         Snapshot seen = null;
         boolean idle = false;
+        boolean notifies = false;
         while (true) {
             long lookBegun = System.nanoTime();
             Optional<Boolean> current = Optional.ofNullable(caughtUp.getNow(null)); // before the snapshot is taken
@@ -105,7 +109,8 @@ record CompletionWait(Session session) {
                     return;
                 }
                 Snapshot planned = planned(now);
-                idle = ResourceRepair.settled(planned, Set.of());
+                notifies = now.hasNotifyingClone();
+                idle = ResourceRepair.settled(planned, Set.of()) && !(notifies && now.isNotifying());
                 List<String> steps =
                         showsProgress && !idle ? Steps.inOrder(planned.plan().orElseThrow()) : shown;
                 if (!steps.equals(shown) && !steps.isEmpty()) {
@@ -116,7 +121,8 @@ record CompletionWait(Session session) {
             long time = System.nanoTime();
             if (!idle || current.isEmpty()) {
                 idleSince = time;
-            } else if (current.get() || now.leadership().self() || time - idleSince >= FOLLOWER_DELAY.toNanos()) {
+            } else if ((!notifies && (current.get() || now.leadership().self()))
+                    || time - idleSince >= QUIET_TIME.toNanos()) {
                 return;
             }
             if (time - end >= 0) {
