@@ -104,7 +104,9 @@ class AbandonedFencingIT {
         cluster.awaitStatus(others.get(0), coordinator + " has not reported the result of fencing " + target);
         cluster.awaitServedBy(coordinator, others.get(0));
         assertThat(cluster.bed().pid1(target)).isEmpty();
-        assertThat(history()).containsPattern("unknown .* with stuck").containsPattern("confirmed .* with power_strip");
+        assertThat(history())
+                .containsPattern("failed .* with stuck.*not started")
+                .containsPattern("confirmed .* with power_strip");
         assertThat(cluster.fencings(coordinator)).isZero();
     }
 }

@@ -179,8 +179,9 @@ class LastFailureIT {
 
     private void awaitNoFailure() {
         for (String command : DISPLAYS) {
+            // The record of the outage stays.
             await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                            cluster.run("node1", command).text())
+                            cluster.run("node1", command).text().replaceFirst("(?s)\\nOutages:.*", ""))
                     .as(command)
                     .doesNotContain("cannot log in", "timed out", "Timed Out", "_last_failure_0"));
         }
