@@ -1,6 +1,7 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,7 @@ class NotificationWaitIT {
 
     @Test
     void aCommandWaitsForTheNotificationsAfterTheLastAction() throws IOException {
-        ClusterSpec spec = ClusterSpec.empty(2).withAgent("Slow", SLOW_NOTIFICATION);
+        ClusterSpec spec = ClusterSpec.empty(2).withAgent("test/Slow", SLOW_NOTIFICATION);
         try (TestCluster cluster = TestCluster.start("notification-wait", spec)) {
             cluster.configure(
                     "resources",
@@ -41,6 +42,8 @@ class NotificationWaitIT {
                     <clone id="c"><primitive id="slow" class="ocf" provider="test" type="Slow"/>
                       <meta_attributes id="c-m"><nvpair id="c-n" name="notify" value="true"/></meta_attributes>
                     </clone>""");
+            await().atMost(TestCluster.LIMIT).untilAsserted(() -> cluster.members()
+                    .forEach(node -> cluster.require(node, "test -e /var/tmp/slow")));
             cluster.require("node1", "systole wait");
 
             String files = cluster.require("node1", "systole standby node2 --wait; ls /var/tmp");

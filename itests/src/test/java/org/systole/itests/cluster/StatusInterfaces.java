@@ -12,7 +12,7 @@ import org.systole.testbed.Programs;
 /** Reads the problems of node1 through every interface, each as its severity and code. */
 record StatusInterfaces(TestCluster cluster) {
     private static final String CURL = "curl -s -m 10 ";
-    private static final String PAIR = "(critical|warning) ([a-z-]+)";
+    private static final String PAIR = "(critical|warning) ([a-z0-9-]+)";
 
     /** Asserts that all interfaces give the same problems and verdict, and returns the problems. */
     List<String> agreedProblems() {
@@ -44,7 +44,7 @@ record StatusInterfaces(TestCluster cluster) {
 
     /** The metrics have a series for every code. */
     List<String> allCodes() {
-        return find(read(CURL + "127.0.0.1:9664/metrics"), "systole_problems\\{code=\"([a-z-]+)", "$1");
+        return find(read(CURL + "127.0.0.1:9664/metrics"), "systole_problems\\{code=\"([a-z0-9-]+)", "$1");
     }
 
     private static List<String> metrics(String text) {
@@ -61,7 +61,7 @@ record StatusInterfaces(TestCluster cluster) {
     private List<String> jmx() {
         return find(
                 attribute("ProblemDetails"),
-                "\\{(?=[^}]*\"acknowledged\":false)(?=[^}]*\"severity\":\"(\\w+))[^}]*\"code\":\"([a-z-]+)[^}]*",
+                "\\{(?=[^}]*\"acknowledged\":false)(?=[^}]*\"severity\":\"(\\w+))[^}]*\"code\":\"([a-z0-9-]+)[^}]*",
                 "$1 $2");
     }
 
@@ -72,7 +72,7 @@ record StatusInterfaces(TestCluster cluster) {
         assertThat(parts).isNotEmpty();
         return find(
                 parts.replace("\"critical\":true", "critical").replace("\"critical\":false", "warning"),
-                "\"code\":\"([a-z-]+)\",(\\w+)",
+                "\"code\":\"([a-z0-9-]+)\",(\\w+)",
                 "$2 $1");
     }
 
