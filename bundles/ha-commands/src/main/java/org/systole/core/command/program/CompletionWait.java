@@ -89,7 +89,7 @@ record CompletionWait(Session session) {
 
     /** @param catchesUp whether a change may have been made on another node, which this one does not show yet */
     private void await(Duration timeout, boolean catchesUp) throws Refusal {
-        long begun = System.nanoTime();
+        long begun = session.nanoTime();
         long end = begun + timeout.toNanos();
         long idleSince = begun;
         CompletableFuture<Boolean> caughtUp =
@@ -100,7 +100,7 @@ record CompletionWait(Session session) {
         boolean idle = false;
         boolean notifies = false;
         while (true) {
-            long lookBegun = System.nanoTime();
+            long lookBegun = session.nanoTime();
             Optional<Boolean> current = Optional.ofNullable(caughtUp.getNow(null)); // before the snapshot is taken
             Snapshot now = session.snapshot();
             if (!now.equals(seen)) { // a plan costs more than a comparison
@@ -118,7 +118,7 @@ record CompletionWait(Session session) {
                 }
                 shown = steps;
             }
-            long time = System.nanoTime();
+            long time = session.nanoTime();
             if (!idle || current.isEmpty()) {
                 idleSince = time;
             } else if ((!notifies && (current.get() || now.leadership().self()))
@@ -130,15 +130,15 @@ record CompletionWait(Session session) {
                         ExitCode.TIMEOUT,
                         "Timed out after " + timeout.toSeconds() + "s with actions still pending; see systole status.");
             }
-            pause(System.nanoTime() - begun, System.nanoTime() - lookBegun);
+            pause(session.nanoTime() - begun, session.nanoTime() - lookBegun);
         }
     }
 
     /** Looks less often the longer the wait has lasted. In a large cluster, plans get a third of a core at most. */
-    private static void pause(long waitedNanos, long lookNanos) throws Refusal {
+    private void pause(long waitedNanos, long lookNanos) throws Refusal {
         long millis =
                 Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, TimeUnit.NANOSECONDS.toMillis(waitedNanos) / 10));
-        ResourceRepair.pause(Math.max(millis, Math.min(MAX_REST_MILLIS, 2 * TimeUnit.NANOSECONDS.toMillis(lookNanos))));
+        session.pause(Math.max(millis, Math.min(MAX_REST_MILLIS, 2 * TimeUnit.NANOSECONDS.toMillis(lookNanos))));
     }
 
     /** The coordinator's own plan ignores a shutdown at first, in case more nodes follow. */

@@ -1,7 +1,6 @@
 package org.systole.core.command.program;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,7 +134,8 @@ final class CrmTicket implements Command {
             removed.add(TicketLease.EXPIRES); // a grant that bypasses booth is not limited by its lease
         }
         // booth has computed the expiry time from this machine's clock.
-        long offset = Duration.between(Instant.now(), session.clock().instant()).toSeconds();
+        long offset = Duration.between(session.machineTime(), session.clock().instant())
+                .toSeconds();
         if (set.containsKey(TicketLease.EXPIRES) && Math.abs(offset) >= MIN_OFFSET_SECONDS) {
             set.put(TicketLease.CLOCK_OFFSET, String.valueOf(offset));
         } else if (set.containsKey(TicketLease.EXPIRES) || removed.contains(TicketLease.EXPIRES)) {

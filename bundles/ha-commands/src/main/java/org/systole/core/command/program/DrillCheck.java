@@ -16,14 +16,15 @@ final class DrillCheck {
     /** The caller's process enforces the limit. If it exceeds that by this much, it is frozen. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
-    private final Terminal terminal;
+    private final Session session;
     private final Duration limit;
-    private long lastSuccess = System.nanoTime();
+    private long lastSuccess;
     private boolean failing;
     private Duration longestGap = Duration.ZERO;
 
-    private DrillCheck(Terminal terminal, Duration limit) {
-        this.terminal = terminal;
+    private DrillCheck(Session session, Duration limit) {
+        this.session = session;
+        this.lastSuccess = session.nanoTime();
         this.limit = limit;
     }
 
@@ -42,7 +43,7 @@ final class DrillCheck {
             throw new UsageError("--check needs a command, and works only from a shell, with the option written in"
                     + " full. The node never runs it, so it is not available through JMX or the console");
         }
-        return Optional.of(new DrillCheck(session.terminal(), limit));
+        return Optional.of(new DrillCheck(session, limit));
     }
 
     Duration limit() {
@@ -59,14 +60,14 @@ final class DrillCheck {
         String failure;
         try {
             String request = Terminal.CHECK + limit.toSeconds() + (showErrors ? "/errors" : "");
-            failure = new String(terminal.read(request, limit.plus(GRACE)), StandardCharsets.UTF_8);
+            failure = new String(session.terminal().read(request, limit.plus(GRACE)), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         if (failure.isEmpty()) {
-            Duration gap = Duration.ofNanos(System.nanoTime() - lastSuccess);
+            Duration gap = Duration.ofNanos(session.nanoTime() - lastSuccess);
             longestGap = failing && gap.compareTo(longestGap) > 0 ? gap : longestGap;
-            lastSuccess = System.nanoTime();
+            lastSuccess = session.nanoTime();
         }
         failing = !failure.isEmpty();
         return Optional.of(failure).filter(text -> failing);
@@ -74,7 +75,7 @@ final class DrillCheck {
 
     /** Begins a new measurement. */
     void reset() {
-        lastSuccess = System.nanoTime();
+        lastSuccess = session.nanoTime();
         longestGap = Duration.ZERO;
     }
 

@@ -68,7 +68,7 @@ record DrillCommand(Session session) {
     private Optional<DrillRun> prepare(String id, Duration timeout, Optional<DrillCheck> check) throws Refusal {
         Snapshot now = session.snapshot();
         DrillService service = DrillService.of(now, id);
-        long end = System.nanoTime() + timeout.toNanos();
+        long end = session.nanoTime() + timeout.toNanos();
         DrillConstraint drill = constraint(now, id, timeout);
         DrillPlan plan = DrillPlan.of(session, now, service, drill);
         DrillRun run = new DrillRun(session, plan, drill, check, end);

@@ -50,7 +50,7 @@ final class DrillRun {
 
     private Snapshot examined;
 
-    /** @param end the {@link System#nanoTime} at which it times out, shortly before the constraint expires */
+    /** @param end the {@link Session#nanoTime} at which it times out, shortly before the constraint expires */
     DrillRun(Session session, DrillPlan plan, DrillConstraint drill, Optional<DrillCheck> check, long end) {
         this.end = end;
         this.session = session;
@@ -223,9 +223,9 @@ final class DrillRun {
 
     /** Returns for how long the check failed, or nothing if it still does. */
     private Optional<Duration> awaitCheck(DrillCheck command, String node) throws Refusal {
-        long giveUp = System.nanoTime() + command.limit().toNanos();
+        long giveUp = session.nanoTime() + command.limit().toNanos();
         while (true) {
-            boolean last = System.nanoTime() - giveUp >= 0;
+            boolean last = session.nanoTime() - giveUp >= 0;
             Optional<String> failure = command.run(last);
             if (failure.isEmpty()) {
                 return Optional.of(command.longestGap());
@@ -236,7 +236,7 @@ final class DrillRun {
                 return Optional.empty();
             }
             requireRunning("The check has not succeeded");
-            ResourceRepair.pause(POLL_MILLIS);
+            session.pause(POLL_MILLIS);
         }
     }
 
@@ -262,7 +262,7 @@ final class DrillRun {
     private void await(String otherwise, Predicate<Snapshot> condition) throws Refusal {
         examined = null;
         while (!condition.test(requireRunning(otherwise))) {
-            ResourceRepair.pause(POLL_MILLIS);
+            session.pause(POLL_MILLIS);
         }
     }
 
@@ -272,7 +272,7 @@ final class DrillRun {
             throw new UncheckedIOException(new IOException("the caller has disconnected"));
         }
         Snapshot now = session.snapshot();
-        if (System.nanoTime() - end >= 0) {
+        if (session.nanoTime() - end >= 0) {
             throw new Refusal(ExitCode.TIMEOUT, otherwise + " within --timeout; see systole status.");
         }
         Optional<String> reason = service.whySuspended(now);

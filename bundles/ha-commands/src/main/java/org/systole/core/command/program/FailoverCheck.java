@@ -5,8 +5,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.command.ClusterAccess.Snapshot;
@@ -75,10 +73,10 @@ final class FailoverCheck {
 
     /** Waits for the requested checks of the services of these resources, or of all if the list is empty. */
     static Result await(Session session, List<ResourceId> resources, Duration patience) throws Refusal {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = session.nanoTime() + patience.toNanos();
         Result result = result(session.snapshot(), resources);
-        while (!result.outstanding().isEmpty() && System.nanoTime() - deadline < 0) {
-            pause();
+        while (!result.outstanding().isEmpty() && session.nanoTime() - deadline < 0) {
+            session.pause(POLL_MILLIS);
             result = result(session.snapshot(), resources);
         }
         return result;
@@ -107,15 +105,6 @@ final class FailoverCheck {
         SortedSet<NodeId> outstanding = checks.busy();
         findings.stream().filter(checks::isBeingConfirmed).forEach(finding -> outstanding.add(finding.node()));
         return new Result(findings, outstanding, checks.unsupported());
-    }
-
-    private static void pause() throws Refusal {
-        try {
-            new CountDownLatch(1).await(POLL_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Refusal(ExitCode.TIMEOUT, "The node is stopping.");
-        }
     }
 
     private static ExitCode print(Session session, Result result) {

@@ -3,8 +3,6 @@ package org.systole.core.command.program;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
@@ -38,20 +36,11 @@ final class FencingCoverage {
         if (session.words().has("dry-run")) {
             return ExitCode.OK;
         }
-        long until = System.nanoTime() + patience.toNanos();
-        while (System.nanoTime() < until && isOutstanding(session)) {
-            pause();
+        long until = session.nanoTime() + patience.toNanos();
+        while (session.nanoTime() < until && isOutstanding(session)) {
+            session.pause(LOOK_EVERY_MILLIS);
         }
         return print(session);
-    }
-
-    private static void pause() throws Refusal {
-        try {
-            new CountDownLatch(1).await(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Refusal(ExitCode.TIMEOUT, "The node is stopping.");
-        }
     }
 
     /** Whether a present node has not looked at a device it can drive since that was asked for. */

@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ClusterAccess.FencingRecord;
@@ -139,8 +137,8 @@ final class FencingOrders {
     }
 
     private FencingRecord await(NodeId node, long before, Duration patience, boolean endsWithJoin) throws Refusal {
-        long until = System.nanoTime() + patience.toNanos();
-        while (System.nanoTime() < until) {
+        long until = session.nanoTime() + patience.toNanos();
+        while (session.nanoTime() < until) {
             boolean joined = endsWithJoin && isMember(node);
             List<FencingRecord> ended = ended(node);
             if (ended.size() > before) {
@@ -154,7 +152,7 @@ final class FencingOrders {
                         node + " has joined the cluster before it could be switched off, which has ended the request."
                                 + " See: systole fence history " + node);
             }
-            pause();
+            session.pause(LOOK_EVERY_MILLIS);
         }
         String last = session.snapshot().fencing().stream()
                 .filter(f -> f.target().equals(node))
@@ -166,14 +164,5 @@ final class FencingOrders {
                 ExitCode.TIMEOUT,
                 "fencing of " + node + " was not confirmed within " + patience.toSeconds()
                         + " s. The cluster keeps retrying; " + last + (problems.isEmpty() ? "" : "\n" + problems));
-    }
-
-    private static void pause() throws Refusal {
-        try {
-            new CountDownLatch(1).await(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Refusal(ExitCode.TIMEOUT, "The node is stopping; the fencing may still complete.");
-        }
     }
 }

@@ -109,12 +109,12 @@ final class PlannedMove {
 
     private void waitUntilThere() throws Refusal, UsageError {
         Duration patience = session.patience(PATIENCE);
-        long end = System.nanoTime() + patience.toNanos();
+        long end = session.nanoTime() + patience.toNanos();
         List<String> members = List.copyOf(ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id)));
         while (!there()) {
             failedThere |= FailedActions.unrecovered(session.snapshot()).stream()
                     .anyMatch(failure -> failure.node().equals(node) && members.contains(failure.resource()));
-            if (System.nanoTime() - end >= 0) {
+            if (session.nanoTime() - end >= 0) {
                 cancelIfFailedThere();
                 throw new Refusal(
                         ExitCode.TIMEOUT,
@@ -122,7 +122,7 @@ final class PlannedMove {
                                 + "s. The move is still requested: systole why " + id
                                 + " shows what blocks it, and systole resource clear " + id + " cancels it.");
             }
-            ResourceRepair.pause();
+            session.pause(ResourceRepair.LOOK_EVERY_MILLIS);
         }
     }
 

@@ -6,7 +6,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.PluginJars;
 import org.systole.core.command.session.Refusal;
@@ -174,16 +173,15 @@ final class PluginChanges {
     }
 
     private ExitCode awaitResult(Duration timeout) throws Refusal {
-        long start = System.nanoTime();
-        while (System.nanoTime() - start < timeout.toNanos()
-                && !Thread.currentThread().isInterrupted()) {
+        long start = session.nanoTime();
+        while (session.nanoTime() - start < timeout.toNanos()) {
             Optional<PluginView.Rollout> ended = session.snapshot().plugins().rollouts().stream()
                     .filter(rollout -> rollout.id().equals(id) && !rollout.inProgress())
                     .findAny();
             if (ended.isPresent()) {
                 return report(ended.get());
             }
-            LockSupport.parkNanos(POLL.toNanos());
+            session.pause(POLL.toMillis());
         }
         String unknown = "this node has not seen the rollout end. It continues; check with systole plugin list";
         session.record("unknown: " + unknown);

@@ -59,8 +59,8 @@ record Pvfs2Apply(Session session) {
 
     /** The nodes report their versions every few seconds, and the next command must not see the old ones. */
     private void awaitReports(Pvfs2File file) throws Refusal {
-        long end = System.nanoTime() + REPORT_PATIENCE.toNanos();
-        while (System.nanoTime() - end < 0
+        long end = session.nanoTime() + REPORT_PATIENCE.toNanos();
+        while (session.nanoTime() - end < 0
                 && session.snapshot()
                         .status()
                         .health()
@@ -68,7 +68,7 @@ record Pvfs2Apply(Session session) {
                         .anyMatch(problem -> problem.subject().equals(file.path())
                                 && (problem.code() == ProblemCode.SHARED_FILE
                                         || problem.code() == ProblemCode.SHARED_FILE_CONFLICT))) {
-            ResourceRepair.pause();
+            session.pause(ResourceRepair.LOOK_EVERY_MILLIS);
         }
     }
 

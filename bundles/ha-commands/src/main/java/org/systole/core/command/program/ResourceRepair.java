@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -22,7 +20,7 @@ import org.systole.policy.Plan;
 
 /** Forgetting failures, and waiting until the cluster has nothing left to do. */
 final class ResourceRepair {
-    private static final long LOOK_EVERY_MILLIS = 100;
+    static final long LOOK_EVERY_MILLIS = 100;
 
     private ResourceRepair() {}
 
@@ -124,21 +122,5 @@ final class ResourceRepair {
                         && (o.operation() == Action.Operation.DELETE
                                 || o.operation() == Action.Operation.CANCEL
                                 || leftOut.contains(o.resource().value())));
-    }
-
-    /** Lets a moment pass before the next look at the snapshot. */
-    static void pause() throws Refusal {
-        pause(LOOK_EVERY_MILLIS);
-    }
-
-    static void pause(long millis) throws Refusal {
-        try {
-            if (new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("unexpected release of the latch");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Refusal(ExitCode.TIMEOUT, "the node is stopping");
-        }
     }
 }

@@ -29,7 +29,7 @@ final class ResourceRestart {
     private ResourceRestart(Session session, String id, Duration patience) {
         this.session = session;
         this.id = id;
-        this.end = System.nanoTime() + patience.toNanos();
+        this.end = session.nanoTime() + patience.toNanos();
     }
 
     static ExitCode restart(Session session) throws Refusal, UsageError {
@@ -157,14 +157,14 @@ final class ResourceRestart {
 
     private void await(String what, Condition condition) throws Refusal {
         while (!condition.holds()) {
-            if (System.nanoTime() - end >= 0) {
+            if (session.nanoTime() - end >= 0) {
                 throw new Refusal(
                         ExitCode.TIMEOUT,
                         id + " was not " + what
                                 + " within the timeout. Its original configuration was restored; systole why "
                                 + id + " shows the cause.");
             }
-            ResourceRepair.pause();
+            session.pause(ResourceRepair.LOOK_EVERY_MILLIS);
         }
     }
 }

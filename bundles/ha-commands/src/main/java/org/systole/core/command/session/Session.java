@@ -2,6 +2,7 @@ package org.systole.core.command.session;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -49,14 +50,19 @@ public final class Session {
      * @param forecast tells what a change would lead to
      * @param clock wall time, for labels
      */
-    public record Surroundings(ClusterAccess cluster, Audit audit, Forecast forecast, Clock clock) {
+    public record Surroundings(ClusterAccess cluster, Audit audit, Forecast forecast, Clock clock, CommandTimer timer) {
+        /** With the system's clocks. */
+        public Surroundings(ClusterAccess cluster, Audit audit, Forecast forecast, Clock clock) {
+            this(cluster, audit, forecast, clock, CommandTimer.SYSTEM);
+        }
+
         /** The same as far as this caller may see and change it. */
         private Surroundings seenBy(Caller caller) {
             if (caller.administrator() || cluster instanceof GuardedCluster) {
                 return this;
             }
             GuardedCluster guarded = new GuardedCluster(cluster, caller);
-            return new Surroundings(guarded, audit, new GuardedForecast(forecast, guarded), clock);
+            return new Surroundings(guarded, audit, new GuardedForecast(forecast, guarded), clock, timer);
         }
     }
 
@@ -161,6 +167,26 @@ public final class Session {
 
     public Clock clock() {
         return surroundings.clock();
+    }
+
+    /** Monotonic, like {@link System#nanoTime}. */
+    public long nanoTime() {
+        return surroundings.timer().nanoTime();
+    }
+
+    /** The wall clock of this machine, which can differ from {@link #clock}. */
+    public Instant machineTime() {
+        return surroundings.timer().machineTime();
+    }
+
+    /** Waits before the next poll of the snapshot. */
+    public void pause(long millis) throws Refusal {
+        try {
+            surroundings.timer().sleep(Duration.ofMillis(millis));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Refusal(ExitCode.TIMEOUT, "The node is stopping; what was requested may still complete.");
+        }
     }
 
     /** The cluster, as far as the caller may see and change it. */
