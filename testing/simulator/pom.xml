@@ -19,6 +19,11 @@
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-controller</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-cluster</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId></dependency>
+    <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

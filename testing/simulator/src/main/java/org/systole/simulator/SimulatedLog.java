@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -32,21 +33,35 @@ import org.systole.core.state.VoterSelection;
  * proposals whose outcome stays unknown and that turn up later under their old term, nodes that lag behind or skip
  * entries by a snapshot, elections only when views change.
  */
-final class SimulatedLog {
+public final class SimulatedLog {
+    /** The network between the replicas, and where a broken promise is reported. */
+    public interface Environment {
+        boolean connected(NodeId a, NodeId b);
+
+        /** Whether no other node hears it, although it hears them. */
+        boolean isMute(NodeId node);
+
+        void violation(String what);
+    }
+
+    /** Is told of each entry that the state machine has accepted. */
+    public interface Listener {
+        void accepted(ClusterState before, Entry entry, ClusterState after);
+    }
+
     /** A committed entry. */
-    private record Slot(Position position, Entry entry) {}
+    private record Slot(Position position, Entry entry, ClusterState state) {}
 
     /** Proposed, perhaps on a majority's disks, its leader lost: the next leader's log may have it. */
     private record Limbo(long term, byte[] entry) {}
 
     private final Agenda agenda;
-    private final World world;
+    private final Environment world;
     private final Planted rules;
     /** Whose votes count by the newest list, committed or not. */
     private Collection<NodeId> voters;
 
-    private final BrakeWatch brake;
-    private final MigrationWatch migrations;
+    private final List<Listener> listeners = new ArrayList<>();
     private final List<Slot> slots = new ArrayList<>();
     private final List<Limbo> limbo = new ArrayList<>();
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
@@ -58,12 +73,30 @@ final class SimulatedLog {
     private Optional<NodeId> leader = Optional.empty();
 
     SimulatedLog(Agenda agenda, World world, List<NodeId> founders, Planted rules, Coverage coverage) {
+        this(agenda, world, founders, rules);
+        BrakeWatch brake = new BrakeWatch(world);
+        listen((before, entry, after) -> brake.committed(entry, before));
+        listen(new MigrationWatch(coverage)::committed);
+    }
+
+    public SimulatedLog(Agenda agenda, Environment world, List<NodeId> founders) {
+        this(agenda, world, founders, new Planted(Set.of()));
+    }
+
+    private SimulatedLog(Agenda agenda, Environment world, List<NodeId> founders, Planted rules) {
         this.agenda = agenda;
         this.rules = rules;
         this.world = world;
-        this.brake = new BrakeWatch(world);
-        this.migrations = new MigrationWatch(coverage);
         this.voters = founders;
+    }
+
+    public void listen(Listener listener) {
+        listeners.add(listener);
+    }
+
+    /** The leader has overwritten what was proposed and not committed. */
+    public void dropUncommitted() {
+        limbo.clear();
     }
 
     /**
@@ -80,7 +113,7 @@ final class SimulatedLog {
     }
 
     /** One node's part of the log; gone when its process ends. */
-    final class Replica {
+    public final class Replica {
         final NodeId node;
         private final BiConsumer<Position, ClusterState> onState;
         private final java.util.function.Consumer<Leadership> onLeadership;
@@ -89,6 +122,9 @@ final class SimulatedLog {
         private Leadership leadership = Leadership.NONE;
         boolean open = true;
         boolean diverged;
+
+        /** Only a replica that began from a snapshot can compute another state than the leader. */
+        private boolean restored;
 
         Replica(
                 NodeId node,
@@ -99,7 +135,12 @@ final class SimulatedLog {
             this.onLeadership = onLeadership;
         }
 
-        Leadership leadership() {
+        /** Whether it has applied every committed entry. */
+        public boolean isCurrent() {
+            return applied >= slots.size();
+        }
+
+        public Leadership leadership() {
             return leadership;
         }
 
@@ -117,19 +158,20 @@ final class SimulatedLog {
             if (slots.size() - applied > 8 && agenda.chance(0.5)) {
                 state = StateCodec.decode(StateCodec.encode(committed));
                 applied = slots.size();
+                restored = true;
             } else {
                 Slot slot = slots.get(applied++);
-                state = rules.apply(state, slot.position, slot.entry).state();
+                state = restored ? rules.apply(state, slot.position, slot.entry).state() : slot.state;
             }
             onState.accept(slots.get(applied - 1).position, state);
         }
     }
 
-    ClusterState committed() {
+    public ClusterState committed() {
         return committed;
     }
 
-    int size() {
+    public int size() {
         return slots.size();
     }
 
@@ -139,17 +181,17 @@ final class SimulatedLog {
     }
 
     /** The kinds of the newest entries. */
-    List<String> newest() {
+    public List<String> newest() {
         return slots.subList(Math.max(0, slots.size() - 12), slots.size()).stream()
                 .map(s -> s.entry.getClass().getSimpleName())
                 .toList();
     }
 
-    Optional<NodeId> leader() {
+    public Optional<NodeId> leader() {
         return leader;
     }
 
-    Replica open(
+    public Replica open(
             NodeId node,
             BiConsumer<Position, ClusterState> onState,
             java.util.function.Consumer<Leadership> onLeadership) {
@@ -159,11 +201,16 @@ final class SimulatedLog {
     }
 
     void close(NodeId node) {
+        closeUnnoticed(node);
+        connectivityChanged();
+    }
+
+    /** No election follows until {@link #connectivityChanged}. */
+    public void closeUnnoticed(NodeId node) {
         Replica replica = replicas.remove(node);
         if (replica != null) {
             replica.open = false;
         }
-        connectivityChanged();
     }
 
     private List<NodeId> reachableFrom(NodeId from) {
@@ -182,7 +229,7 @@ final class SimulatedLog {
     }
 
     /** Something happened to the network or the nodes: after a while, those concerned notice. */
-    void connectivityChanged() {
+    public void connectivityChanged() {
         agenda.within(5, 80, this::elect);
     }
 
@@ -220,9 +267,7 @@ final class SimulatedLog {
             long delay = inTouch ? 10 : 1500;
             agenda.within(1, delay, () -> {
                 boolean stillOut = leader.isEmpty() || !world.connected(leader.get(), replica.node);
-                if (inTouch
-                        ? now.term() == term
-                        : stillOut && !world.machine(replica.node).isMute()) {
+                if (inTouch ? now.term() == term : stillOut && !world.isMute(replica.node)) {
                     replica.learn(now);
                 }
             });
@@ -232,11 +277,11 @@ final class SimulatedLog {
     private Applied append(long entryTerm, byte[] entry) {
         Position position = new Position(entryTerm, slots.size() + 1L);
         Entry decoded = EntryCodec.decode(entry);
-        slots.add(new Slot(position, decoded));
         if (decoded instanceof Entry.Voters list) {
             voters = list.voters();
         }
         Applied applied = rules.apply(committed, position, decoded);
+        slots.add(new Slot(position, decoded, applied.state()));
         boolean stale =
                 Planted.termOf(decoded).filter(t -> t != position.term()).isPresent();
         if (stale && applied.verdict().accepted()) {
@@ -244,8 +289,7 @@ final class SimulatedLog {
                     + new String(entry, java.nio.charset.StandardCharsets.UTF_8));
         }
         if (applied.verdict().accepted()) {
-            brake.committed(decoded, committed);
-            migrations.committed(committed, decoded, applied.state());
+            listeners.forEach(listener -> listener.accepted(committed, decoded, applied.state()));
         }
         noteUnknown(applied.state());
         committed = applied.state();
@@ -258,7 +302,7 @@ final class SimulatedLog {
     }
 
     /** One of two nodes makes itself the only voter. Only a voter is certain to have every committed entry. */
-    void takeOver(Entry.Voters entry) {
+    public void takeOver(Entry.Voters entry) {
         if (!voters.containsAll(entry.voters())) {
             world.violation("S18 " + entry.voters() + " took over although the voters were " + voters);
         }
@@ -312,7 +356,7 @@ final class SimulatedLog {
     }
 
     /** Nodes that missed deliveries catch up a little at every call. */
-    void trickle() {
+    public void trickle() {
         replicas.values().forEach(r -> {
             if (leader.isPresent() && world.connected(leader.get(), r.node) && leads(leader.get())) {
                 r.catchUp();
@@ -321,7 +365,7 @@ final class SimulatedLog {
     }
 
     /** A node that believes it leads proposes; {@code then} hears what came of it, if anything is ever heard. */
-    void propose(NodeId proposer, byte[] entry, java.util.function.Consumer<Submission> then) {
+    public void propose(NodeId proposer, byte[] entry, java.util.function.Consumer<Submission> then) {
         Replica replica = replicas.get(proposer);
         if (replica == null || !replica.leadership.self()) {
             then.accept(new Submission(How.REFUSED, proposer + " does not lead"));

@@ -19,7 +19,7 @@ import org.systole.core.state.IntentId;
  * switches act on it; the cluster under test sees it only through them. Violations are found here, at the moment they
  * happen.
  */
-final class World {
+final class World implements SimulatedLog.Environment {
     /** One machine. */
     static final class Machine {
         final NodeId node;
@@ -105,7 +105,8 @@ final class World {
         return machines;
     }
 
-    void violation(String what) {
+    @Override
+    public void violation(String what) {
         violations.add("at " + agenda.now() + " ms: " + what);
     }
 
@@ -230,7 +231,13 @@ final class World {
         }
     }
 
-    boolean connected(NodeId a, NodeId b) {
+    @Override
+    public boolean isMute(NodeId node) {
+        return machine(node).isMute();
+    }
+
+    @Override
+    public boolean connected(NodeId a, NodeId b) {
         return machine(a).power && machine(b).power && machine(a).group == machine(b).group;
     }
 }

@@ -1,0 +1,30 @@
+package org.systole.simulator.check;
+
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.SimulatedAgent;
+
+/** Names what was special about an episode, so that failures with different causes get different kinds. */
+final class Circumstances {
+    private Circumstances() {}
+
+    /** A slash and a name, or nothing. */
+    static String of(Facts facts) {
+        boolean attributesChanged = facts.episode()
+                .seen(
+                        Observation.Kind.STARTED,
+                        Observation.Kind.STOPPED,
+                        Observation.Kind.DIED,
+                        Observation.Kind.PROMOTED,
+                        Observation.Kind.DEMOTED)
+                .anyMatch(seen -> facts.episode().configurations.stream()
+                        .flatMap(configured -> configured.resource(seen.resource()).stream())
+                        .anyMatch(resource -> !resource.agent().equals(SimulatedAgent.SERVICE)));
+        if (facts.members().isEmpty()) {
+            return "/quorum";
+        }
+        if (attributesChanged) {
+            return "/attribute";
+        }
+        return facts.episode().configurations.stream().anyMatch(Configured::countsCapacity) ? "/capacity" : "";
+    }
+}

@@ -1,0 +1,86 @@
+package org.systole.simulator.check;
+
+import java.util.List;
+import java.util.Optional;
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.story.Step;
+
+/** A healthy service is left alone: nothing stops without a reason, and nothing stops only to come back. */
+public final class DisturbanceCheck implements Check {
+    /** The steps that give the cluster no reason to act, as long as nothing has failed. */
+    private static final String HARMLESS =
+            "wait|slow|set-clock|.* --dry-run|systole (status|why|diagnose|wait|simulate|verify"
+                    + "|resource (refresh|cleanup)|fencing|failover check|fence (forget|release)|user|acknowledge|unacknowledge)"
+                    + "|crm_resource .*--(refresh|cleanup)|crm_mon";
+
+    private final Facts facts;
+    private boolean hadFailures;
+
+    public DisturbanceCheck(Facts facts) {
+        this.facts = facts;
+    }
+
+    @Override
+    public void settled() {
+        Episode episode = facts.episode();
+        List<Step> reasons = episode.steps.stream()
+                .filter(step -> !step.startsWith(HARMLESS)
+                        || (hadFailures && step.text().matches(".*(refresh|cleanup).*")))
+                .toList();
+        if (episode.beganCalm && reasons.isEmpty()) {
+            episode.seen(Observation.Kind.STOPPED, Observation.Kind.DEMOTED, Observation.Kind.MIGRATED)
+                    .findFirst()
+                    .ifPresent(seen -> facts.cluster.report(kind("disturbed"), seen + " without a reason"));
+        } else if (episode.beganCalm
+                && reasons.size() == 1
+                && !episode.hasNodeFault()
+                && !reasons.get(0).startsWith("systole (drill|apply|config|batch)|cibadmin")) {
+            episode.seen(Observation.Kind.STOPPED)
+                    .filter(stop -> isNeedless(stop, reasons.get(0)))
+                    .findFirst()
+                    .ifPresent(stop -> facts.cluster.report(
+                            kind("needless-restart"),
+                            stop.resource() + " was stopped on " + stop.node()
+                                    + " and runs there again, without a reason"));
+        }
+        hadFailures = !facts.failures.isEmpty();
+    }
+
+    private String kind(String kind) {
+        return kind + Circumstances.of(facts);
+    }
+
+    private boolean isNeedless(Observation stop, Step reason) {
+        Episode episode = facts.episode();
+        boolean ranBefore = episode.observations.stream()
+                .takeWhile(seen -> !seen.equals(stop))
+                .noneMatch(seen -> seen.kind() == Observation.Kind.STARTED
+                        && seen.resource().equals(stop.resource())
+                        && seen.node().equals(stop.node()));
+        return ranBefore
+                && facts.cluster.machine(stop.node()).runs(stop.resource())
+                && episode.inEveryVersion(stop.resource(), (configured, resource) -> Optional.of("")
+                                .filter(any -> !hasReason(configured, resource, reason)))
+                        .isPresent();
+    }
+
+    /** Whether the step names it, or something that it needs has stopped, started or changed its role. */
+    private boolean hasReason(Configured configured, Resource resource, Step reason) {
+        if (resource.top().descendants().anyMatch(part -> reason.words().contains(part.id()))) {
+            return true;
+        }
+        return configured
+                .needsOf(resource)
+                .filter(need -> need.kind() != Dependency.Kind.PREFERENCE)
+                .flatMap(need -> need.primary().primitives().stream())
+                .anyMatch(primary -> facts.episode()
+                        .seen(
+                                Observation.Kind.STOPPED,
+                                Observation.Kind.STARTED,
+                                Observation.Kind.DIED,
+                                Observation.Kind.FAILED,
+                                Observation.Kind.PROMOTED,
+                                Observation.Kind.DEMOTED)
+                        .anyMatch(seen -> seen.resource().equals(primary.id())));
+    }
+}

@@ -1,0 +1,197 @@
+package org.systole.simulator.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.core.state.Life;
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.SimulatedCluster;
+import org.systole.simulator.story.Step;
+
+/** What all checks of a run know: the machines, the configuration, and the current episode. */
+public final class Facts {
+    public final SimulatedCluster cluster;
+    final FailureHistory failures;
+    private Episode episode;
+
+    public Facts(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.failures = new FailureHistory(cluster);
+        this.episode = new Episode(new Configured(cluster.log.committed().configuration()), false);
+        cluster.observe(seen -> episode.observations.add(seen));
+        cluster.log.listen((before, entry, after) -> {
+            if (!before.configuration().equals(after.configuration())) {
+                episode.configurations.add(new Configured(after.configuration()));
+            }
+        });
+    }
+
+    public Episode episode() {
+        return episode;
+    }
+
+    public void beginEpisode() {
+        episode = new Episode(configured(), isCalm());
+    }
+
+    public void begin(Step step) {
+        episode.steps.add(step);
+        if (step.startsWith("systole resource fail \\S+ \\S+")) {
+            failures.marked(new Observation(
+                    cluster.agenda.now(),
+                    Observation.Kind.FAILED,
+                    new NodeId(step.words().get(4)),
+                    step.words().get(3),
+                    "monitor"));
+        }
+    }
+
+    public Configured configured() {
+        return episode.configurations.get(episode.configurations.size() - 1);
+    }
+
+    // ---- nodes
+
+    /** Whether the node claims to be a working member. The claim only makes the checks stricter. */
+    public boolean isMember(NodeId node) {
+        return cluster.process(node)
+                .filter(process -> !process.isPaused()
+                        && process.controller().quorate()
+                        && cluster.log.committed().node(node).isLiving(process.incarnation()))
+                .isPresent();
+    }
+
+    public List<NodeId> members() {
+        return cluster.nodes().stream().filter(this::isMember).toList();
+    }
+
+    /** The nodes that the cluster has lost, and not yet fenced. */
+    public List<NodeId> unclean() {
+        return cluster.nodes().stream()
+                .filter(node -> cluster.log.committed().node(node).life() == Life.UNCLEAN)
+                .toList();
+    }
+
+    /** Whether there is quorum, and every node is a member or is known to be down. */
+    public boolean isMembershipSettled() {
+        return !members().isEmpty()
+                && cluster.nodes().stream()
+                        .allMatch(node -> isMember(node)
+                                ? !cluster.log.committed().node(node).draining()
+                                : cluster.log.committed().node(node).life() == Life.DOWN
+                                        && cluster.machine(node).services.isEmpty());
+    }
+
+    /** A transient value overrides a permanent one. */
+    public SortedMap<String, String> attributes(NodeId node) {
+        SortedMap<String, String> all = configured().attributes(node);
+        all.putAll(cluster.log.committed().node(node).attributes());
+        all.put("#uname", node.value());
+        return all;
+    }
+
+    boolean isSet(NodeId node, String attribute) {
+        return Resource.isTrue(attributes(node).getOrDefault(attribute, ""))
+                || Resource.isTrue(configured().attributes(node).getOrDefault(attribute, ""));
+    }
+
+    // ---- services
+
+    /** The machines on which the primitive runs with access to its storage. */
+    public List<NodeId> places(String primitive, boolean promoted) {
+        return cluster.machines().stream()
+                .filter(machine ->
+                        machine.storage && (promoted ? machine.isPromoted(primitive) : machine.runs(primitive)))
+                .map(machine -> machine.node)
+                .toList();
+    }
+
+    /** The machines on which all primitives of the resource run. */
+    public List<NodeId> places(Resource resource, boolean promoted) {
+        List<NodeId> nodes = new ArrayList<>(cluster.setup.machines());
+        resource.primitives().forEach(primitive -> nodes.retainAll(places(primitive.id(), promoted)));
+        return nodes;
+    }
+
+    /** The machines on which any primitive of the resource runs. */
+    public List<NodeId> partialPlaces(Resource resource, boolean promoted) {
+        return resource.primitives().stream()
+                .flatMap(primitive -> places(primitive.id(), promoted).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Whether the cluster may be unable, or forbidden, to act on the resource or on one that is related to it. */
+    boolean isHeld(Resource resource) {
+        return configured().is("maintenance-mode")
+                || configured().related(resource).stream().anyMatch(this::isItselfHeld);
+    }
+
+    private boolean isItselfHeld(Resource primitive) {
+        boolean stopBlocks =
+                !configured().hasFencing() || !primitive.onFail("stop").isEmpty();
+        return primitive.mayBeUnmanaged()
+                || failures.answeredWith(primitive, "block").findAny().isPresent()
+                || (stopBlocks
+                        && failures.of(primitive)
+                                .anyMatch(failure -> failure.detail().equals("stop")))
+                || failures.of(primitive).anyMatch(failure -> isSet(failure.node(), "maintenance"))
+                || places(primitive.id(), false).stream()
+                        .anyMatch(node -> !isMember(node) || isSet(node, "maintenance"))
+                || cluster.machines().stream().anyMatch(machine -> machine.faults.canFail(primitive.id(), "probe"));
+    }
+
+    /** Whether a ticket is granted and valid. Empty around the end of its lease. */
+    Optional<Boolean> isGranted(String ticket) {
+        Element state = ticket(ticket);
+        long left = state.attribute("expires")
+                .map(end -> Long.parseLong(end) - cluster.wallMillis() / 1000)
+                .orElse(Long.MAX_VALUE);
+        if (!Resource.isTrue(state.attribute("granted", "")) || left < -5) {
+            return Optional.of(false);
+        }
+        return left > 5 && !isInStandby(ticket) ? Optional.of(true) : Optional.empty();
+    }
+
+    boolean isInStandby(String ticket) {
+        return Resource.isTrue(ticket(ticket).attribute("standby", ""));
+    }
+
+    private Element ticket(String id) {
+        return cluster.log.committed().tickets().children().stream()
+                .filter(state -> state.id().equals(id))
+                .findFirst()
+                .orElse(Element.of("ticket_state"));
+    }
+
+    private boolean isCalm() {
+        boolean failuresCanEnd = !failures.isEmpty()
+                && configured().primitives().stream()
+                        .anyMatch(primitive ->
+                                !primitive.metaValues("failure-timeout").isEmpty()
+                                        || (failures.of(primitive).findAny().isPresent() && !isComplete(primitive)));
+        boolean hasDeadline =
+                configured().xml().anyMatch(element -> element.name().equals("date_expression"))
+                        || cluster.log
+                                .committed()
+                                .tickets()
+                                .anyMatch(state -> state.attribute("expires").isPresent()
+                                        && Resource.isTrue(state.attribute("granted", "")));
+        return isMembershipSettled()
+                && !failuresCanEnd
+                && !hasDeadline
+                && cluster.nodes().stream()
+                        .allMatch(node -> cluster.devices.canFence(node)
+                                && (isMember(node) || cluster.process(node).isEmpty()))
+                && cluster.machines().stream()
+                        .noneMatch(machine -> machine.faults.canFail()
+                                || machine.services.values().stream().anyMatch(service -> service.hidden));
+    }
+
+    private boolean isComplete(Resource primitive) {
+        return !primitive.isCloned() && !places(primitive.id(), false).isEmpty() && !isItselfHeld(primitive);
+    }
+}

@@ -1,0 +1,57 @@
+package org.systole.simulator.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.systole.core.state.Entry;
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.SimulatedCluster;
+
+/** The failures of agents that the cluster may still remember, collected from the machines. */
+final class FailureHistory {
+    /** A younger failure may reach the Raft log only after a cleanup. */
+    private static final long REPORTED_MILLIS = 5000;
+
+    private final List<Observation> failures = new ArrayList<>();
+
+    FailureHistory(SimulatedCluster cluster) {
+        cluster.observe(seen -> {
+            if (seen.kind() == Observation.Kind.FAILED) {
+                failures.add(seen);
+            }
+        });
+        cluster.log.listen((before, entry, after) -> {
+            if (entry instanceof Entry.CleanUp cleanUp && !cleanUp.retry()) {
+                failures.removeIf(
+                        failure -> failure.resource().equals(cleanUp.resource().value())
+                                && cleanUp.node().orElse(failure.node()).equals(failure.node())
+                                && cluster.agenda.now() - failure.at() > REPORTED_MILLIS);
+            }
+        });
+    }
+
+    /** An operator has marked the resource as failed. */
+    void marked(Observation failure) {
+        failures.add(failure);
+    }
+
+    boolean isEmpty() {
+        return failures.isEmpty();
+    }
+
+    Stream<Observation> all() {
+        return failures.stream();
+    }
+
+    Stream<Observation> of(Resource primitive) {
+        return all().filter(failure -> failure.resource().equals(primitive.id()));
+    }
+
+    /** Whether the primitive has had a failure for which one of these responses is configured. */
+    Stream<Observation> answeredWith(Resource primitive, String responses) {
+        return of(primitive)
+                .filter(failure ->
+                        primitive.onFail(failure.detail().equals("probe") ? "monitor" : failure.detail()).stream()
+                                .anyMatch(response -> response.matches(responses)));
+    }
+}

@@ -1,0 +1,131 @@
+package org.systole.simulator.check;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.systole.api.model.NodeId;
+import org.systole.simulator.cluster.Shell;
+import org.systole.simulator.cluster.Violation;
+import org.systole.simulator.story.Step;
+import org.yaml.snakeyaml.Yaml;
+
+/** The loss of a node has the result that {@code systole status} and {@code systole simulate} have predicted. */
+public final class ForecastCheck implements Check {
+    private static final Pattern SIMULATED_START =
+            Pattern.compile("(?m)^  \\* (?:Start|Move|Recover) +([\\w-]+?)(?::\\d+)? +\\(.*?(node\\d+) \\) *$");
+
+    private final Facts facts;
+    private Optional<Prediction> prediction = Optional.empty();
+
+    /**
+     * @param destinations where each service of the node would go
+     * @param running the services that ran before, on this node or another
+     */
+    private record Prediction(
+            NodeId node,
+            boolean healthy,
+            boolean survived,
+            Map<?, ?> destinations,
+            List<Resource> running,
+            String simulation) {}
+
+    public ForecastCheck(Facts facts) {
+        this.facts = facts;
+    }
+
+    @Override
+    public void beforeStep(Step step) {
+        boolean first = facts.episode().beganCalm && facts.episode().steps.isEmpty();
+        prediction = first
+                        && step.text().matches("power-cut \\S+")
+                        && facts.isMember(new NodeId(step.words().get(1)))
+                ? predict(new NodeId(step.words().get(1)))
+                : Optional.empty();
+    }
+
+    private Optional<Prediction> predict(NodeId node) {
+        Shell shell = new Shell(facts.cluster);
+        Shell.Result status = shell.run(node, "root", List.of("systole", "status", "--json"), "");
+        String simulation = shell.run(node, "root", List.of("systole", "simulate", "--node-fail", node.value()), "")
+                .output();
+        Map<?, ?> data = (Map<?, ?>) new Yaml().<Map<?, ?>>load(status.output()).get("data");
+        List<Resource> running = facts.configured().tops().stream()
+                .filter(top ->
+                        !facts.places(top, top.isPromotable()).isEmpty() && (top.isPromotable() || !top.isCloned()))
+                .toList();
+        return ((List<?>) data.get("failover"))
+                .stream()
+                        .map(loss -> (Map<?, ?>) loss)
+                        .filter(loss -> loss.get("node").equals(node.value()))
+                        .findFirst()
+                        .map(loss -> new Prediction(
+                                node,
+                                status.succeeded() && ((List<?>) data.get("problems")).isEmpty(),
+                                loss.get("survived").equals(true),
+                                (Map<?, ?>) loss.get("destinations"),
+                                running,
+                                simulation));
+    }
+
+    @Override
+    public Optional<Violation> unmet() {
+        return prediction
+                .filter(said -> said.survived()
+                        || (said.healthy() && facts.cluster.nodes().size() > 1))
+                .flatMap(said -> facts.members().isEmpty()
+                                || !facts.unclean().isEmpty()
+                                        && facts.cluster
+                                                .log
+                                                .committed()
+                                                .roll()
+                                                .workers()
+                                                .isEmpty()
+                        ? Optional.of(new Violation(
+                                "not-survived",
+                                "the status promised to survive the loss of " + said.node() + ", but it is not fenced"))
+                        : Optional.empty());
+    }
+
+    @Override
+    public void settled() {
+        prediction.ifPresent(said -> {
+            if (said.survived() || (said.healthy() && facts.cluster.nodes().size() > 1)) {
+                compareStatus(said);
+            }
+            SIMULATED_START
+                    .matcher(said.simulation())
+                    .results()
+                    .filter(start -> facts.configured()
+                            .resource(start.group(1))
+                            .filter(resource -> !resource.isDevice())
+                            .isPresent())
+                    .filter(start -> !facts.places(start.group(1), false).contains(new NodeId(start.group(2))))
+                    .findFirst()
+                    .ifPresent(start ->
+                            report("preview/simulate", "'" + start.group().strip() + "' did not happen"));
+        });
+        prediction = Optional.empty();
+    }
+
+    private void compareStatus(Prediction said) {
+        for (Resource service : said.running()) {
+            List<String> places = facts.places(service, service.isPromotable()).stream()
+                    .map(NodeId::value)
+                    .toList();
+            Object predicted = said.destinations().get(service.id());
+            if (places.isEmpty()) {
+                report(
+                        "preview/survived",
+                        "the status promised to survive the loss of " + said.node() + ", but " + service.id()
+                                + " is down");
+            } else if (predicted != null && !predicted.equals(places)) {
+                report("preview/next-if-lost", service.id() + " runs on " + places + ", and not on " + predicted);
+            }
+        }
+    }
+
+    private void report(String kind, String text) {
+        facts.cluster.report(kind + Circumstances.of(facts), text);
+    }
+}

@@ -1,0 +1,151 @@
+package org.systole.simulator.check;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import org.systole.api.model.NodeId;
+import org.systole.simulator.cluster.Machine;
+import org.systole.simulator.cluster.Observation;
+
+/** Mandatory orders and capacities hold at the moment at which an agent is called. */
+public final class OrderCheck implements Check {
+    private final Facts facts;
+
+    /** The primitives that have ended or failed without the cluster's decision, which it may not know yet. */
+    private final Set<String> disturbed = new TreeSet<>();
+
+    public OrderCheck(Facts facts) {
+        this.facts = facts;
+    }
+
+    @Override
+    public void observed(Observation seen) {
+        if (seen.kind() == Observation.Kind.DIED || seen.kind() == Observation.Kind.FAILED) {
+            disturbed.add(seen.resource());
+        }
+        // Without quorum, a node acts only on its own resources.
+        if (seen.kind() != Observation.Kind.CALLED || !facts.isMember(seen.node())) {
+            return;
+        }
+        Machine machine = facts.cluster.machine(seen.node());
+        boolean promotion = seen.detail().equals("promote") || seen.detail().equals("demote");
+        boolean active = promotion ? machine.isPromoted(seen.resource()) : machine.runs(seen.resource());
+        if (!active && seen.detail().matches("start|promote")) {
+            report(
+                    "order/start",
+                    seen,
+                    (configured, resource) -> missingPrerequisite(configured, resource, seen.node(), promotion));
+        } else if (active && seen.detail().matches("stop|demote")) {
+            report(
+                    "order/stop",
+                    seen,
+                    (configured, resource) -> activeDependent(configured, resource, seen.node(), promotion));
+        }
+        if (!active && seen.detail().equals("start")) {
+            report("capacity/start", seen, (configured, resource) -> overload(configured, resource, machine));
+        }
+    }
+
+    private void report(String kind, Observation call, BiFunction<Configured, Resource, Optional<String>> finding) {
+        facts.episode()
+                .inEveryVersion(call.resource(), finding)
+                .ifPresent(text -> facts.cluster.report(
+                        kind, call.detail() + " of " + call.resource() + " on " + call.node() + " " + text));
+    }
+
+    @Override
+    public void settled() {
+        if (facts.isMembershipSettled()) {
+            disturbed.removeIf(
+                    id -> facts.configured().resource(id).filter(facts::isHeld).isEmpty()
+                            && facts.configured().resource(id).stream()
+                                    .flatMap(primitive -> facts.failures.answeredWith(primitive, "ignore"))
+                                    .findAny()
+                                    .isEmpty());
+        }
+    }
+
+    private boolean isDoubtful(Resource resource) {
+        return resource.primitives().stream()
+                .anyMatch(primitive -> disturbed.contains(primitive.id())
+                        || primitive.mayBeUnmanaged()
+                        || facts.places(primitive.id(), false).stream()
+                                .anyMatch(node -> !facts.isMember(node) || facts.isSet(node, "maintenance")));
+    }
+
+    private static boolean isLocal(Configured configured, Dependency order) {
+        return order.isInterleaved()
+                || configured
+                        .dependencies()
+                        .contains(new Dependency(
+                                Dependency.Kind.TOGETHER,
+                                order.dependent(),
+                                order.dependentPromoted(),
+                                order.primary(),
+                                order.primaryPromoted()));
+    }
+
+    private Optional<String> missingPrerequisite(
+            Configured configured, Resource resource, NodeId node, boolean promotion) {
+        return configured
+                .needsOf(resource)
+                .filter(order ->
+                        order.isOrder() && order.dependentPromoted() == promotion && !isDoubtful(order.primary()))
+                // A start order concerns only the beginning of a group.
+                .filter(order -> order.kind() == Dependency.Kind.ORDER
+                        || order.dependent().primitives().get(0).id().equals(resource.id()))
+                .filter(order -> order.kind() == Dependency.Kind.ORDER || !hasChanged(order.primary()))
+                .filter(order -> {
+                    List<NodeId> places = facts.places(order.primary(), order.primaryPromoted());
+                    return isLocal(configured, order) ? !places.contains(node) : places.isEmpty();
+                })
+                .findFirst()
+                .map(order -> "breaks the order '" + order + "'");
+    }
+
+    /** Whether it has stopped in this episode, perhaps after the dependent's start was decided. */
+    private boolean hasChanged(Resource primary) {
+        return facts.episode()
+                .seen(Observation.Kind.STOPPED, Observation.Kind.DEMOTED)
+                .anyMatch(seen -> primary.primitives().stream()
+                        .anyMatch(primitive -> primitive.id().equals(seen.resource())));
+    }
+
+    private Optional<String> activeDependent(Configured configured, Resource resource, NodeId node, boolean demotion) {
+        return configured
+                .dependentsOf(resource)
+                .filter(order -> order.kind() == Dependency.Kind.ORDER
+                        && order.primaryPromoted() == demotion
+                        && !isDoubtful(order.dependent()))
+                .filter(order -> {
+                    List<NodeId> places = facts.partialPlaces(order.dependent(), order.dependentPromoted());
+                    if (isLocal(configured, order) && order.primary().isCloned()) {
+                        return places.contains(node);
+                    }
+                    return !places.isEmpty()
+                            && !order.isInterleaved()
+                            && facts.places(resource.id(), demotion).size() == 1
+                            && !(order.primary().isCloned() && isDoubtful(order.primary()));
+                })
+                .findFirst()
+                .map(order -> "breaks the order '" + order + "'");
+    }
+
+    private Optional<String> overload(Configured configured, Resource resource, Machine machine) {
+        List<Resource> running = configured.primitives().stream()
+                .filter(primitive -> machine.runs(primitive.id()))
+                .toList();
+        int needed = resource.utilization()
+                + running.stream()
+                        .filter(other -> !isDoubtful(other))
+                        .mapToInt(Resource::utilization)
+                        .sum();
+        return Optional.of("needs " + needed + " of " + configured.capacity(machine.node) + " CPUs, beside "
+                        + machine.services.keySet())
+                .filter(any -> configured.countsCapacity()
+                        && resource.utilization() > 0
+                        && needed > configured.capacity(machine.node));
+    }
+}

@@ -1,0 +1,92 @@
+package org.systole.simulator.check;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.Shell;
+import org.systole.simulator.cluster.Violation;
+import org.systole.simulator.story.Step;
+
+/** Exit code 0 of a command on resources or nodes means that it was done. */
+public final class OutcomeCheck implements Check {
+    private final Facts facts;
+
+    public OutcomeCheck(Facts facts) {
+        this.facts = facts;
+    }
+
+    @Override
+    public void afterCommand(Step step, Shell.Result result) {
+        if (result.succeeded()
+                && facts.episode().steps.size() == 1
+                && !step.words().contains("--dry-run")
+                && !isDoneAtOnce(step)) {
+            facts.cluster.report("not-done", "'" + step.text() + "' has exited with 0 without its effect");
+        }
+    }
+
+    private boolean isDoneAtOnce(Step step) {
+        List<String> words = step.words();
+        if (step.startsWith("systole (standby|online) \\S+")) {
+            return facts.isSet(new NodeId(words.get(2)), "standby")
+                    == words.get(1).equals("standby");
+        }
+        if (step.startsWith("systole resource (disable|enable) \\S+")) {
+            return primitives(words.get(3))
+                    .allMatch(primitive -> primitive.meta("target-role", "").equals("Stopped")
+                            == words.get(2).equals("disable"));
+        }
+        if (step.startsWith("systole resource (create|delete) \\S+")) {
+            return facts.configured().resource(words.get(3)).isPresent()
+                    == words.get(2).equals("create");
+        }
+        if (step.startsWith("systole ticket revoke \\S+")) {
+            return facts.isGranted(words.get(3)).equals(Optional.of(false));
+        }
+        if (step.startsWith("systole move \\S+ \\S+") && facts.episode().beganCalm) {
+            return primitives(words.get(2)).findFirst().filter(first -> !first.isCloned()).stream()
+                    .allMatch(first -> facts.places(first.id(), false).contains(new NodeId(words.get(3))));
+        }
+        if (step.startsWith("systole resource restart \\S+") && facts.episode().beganCalm) {
+            return hasSeen(Observation.Kind.STOPPED, words.get(3)) && hasSeen(Observation.Kind.STARTED, words.get(3));
+        }
+        return true;
+    }
+
+    @Override
+    public Optional<Violation> unmet() {
+        return facts.episode()
+                .onlyCause()
+                .filter(step ->
+                        facts.episode().succeeded(step) && !step.words().contains("--dry-run") && !isDoneInTheEnd(step))
+                .map(step -> new Violation("not-done", "'" + step.text() + "' has exited with 0, and has no effect"));
+    }
+
+    private boolean isDoneInTheEnd(Step step) {
+        List<String> words = step.words();
+        if (step.startsWith("systole resource fail \\S+ \\S+")) {
+            return primitives(words.get(3))
+                            .anyMatch(primitive -> facts.isHeld(primitive)
+                                    || !primitive.onFail("monitor").stream().allMatch("restart"::equals))
+                    || hasSeen(Observation.Kind.STOPPED, words.get(3));
+        }
+        if (step.startsWith("systole drain node\\d+")) {
+            return facts.episode()
+                            .seen(Observation.Kind.PROCESS_ENDED)
+                            .anyMatch(ended -> ended.node().value().equals(words.get(2)))
+                    || facts.configured().primitives().stream().anyMatch(facts::isHeld);
+        }
+        return true;
+    }
+
+    private Stream<Resource> primitives(String id) {
+        return facts.configured().resource(id).stream().flatMap(resource -> resource.primitives().stream());
+    }
+
+    private boolean hasSeen(Observation.Kind kind, String id) {
+        return facts.episode().seen(kind).anyMatch(seen -> primitives(id)
+                .anyMatch(primitive -> primitive.id().equals(seen.resource())));
+    }
+}

@@ -1,0 +1,168 @@
+package org.systole.simulator.check;
+
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.systole.api.model.NodeId;
+import org.systole.core.command.ExitCode;
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.Shell;
+import org.systole.simulator.story.Step;
+
+/** A dry run changes nothing and predicts what the command then does, and {@code --safe} stops nothing else. */
+public final class PreviewCheck implements Check {
+    private static final Pattern PLANNED =
+            Pattern.compile("(?m)^  (start|stop|promote|demote|migrate_to) ([\\w-]+?)(?::\\d+)? on (\\w+)");
+    private static final Pattern PLACE = Pattern.compile("(?m)^([\\w-]+?)(?::\\d+)?: .* -> (node\\d+)$");
+
+    /** The dry runs that state that they show no plan. */
+    private static final Pattern WITHOUT_PLAN =
+            Pattern.compile("would be probed again|would be marked as failed|no quorum|would stop all their");
+
+    private final Facts facts;
+    private Optional<Shell.Result> preview = Optional.empty();
+    private final Map<Step, Integer> requestsBefore = new IdentityHashMap<>();
+
+    public PreviewCheck(Facts facts) {
+        this.facts = facts;
+    }
+
+    @Override
+    public void beforeStep(Step step) {
+        if (facts.episode().steps.isEmpty()) {
+            int requests = facts.cluster.requests.size();
+            preview = step.command()
+                    .filter(command -> facts.episode().beganCalm
+                            && CommandKinds.hasDryRun(command.arguments())
+                            && !command.arguments().contains("--dry-run"))
+                    .map(command -> command.with("--dry-run").run(facts.cluster));
+            requireUnchanged(step, requests);
+        }
+        requestsBefore.put(step, facts.cluster.requests.size());
+    }
+
+    @Override
+    public void afterCommand(Step step, Shell.Result result) {
+        int requests = requestsBefore.remove(step);
+        List<Step> steps = facts.episode().steps;
+        if (step.words().contains("--dry-run") && steps.get(steps.size() - 1).equals(step)) {
+            requireUnchanged(step, requests);
+        }
+    }
+
+    private void requireUnchanged(Step step, int requests) {
+        if (facts.cluster.requests.size() > requests) {
+            facts.cluster.report(
+                    "dry-run-changes",
+                    "the dry run of '" + step.text() + "' has sent "
+                            + facts.cluster.requests.get(requests).getClass().getSimpleName());
+        }
+    }
+
+    @Override
+    public void settled() {
+        Optional<Step> step = facts.episode().onlyCause();
+        Optional<Shell.Result> result = step.flatMap(facts.episode()::result);
+        if (result.isPresent() && preview.isPresent()) {
+            compare(step.get(), preview.get(), result.get());
+        }
+        if (result.filter(Shell.Result::succeeded).isPresent()
+                && step.get().words().contains("--safe")) {
+            unnamedStop(step.get())
+                    .ifPresent(stop ->
+                            facts.cluster.report("preview/safe" + Circumstances.of(facts), "despite --safe, " + stop));
+        }
+    }
+
+    private void compare(Step step, Shell.Result predicted, Shell.Result actual) {
+        boolean changed = facts.episode().configurations.size() > 1
+                || !facts.episode().observations.isEmpty();
+        boolean refused = Set.of(
+                        ExitCode.USAGE,
+                        ExitCode.CONFIGURATION,
+                        ExitCode.NO_SUCH_OBJECT,
+                        ExitCode.NOT_ALLOWED,
+                        ExitCode.EXISTS)
+                .contains(actual.code());
+        if (predicted.succeeded() ? refused && !changed : actual.succeeded()) {
+            facts.cluster.report(
+                    "dry-run-exit-code",
+                    "the dry run exits with " + predicted.code().number() + ", and the command with "
+                            + actual.code().number() + ": " + (predicted.errors() + actual.errors()).strip());
+        }
+        if (!predicted.succeeded() || !actual.succeeded()) {
+            return;
+        }
+        String text = predicted.output() + predicted.errors();
+        facts.episode()
+                .seen(Observation.Kind.POWER_LOST)
+                .filter(lost -> lost.detail().equals("watchdog") && !text.matches("(?s).*(reset|fenced).*"))
+                .findFirst()
+                .ifPresent(
+                        lost -> facts.cluster.report("dry-run-omits-reset", lost + ", but the dry run said: " + text));
+        if (!WITHOUT_PLAN.matcher(text).find() && !step.startsWith("systole (drill|rebalance|reboot)")) {
+            String circumstances = step.text().contains("restart") ? "/restart" : Circumstances.of(facts);
+            difference(text)
+                    .ifPresent(what -> facts.cluster.report(
+                            "preview/dry-run" + circumstances, what + "; the dry run said:\n" + text));
+        }
+    }
+
+    private Optional<String> difference(String text) {
+        List<MatchResult> planned = PLANNED.matcher(text)
+                .results()
+                .filter(step -> isService(step.group(2)))
+                .toList();
+        Optional<String> unannounced = facts.episode()
+                .seen(Observation.Kind.STOPPED)
+                .filter(stop -> planned.stream()
+                        .noneMatch(step -> step.group(1).matches("stop|migrate_to")
+                                && step.group(2).equals(stop.resource())
+                                && step.group(3).equals(stop.node().value())))
+                .findFirst()
+                .map(stop -> stop + " unannounced");
+        return unannounced
+                .or(() -> planned.stream()
+                        .filter(step -> step.group(1).matches("start|promote")
+                                && !runs(
+                                        step.group(2),
+                                        step.group(3),
+                                        step.group(1).equals("promote")))
+                        .findFirst()
+                        .map(step -> "'" + step.group().strip() + "' did not happen, or did not last"))
+                .or(() -> PLACE.matcher(text)
+                        .results()
+                        .filter(place -> isService(place.group(1)) && !runs(place.group(1), place.group(2), false))
+                        .findFirst()
+                        .map(place -> "'" + place.group() + "' is not so"));
+    }
+
+    private boolean isService(String id) {
+        return facts.episode().configurations.stream()
+                .flatMap(configured -> configured.resource(id).stream())
+                .anyMatch(resource -> resource.isPrimitive() && !resource.isDevice());
+    }
+
+    private boolean runs(String id, String node, boolean promoted) {
+        return facts.places(id, promoted).contains(new NodeId(node));
+    }
+
+    private Optional<Observation> unnamedStop(Step step) {
+        List<String> named = List.of(String.join(" ", step.words()).split("[^\\w.:-]+"));
+        return facts.episode()
+                .seen(Observation.Kind.STOPPED)
+                .filter(stop -> facts.episode()
+                        .configurations
+                        .get(0)
+                        .resource(stop.resource())
+                        .filter(resource -> named.stream().noneMatch(resource::isIn))
+                        .isPresent())
+                .filter(stop -> !named.contains(stop.node().value())
+                        || facts.places(stop.resource(), false).isEmpty())
+                .findFirst();
+    }
+}

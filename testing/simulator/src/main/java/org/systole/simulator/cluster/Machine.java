@@ -1,0 +1,68 @@
+package org.systole.simulator.cluster;
+
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.state.ActiveResource;
+
+/** What is really the case on one machine. The cluster sees it only through agents and fence devices. */
+public final class Machine {
+    public final NodeId node;
+    public final SortedMap<String, Service> services = new TreeMap<>();
+    public final AgentFaults faults = new AgentFaults();
+
+    /** The fence devices that have switched their outlet off. */
+    public final SortedSet<String> outletsOff = new TreeSet<>();
+
+    /** The node's own records of what it may be running. They end with the boot. */
+    final SortedMap<ResourceId, ActiveResource> records = new TreeMap<>();
+
+    public boolean power;
+
+    /** Whether it cannot boot until it is repaired. */
+    public boolean broken;
+
+    /** Whether it reaches the shared storage. */
+    public boolean storage = true;
+
+    /** Machines reach each other if they have the same number. */
+    public int partition;
+
+    public boolean carrier = true;
+    public int boot;
+    public long clockOffsetSeconds;
+
+    /** A running service. */
+    public static final class Service {
+        /** The parameters that it has taken up, with the values of secrets. */
+        public SortedMap<String, String> parameters;
+
+        public boolean promoted;
+
+        /** Whether a stop has removed what the agent looks for, while a process lives on. */
+        public boolean hidden;
+
+        Service(SortedMap<String, String> parameters) {
+            this.parameters = parameters;
+        }
+    }
+
+    Machine(NodeId node) {
+        this.node = node;
+    }
+
+    public String bootId() {
+        return "boot" + boot;
+    }
+
+    public boolean runs(String resource) {
+        return services.containsKey(resource);
+    }
+
+    public boolean isPromoted(String resource) {
+        return runs(resource) && services.get(resource).promoted;
+    }
+}

@@ -1,0 +1,113 @@
+package org.systole.simulator.cluster;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.Incarnation;
+
+/**
+ * Partitions, and the views that the membership protocol derives from them. A member whose connections close leaves
+ * the views at once, and one that falls silent after {@code deadtime}.
+ */
+public final class Network {
+    private final SimulatedCluster cluster;
+
+    /** For each process, since when it has not heard members of its view. */
+    private final SortedMap<NodeId, SortedMap<NodeId, Long>> silentSince = new TreeMap<>();
+
+    Network(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Whether both machines have power and a path between them. */
+    public boolean isLinked(NodeId a, NodeId b) {
+        Machine one = cluster.machine(a);
+        Machine other = cluster.machine(b);
+        return one.power && other.power && one.partition == other.partition;
+    }
+
+    /** Whether both processes respond, and hear each other. */
+    public boolean reaches(NodeId a, NodeId b) {
+        return isLinked(a, b) && responds(a) && responds(b);
+    }
+
+    private boolean responds(NodeId node) {
+        return cluster.process(node).filter(process -> !process.isPaused()).isPresent();
+    }
+
+    public void move(NodeId node, int partition, boolean carrier) {
+        Machine machine = cluster.machine(node);
+        machine.carrier = carrier;
+        if (machine.partition != partition) {
+            machine.partition = partition;
+            cluster.record(Observation.Kind.UNREACHABLE, node, "", "is in partition " + partition);
+            changed();
+        }
+    }
+
+    void processEnded(NodeProcess ended) {
+        silentSince.remove(ended.node());
+        for (NodeProcess other : cluster.processes()) {
+            if (isLinked(ended.node(), other.node())) {
+                silence(other).put(ended.node(), cluster.agenda.now() - cluster.setup.deadtimeMillis());
+            }
+        }
+        changed();
+    }
+
+    private SortedMap<NodeId, Long> silence(NodeProcess process) {
+        return silentSince.computeIfAbsent(process.node(), node -> new TreeMap<>());
+    }
+
+    /** Call it when a process has started, ended, paused or resumed, or a link has changed. */
+    public void changed() {
+        long deadtime = cluster.setup.deadtimeMillis();
+        for (NodeProcess process : cluster.processes()) {
+            noteSilence(process);
+            cluster.busyWithin(30, 600, () -> updateView(process));
+            if (!silence(process).isEmpty()) {
+                cluster.busyWithin(deadtime, deadtime + 200, () -> updateView(process));
+            }
+        }
+    }
+
+    private void noteSilence(NodeProcess process) {
+        SortedMap<NodeId, Long> silent = silence(process);
+        Set<NodeId> members = process.controller().view().members().keySet();
+        silent.keySet().removeIf(member -> !members.contains(member) || reaches(process.node(), member));
+        members.stream()
+                .filter(member -> !reaches(process.node(), member))
+                .forEach(member -> silent.putIfAbsent(member, cluster.agenda.now()));
+    }
+
+    private void updateView(NodeProcess process) {
+        if (!process.isAlive() || process.isPaused()) {
+            return;
+        }
+        noteSilence(process);
+        SortedMap<NodeId, Long> silent = silence(process);
+        SortedMap<NodeId, Incarnation> old = process.controller().view().members();
+        silent.values().removeIf(since -> cluster.agenda.now() - since >= cluster.setup.deadtimeMillis());
+        TreeMap<NodeId, Incarnation> members = new TreeMap<>(old);
+        members.keySet().retainAll(silent.keySet());
+        cluster.processes().stream()
+                .filter(other ->
+                        reaches(process.node(), other.node()) && cluster.nodes().contains(other.node()))
+                .forEach(other -> members.put(other.node(), other.incarnation()));
+        boolean differs = !members.equals(old);
+        if (differs) {
+            process.viewChanged(members);
+        }
+        if (differs || silentSince.values().stream().allMatch(Map::isEmpty)) {
+            cluster.log.connectivityChanged();
+        }
+    }
+
+    /** A process that was paused has heard nobody, but that is no evidence against the others. */
+    void resumed(NodeProcess process) {
+        silence(process).clear();
+        changed();
+    }
+}

@@ -1,0 +1,70 @@
+package org.systole.simulator.cluster;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.systole.api.model.NodeId;
+import org.systole.core.settings.HaCf;
+
+/**
+ * The hardware and the files of a simulated cluster: all that no command can change. A setting that is absent has the
+ * product's default, or the simplest value.
+ *
+ * @param seed decides the delays of messages, elections and agents
+ */
+public record Setup(long seed, SortedMap<String, String> settings) {
+    public Setup {
+        settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+    }
+
+    public static NodeId node(int number) {
+        return new NodeId("node" + number);
+    }
+
+    public String text(String name, String otherwise) {
+        return settings.getOrDefault(name, otherwise);
+    }
+
+    public long number(String name, long otherwise) {
+        return settings.containsKey(name) ? Long.parseLong(settings.get(name)) : otherwise;
+    }
+
+    public boolean has(String name) {
+        return settings.containsKey(name);
+    }
+
+    public Setup without(String name) {
+        SortedMap<String, String> rest = new TreeMap<>(settings);
+        rest.remove(name);
+        return new Setup(seed, rest);
+    }
+
+    /** The nodes of {@code ha.cf}. */
+    public List<NodeId> founders() {
+        return IntStream.rangeClosed(1, (int) number("voters", 3))
+                .mapToObj(Setup::node)
+                .toList();
+    }
+
+    /** The founders, and then the machines that can be added. */
+    public List<NodeId> machines() {
+        return IntStream.rangeClosed(1, founders().size() + (int) number("spares", 0))
+                .mapToObj(Setup::node)
+                .toList();
+    }
+
+    public boolean isWitness(NodeId node) {
+        return text("witness", "").equals(node.value());
+    }
+
+    public long deadtimeMillis() {
+        return number("deadtime-ms", HaCf.DEADTIME.toMillis());
+    }
+
+    public Duration initdead() {
+        return Duration.ofMillis(Math.max(HaCf.INITDEAD.toMillis(), 2 * deadtimeMillis()));
+    }
+}

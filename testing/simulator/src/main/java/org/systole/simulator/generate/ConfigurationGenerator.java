@@ -1,0 +1,203 @@
+package org.systole.simulator.generate;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.systole.simulator.cluster.Setup;
+import org.systole.simulator.cluster.SimulatedAgent;
+
+/** Draws resources, constraints and options. Each feature is used by some seeds, independently of the others. */
+final class ConfigurationGenerator {
+    static final String TICKET = "site";
+
+    private enum Feature {
+        GROUPS,
+        CLONES,
+        PROMOTABLE,
+        CONNECTIVITY,
+        CAPACITY,
+        TICKETS,
+        ON_FAIL,
+        MIGRATION,
+        LOCATIONS,
+        RULES,
+        LOOSE_CONSTRAINTS,
+        SETS,
+        CLONE_OPTIONS,
+        THRESHOLDS
+    }
+
+    private final Setup setup;
+    private final Dice dice;
+    private final Set<Feature> features = EnumSet.allOf(Feature.class);
+    private final List<String> lines = new ArrayList<>();
+    private final List<String> primitives = new ArrayList<>();
+    private final List<Top> tops = new ArrayList<>();
+
+    private record Top(String id, boolean cloned, boolean promotable) {}
+
+    ConfigurationGenerator(Setup setup, Dice dice) {
+        this.setup = setup;
+        this.dice = dice;
+        features.removeIf(feature -> dice.chance(
+                feature == Feature.CAPACITY || feature == Feature.TICKETS || feature == Feature.CONNECTIVITY
+                        ? 0.8
+                        : 0.5));
+    }
+
+    List<String> draw() {
+        options();
+        if (features.contains(Feature.CONNECTIVITY)) {
+            primitive("ping", SimulatedAgent.PING, " clone");
+        }
+        for (int index = 0, count = dice.between(1, 5); index < count; index++) {
+            Top top = resource("r" + index);
+            if (!tops.isEmpty() && dice.chance(0.7)) {
+                relate(top, dice.pick(tops));
+            }
+            place(top);
+            tops.add(top);
+        }
+        if (features.contains(Feature.CAPACITY)) {
+            capacities();
+        }
+        if (features.contains(Feature.TICKETS)) {
+            lines.add("systole ticket grant " + TICKET + " --force");
+        }
+        return lines;
+    }
+
+    private boolean uses(Feature feature, double probability) {
+        return features.contains(feature) && dice.chance(probability);
+    }
+
+    private void option(double probability, String name, String... values) {
+        if (dice.chance(probability)) {
+            lines.add("property set " + name + "=" + dice.oneOf(values));
+        }
+    }
+
+    private void options() {
+        option(0.4, "no-quorum-policy", "freeze", "freeze", "demote", "suicide");
+        option(0.3, "no-quorum-grace", "0");
+        option(0.15, "failure-retry", "false");
+        option(0.15, "start-failure-is-fatal", "false");
+        option(0.1, "batch-limit", "1", "2");
+        option(0.05, "migration-limit", "1");
+        option(0.03, "shutdown-lock", "true");
+        option(setup.founders().size() > 3 ? 0.3 : 0, "auto-tie-breaker", "true");
+        option(setup.founders().size() > 3 ? 0.3 : 0, "last-man-standing", "true");
+        if (dice.chance(0.6)) {
+            lines.add("resource defaults resource-stickiness=" + dice.oneOf("1", "200", "200", "INFINITY"));
+        }
+    }
+
+    private Top resource(String id) {
+        if (uses(Feature.GROUPS, 0.35)) {
+            for (char member = 'a', last = (char) ('a' + dice.between(1, 2)); member <= last; member++) {
+                primitive(id + member, SimulatedAgent.SERVICE, " --group " + id);
+            }
+            if (!uses(Feature.CLONES, 0.2)) {
+                return new Top(id, false, false);
+            }
+            lines.add("clone create " + id + cloneOptions());
+            return new Top(id + "-clone", true, false);
+        }
+        if (uses(Feature.CLONES, 0.35)) {
+            primitive(id, SimulatedAgent.SERVICE, " clone" + cloneOptions());
+            return new Top(id + "-clone", true, false);
+        }
+        if (uses(Feature.PROMOTABLE, 0.35)) {
+            primitive(id, SimulatedAgent.STATEFUL, " promotable" + cloneOptions());
+            return new Top(id + "-clone", true, true);
+        }
+        primitive(id, SimulatedAgent.SERVICE, "");
+        return new Top(id, false, false);
+    }
+
+    private String cloneOptions() {
+        return dice.maybe(0.5, " interleave=true")
+                + (features.contains(Feature.CLONE_OPTIONS)
+                        ? dice.maybe(0.4, " ordered=true")
+                                + dice.maybe(0.25, " notify=true")
+                                + dice.maybe(0.4, " clone-max=" + dice.between(1, 2))
+                        : "");
+    }
+
+    private void primitive(String id, String agent, String placement) {
+        StringBuilder line = new StringBuilder("resource create " + id + " " + agent);
+        line.append(" op monitor interval=4s").append(onFail("restart", "ignore", "block", "stop", "standby", "fence"));
+        if (agent.equals(SimulatedAgent.STATEFUL)) {
+            line.append(" op monitor interval=3s role=Promoted").append(onFail("demote", "demote", "restart", "block"));
+        }
+        if (uses(Feature.ON_FAIL, 0.3)) {
+            line.append(" op stop on-fail=block");
+        }
+        if (uses(Feature.ON_FAIL, 0.15)) {
+            line.append(" op start on-fail=").append(dice.oneOf("block", "stop", "standby", "fence"));
+        }
+        String meta =
+                (agent.equals(SimulatedAgent.SERVICE) && uses(Feature.MIGRATION, 0.6) ? " allow-migrate=true" : "")
+                        + (uses(Feature.THRESHOLDS, 0.4) ? " migration-threshold=" + dice.between(1, 3) : "")
+                        + (uses(Feature.THRESHOLDS, 0.15) ? " failure-timeout=30s" : "")
+                        + (uses(Feature.CAPACITY, 0.2) ? " priority=" + dice.between(1, 9) : "");
+        lines.add(line + (meta.isEmpty() ? "" : " meta" + meta) + placement);
+        primitives.add(id);
+    }
+
+    private String onFail(String... responses) {
+        return uses(Feature.ON_FAIL, 0.35) ? " on-fail=" + dice.oneOf(responses) : "";
+    }
+
+    /** A resource depends only on earlier ones, so there is no cycle. */
+    private void relate(Top dependent, Top primary) {
+        boolean promoted = primary.promotable() && !dependent.cloned() && dice.chance(0.8);
+        boolean mayColocate = !dependent.cloned() || primary.cloned();
+        boolean ordered = !mayColocate || !uses(Feature.LOOSE_CONSTRAINTS, 0.35);
+        boolean set = !promoted && uses(Feature.SETS, 0.3);
+        if (ordered) {
+            String options =
+                    uses(Feature.LOOSE_CONSTRAINTS, 0.3) ? dice.oneOf(" symmetrical=false", " kind=Optional") : "";
+            lines.add(
+                    set && options.isEmpty()
+                            ? "constraint order set " + primary.id() + " " + dependent.id()
+                            : "constraint order " + (promoted ? "promote " : "") + primary.id() + " then "
+                                    + dependent.id() + options);
+        }
+        if (mayColocate && !(ordered && dice.chance(0.3))) {
+            String score = ordered ? "INFINITY" : dice.oneOf("INFINITY", "100", "-100", "-INFINITY");
+            lines.add(
+                    set && score.equals("INFINITY")
+                            ? "constraint colocation set " + primary.id() + " " + dependent.id()
+                            : "constraint colocation " + dependent.id() + " with " + (promoted ? "Promoted " : "")
+                                    + primary.id() + " " + score);
+        }
+    }
+
+    private void place(Top top) {
+        String location = "constraint location " + top.id();
+        if (uses(Feature.LOCATIONS, 0.5)) {
+            lines.add(location + " prefers " + dice.pick(setup.founders()) + "="
+                    + dice.oneOf("50", "500", "500", "INFINITY", "-INFINITY"));
+        }
+        if (uses(Feature.CONNECTIVITY, 0.6)) {
+            lines.add(location + " rule score=-INFINITY" + (top.promotable() ? dice.maybe(0.5, " role=Promoted") : "")
+                    + " not_defined pingd or pingd lt 1");
+        } else if (uses(Feature.RULES, 0.3)) {
+            lines.add(location + " rule score=" + dice.oneOf("-INFINITY", "300") + " rack eq b");
+        }
+        if (uses(Feature.TICKETS, 0.5)) {
+            lines.add("constraint ticket " + TICKET + " " + top.id() + " loss-policy="
+                    + dice.oneOf("stop", "stop", "stop", "freeze", "fence", top.promotable() ? "demote" : "stop"));
+        }
+    }
+
+    private void capacities() {
+        primitives.stream()
+                .filter(any -> dice.chance(0.7))
+                .forEach(id -> lines.add("crm_resource -r " + id + " --utilization -p cpu -v " + dice.between(1, 2)));
+        setup.founders().forEach(node -> lines.add("crm_attribute -N " + node + " -z -n cpu -v " + dice.between(2, 6)));
+        lines.add("systole property set placement-strategy=" + dice.oneOf("utilization", "balanced", "minimal"));
+    }
+}

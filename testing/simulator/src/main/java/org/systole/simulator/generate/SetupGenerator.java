@@ -1,0 +1,30 @@
+package org.systole.simulator.generate;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.systole.simulator.cluster.Setup;
+
+/** Draws the layout and the timings of a cluster. */
+final class SetupGenerator {
+    private SetupGenerator() {}
+
+    static Setup draw(long seed, Dice dice) {
+        SortedMap<String, String> settings = new TreeMap<>();
+        int voters = dice.pick(List.of(1, 2, 2, 2, 3, 3, 3, 3, 3, 3, 4, 5));
+        settings.put("voters", String.valueOf(voters));
+        if (voters == 3 && dice.chance(0.2)) {
+            settings.put("witness", "node3");
+        }
+        if (dice.chance(0.4)) {
+            settings.put("deadtime-ms", dice.oneOf("1000", "7000", "10000", "20000"));
+        }
+        if (dice.chance(0.4)) {
+            settings.put("agent-ms", dice.oneOf("200", "1500"));
+        }
+        if (dice.chance(0.4)) {
+            settings.put("boot-ms", dice.oneOf("8000", "30000"));
+        }
+        return new Setup(seed, settings);
+    }
+}

@@ -1,0 +1,265 @@
+package org.systole.simulator.search;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.core.command.ExitCode;
+import org.systole.simulator.check.Check;
+import org.systole.simulator.check.DisturbanceCheck;
+import org.systole.simulator.check.ExclusionCheck;
+import org.systole.simulator.check.Facts;
+import org.systole.simulator.check.ForecastCheck;
+import org.systole.simulator.check.MembershipCheck;
+import org.systole.simulator.check.OrderCheck;
+import org.systole.simulator.check.OutcomeCheck;
+import org.systole.simulator.check.PlacementCheck;
+import org.systole.simulator.check.PreviewCheck;
+import org.systole.simulator.check.RecoveryCheck;
+import org.systole.simulator.check.ServiceCheck;
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.Setup;
+import org.systole.simulator.cluster.Shell;
+import org.systole.simulator.cluster.SimulatedCluster;
+import org.systole.simulator.cluster.Violation;
+import org.systole.simulator.generate.StoryGenerator;
+import org.systole.simulator.story.CommandLine;
+import org.systole.simulator.story.Faults;
+import org.systole.simulator.story.Script;
+import org.systole.simulator.story.Step;
+import org.systole.simulator.story.Story;
+import org.systole.simulator.story.Timing;
+
+/** Plays one story on a simulated cluster under all checks. It ends at the first violation that leaves damage. */
+public final class Run {
+    /** Longer than the monitors' interval and the controller's short delays. */
+    private static final long QUIET_MILLIS = 4500;
+
+    /** Longer than the head start of a pair, {@code initdead} and {@code no-quorum-grace}. */
+    private static final long QUIET_WITHOUT_MEMBERS_MILLIS = 100_000;
+
+    /** Longer than the longest pause between two retries. */
+    private static final long LIMIT_MILLIS = 700_000;
+
+    private static final int MOST_OBSERVATIONS = 700;
+    private static final Pattern BATCH_LINE =
+            Pattern.compile("(resource|group|clone|constraint|stonith|alert|property) .*");
+
+    private final SimulatedCluster cluster;
+    private final List<String> configuration;
+    private final Script script;
+    private final Facts facts;
+    private final List<Check> checks;
+    private final List<Step> played = new ArrayList<>();
+    private final List<Violation> violations = new ArrayList<>();
+    private Optional<Timing> upcoming = Optional.empty();
+    private int awaitedTriggers;
+    private long stepBegan;
+    private int whileBusy;
+
+    /**
+     * @param story the steps that were played
+     * @param whileBusy how many of them came while something was in progress
+     * @param requests the types of the requests that commands have sent
+     */
+    public record Outcome(Story story, List<Violation> violations, int whileBusy, Set<String> requests) {
+        /** The violation that is not of a known kind. */
+        public Optional<Violation> failure() {
+            return violations.stream()
+                    .filter(violation -> !KnownKinds.contains(violation))
+                    .findFirst();
+        }
+    }
+
+    private Run(Setup setup, List<String> configuration, Script script, Optional<Consumer<String>> trace) {
+        this.cluster = new SimulatedCluster(setup, this::violated, trace);
+        this.configuration = configuration;
+        this.script = script;
+        this.facts = new Facts(cluster);
+        this.checks = List.of(
+                new ExclusionCheck(facts),
+                new OrderCheck(facts),
+                new MembershipCheck(facts),
+                new PlacementCheck(facts),
+                new ServiceCheck(facts),
+                new DisturbanceCheck(facts),
+                new RecoveryCheck(facts),
+                new OutcomeCheck(facts),
+                new PreviewCheck(facts),
+                new ForecastCheck(facts));
+        cluster.observe(this::observed);
+    }
+
+    public static Outcome of(long seed) {
+        StoryGenerator generator = new StoryGenerator(seed);
+        return new Run(generator.setup(), generator.configuration(), generator, Optional.empty()).play();
+    }
+
+    public static Outcome of(Story story, Optional<Consumer<String>> trace) {
+        return new Run(story.setup(), story.configuration(), story.script(), trace).play();
+    }
+
+    private Outcome play() {
+        try {
+            start();
+            upcoming = script.nextTiming().map(first -> Timing.IDLE);
+            while (upcoming.isPresent() && !cluster.isHalted()) {
+                awaitStep();
+            }
+            endEpisode();
+        } catch (RuntimeException | StackOverflowError e) {
+            cluster.report(
+                    "exception/" + e.getClass().getSimpleName(),
+                    e
+                            + Stream.of(e.getStackTrace())
+                                    .limit(8)
+                                    .map(frame -> "\n    at " + frame)
+                                    .collect(Collectors.joining()));
+        }
+        Set<String> requests = cluster.requests.stream()
+                .map(verb -> verb.getClass().getSimpleName())
+                .collect(Collectors.toCollection(TreeSet::new));
+        return new Outcome(
+                new Story(cluster.setup, configuration, played), List.copyOf(violations), whileBusy, requests);
+    }
+
+    private void violated(Violation violation) {
+        if (!cluster.isHalted()) {
+            violations.add(violation);
+        }
+        if (!KnownKinds.leavesNoDamage(violation)) {
+            cluster.halt();
+        }
+    }
+
+    private void start() {
+        cluster.setup.founders().forEach(cluster::boot);
+        cluster.advanceUntil(
+                LIMIT_MILLIS, () -> facts.members().containsAll(cluster.setup.founders()) && isQuiet(1000));
+        List<String> batch =
+                configuration.stream().filter(BATCH_LINE.asMatchPredicate()).toList();
+        if (!batch.isEmpty()) {
+            configure("systole batch --force <<< " + String.join(" ;; ", batch));
+        }
+        configuration.stream().filter(BATCH_LINE.asMatchPredicate().negate()).forEach(this::configure);
+    }
+
+    private void configure(String line) {
+        Shell.Result result =
+                CommandLine.parse("root@node1$ " + line).orElseThrow().run(cluster);
+        // The simulated log loses some answers.
+        if (!result.succeeded() && result.code() != ExitCode.TIMEOUT) {
+            cluster.report("configuration-refused", result.errors().strip());
+        }
+    }
+
+    // ---- steps
+
+    private void awaitStep() {
+        int before = played.size();
+        if (upcoming.orElseThrow().isIdle()) {
+            endEpisode();
+            step();
+        } else {
+            cluster.advanceUntil(
+                    LIMIT_MILLIS, () -> played.size() > before || (awaitedTriggers > 0 && isQuiet(QUIET_MILLIS)));
+            if (played.size() == before) {
+                step();
+            }
+        }
+    }
+
+    /** The next step is scheduled first, because it may come while a command waits. */
+    private void step() {
+        if (cluster.isHalted()) {
+            return;
+        }
+        Step step = new Step(upcoming.orElseThrow(), script.nextEvent(cluster));
+        cluster.trace(() -> "==== " + step);
+        upcoming = Optional.empty();
+        awaitedTriggers = 0;
+        whileBusy += step.timing().isIdle() || isQuiet(QUIET_MILLIS) ? 0 : 1;
+        played.add(step);
+        checks.forEach(check -> check.beforeStep(step));
+        facts.begin(step);
+        stepBegan = cluster.agenda.now();
+        upcoming = script.nextTiming();
+        upcoming.filter(timing -> !timing.isIdle()).ifPresent(timing -> {
+            awaitedTriggers = timing.trigger() == Timing.Trigger.THEN ? 0 : timing.count();
+            scheduleIfTriggered();
+        });
+        step.command().ifPresentOrElse(command -> execute(step, command), () -> Faults.inject(cluster, step.words()));
+    }
+
+    private void execute(Step step, CommandLine command) {
+        Shell.Result result = command.run(cluster);
+        facts.episode().finished(step, result);
+        checks.forEach(check -> check.afterCommand(step, result));
+    }
+
+    private void scheduleIfTriggered() {
+        int before = played.size();
+        if (awaitedTriggers == 0) {
+            cluster.agenda.after(upcoming.orElseThrow().delayMillis(), () -> {
+                if (played.size() == before) {
+                    step();
+                }
+            });
+        }
+    }
+
+    private void observed(Observation seen) {
+        checks.forEach(check -> check.observed(seen));
+        if (awaitedTriggers > 0 && upcoming.orElseThrow().trigger().matches(seen)) {
+            awaitedTriggers--;
+            scheduleIfTriggered();
+        }
+        if (facts.episode().observations.size() == MOST_OBSERVATIONS) {
+            cluster.report("never-settles", "the cluster keeps acting, last with " + seen);
+        }
+    }
+
+    // ---- episodes
+
+    private boolean isQuiet(long millis) {
+        return !cluster.isBusy() && cluster.agenda.now() - Math.max(stepBegan, cluster.lastActivity()) >= millis;
+    }
+
+    private void endEpisode() {
+        long begun = cluster.agenda.now();
+        Optional<Violation> unmet = Optional.empty();
+        for (long pause = 500; !cluster.isHalted(); cluster.advance(pause)) {
+            long waited = cluster.agenda.now() - begun;
+            boolean complete = facts.isMembershipSettled();
+            // A fencing that keeps failing fills the log, so that the cluster never becomes quiet.
+            boolean rests = complete ? isQuiet(QUIET_MILLIS) : waited >= QUIET_WITHOUT_MEMBERS_MILLIS && machinesRest();
+            if (rests) {
+                unmet = checks.stream().flatMap(check -> check.unmet().stream()).findFirst();
+                if (unmet.isEmpty()) {
+                    checks.forEach(Check::settled);
+                    cluster.log.dropUncommitted();
+                    facts.beginEpisode();
+                    return;
+                }
+                pause = Math.min(2 * pause, 16_000);
+            }
+            if (waited > LIMIT_MILLIS) {
+                Violation last =
+                        unmet.orElse(new Violation("never-settles", "the last entries are " + cluster.log.newest()));
+                cluster.report(last.kind(), last.text());
+                cluster.halt();
+            }
+        }
+    }
+
+    private boolean machinesRest() {
+        List<Observation> seen = facts.episode().observations;
+        return seen.isEmpty()
+                || cluster.agenda.now() - seen.get(seen.size() - 1).at() >= 10 * QUIET_MILLIS;
+    }
+}

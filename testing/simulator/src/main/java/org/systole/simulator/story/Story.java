@@ -1,0 +1,94 @@
+package org.systole.simulator.story;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.simulator.cluster.Setup;
+import org.systole.simulator.cluster.SimulatedCluster;
+
+/**
+ * A cluster and what happens to it. The same story always takes the same course.
+ *
+ * @param configuration lines for {@code systole batch}, and whole commands that follow it
+ */
+public record Story(Setup setup, List<String> configuration, List<Step> steps) {
+    public Story {
+        configuration = List.copyOf(configuration);
+        steps = List.copyOf(steps);
+    }
+
+    /** @throws IllegalArgumentException with the number of the line that cannot be read */
+    public static Story parse(List<String> lines) {
+        long seed = 0;
+        SortedMap<String, String> settings = new TreeMap<>();
+        List<String> configuration = new ArrayList<>();
+        List<Step> steps = new ArrayList<>();
+        for (int number = 1; number <= lines.size(); number++) {
+            String line = lines.get(number - 1).strip();
+            try {
+                if (line.matches("seed -?\\d{1,18}")) {
+                    seed = Long.parseLong(line.substring("seed ".length()));
+                } else if (line.matches("setup \\S+ \\S.*")) {
+                    String[] words = line.split(" ", 3);
+                    settings.put(words[1], words[2]);
+                } else if (line.startsWith("configure ")) {
+                    configuration.add(line.substring("configure ".length()));
+                } else if (!line.isEmpty() && !line.startsWith("#")) {
+                    steps.add(step(line));
+                }
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("line " + number + ": " + e.getMessage(), e);
+            }
+        }
+        return new Story(new Setup(seed, settings), configuration, steps);
+    }
+
+    private static Step step(String line) {
+        String[] parts = line.split(": ", 2);
+        if (parts.length < 2) {
+            throw new IllegalArgumentException(
+                    "expected 'seed NUMBER', 'setup NAME VALUE', 'configure COMMAND' or 'TIMING: EVENT'");
+        }
+        Step step = new Step(Timing.parse(parts[0]), parts[1]);
+        if (step.command().isEmpty()) {
+            Faults.require(step.words());
+        }
+        return step;
+    }
+
+    /** Gives the steps one after the other. */
+    public Script script() {
+        Iterator<Step> rest = steps.iterator();
+        return new Script() {
+            private Step next;
+
+            @Override
+            public Optional<Timing> nextTiming() {
+                next = rest.hasNext() ? rest.next() : null;
+                return Optional.ofNullable(next).map(Step::timing);
+            }
+
+            @Override
+            public String nextEvent(SimulatedCluster cluster) {
+                return next.text();
+            }
+        };
+    }
+
+    @Override
+    public String toString() {
+        return Stream.of(
+                        Stream.of("seed " + setup.seed()),
+                        setup.settings().entrySet().stream()
+                                .map(setting -> "setup " + setting.getKey() + " " + setting.getValue()),
+                        configuration.stream().map(line -> "configure " + line),
+                        steps.stream().map(Step::toString))
+                .flatMap(lines -> lines)
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+}
