@@ -29,7 +29,10 @@ public final class Search {
 
     private final PrintStream out;
     private final Path directory = Path.of(System.getProperty("search.stories", "target/search"));
-    private final int mostFailures = Integer.getInteger("search.failures", Integer.MAX_VALUE);
+
+    /** The class path of another build. With it, the search ends at the first seed that fails only in this build. */
+    private final Optional<String> control = Optional.ofNullable(System.getProperty("search.control"));
+
     private final int mostShrunk = Integer.getInteger("search.shrink", 3);
     private final AtomicLong nextSeed;
     private final SortedMap<String, List<Long>> failing = new TreeMap<>();
@@ -113,11 +116,15 @@ public final class Search {
     }
 
     private synchronized boolean wantsMore() {
-        return failures < mostFailures;
+        return failures == 0 || control.isEmpty();
     }
 
-    private void trySeed(long seed) throws IOException {
+    private void trySeed(long seed) throws IOException, InterruptedException {
         Run.Outcome outcome = Run.of(seed);
+        if (outcome.failure().isPresent() && control.isPresent() && !passes(control.get(), seed)) {
+            out.println("Skipping seed " + seed + ", which fails in the other build too");
+            return;
+        }
         int ofItsKind = count(seed, outcome);
         if (outcome.failure().isPresent()) {
             String kind = outcome.failure().get().kind();
@@ -131,6 +138,23 @@ public final class Search {
                     file);
             Files.writeString(file, describe(ofItsKind <= mostShrunk ? Shrinker.shrink(outcome, kind) : outcome));
         }
+    }
+
+    private static boolean passes(String classPath, long seed) throws IOException, InterruptedException {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return new ProcessBuilder(
+                                java,
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                classPath,
+                                Search.class.getName(),
+                                "--seed",
+                                String.valueOf(seed))
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start()
+                        .waitFor()
+                == 0;
     }
 
     /** Returns how many seeds have failed in the same way. */
