@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.systole.core.controller.ControllerSettings;
@@ -31,11 +32,13 @@ import org.systole.core.node.rpc.ClusterLink;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.rpc.OwnChanges;
 import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.sync.ClockRounds;
 import org.systole.core.node.sync.SettingsKeeper;
 import org.systole.core.node.sync.Tempo;
 import org.systole.core.request.Answer;
+import org.systole.core.request.Verb;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.thread.EssentialThread;
 import org.systole.support.PeriodicExecutor;
@@ -48,7 +51,8 @@ final class ControllerRuntime {
     private final boolean witness;
     private final NodeServices services;
     private final ScheduledExecutorService timer = new PeriodicExecutor(EssentialThread.factory("systole-watchdog"));
-    private final OwnChanges ownChanges = new OwnChanges(OwnChanges.PATIENCE);
+    private final OwnChanges ownChanges = new OwnChanges(OwnChanges.PATIENCE, NodeTimer.SYSTEM);
+    private final AtomicLong tickets = new AtomicLong();
     private final NodeExit exit = new NodeExit(() -> ControllerRuntime.this.logTrouble.failure());
     private final LogTrouble logTrouble;
     private final PlanFiles planFiles;
@@ -242,8 +246,12 @@ final class ControllerRuntime {
         loop.tell(event);
     }
 
-    CompletableFuture<Answer> expectAnswer(long ticket) {
-        return edge.expect(ticket);
+    /** Puts a request to this node's controller. */
+    CompletableFuture<Answer> ask(Verb verb) {
+        long ticket = tickets.incrementAndGet();
+        CompletableFuture<Answer> answer = edge.expect(ticket);
+        tell(new Event.Asked(ticket, verb));
+        return answer;
     }
 
     OwnChanges ownChanges() {

@@ -47,7 +47,6 @@ import org.systole.core.node.history.VersionFiles;
 import org.systole.core.node.membership.Hosting;
 import org.systole.core.node.membership.Outliving;
 import org.systole.core.node.membership.RebootTurnMonitor;
-import org.systole.core.node.operation.AgentAttributes;
 import org.systole.core.node.operation.NodeAgents;
 import org.systole.core.node.plugin.PluginService;
 import org.systole.core.node.plugin.RolloutActivity;
@@ -56,18 +55,13 @@ import org.systole.core.node.report.ReportRounds;
 import org.systole.core.node.rpc.ClusterLink;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.rpc.LeaderRequests;
-import org.systole.core.node.rpc.OwnChanges;
-import org.systole.core.node.rpc.RequestRouter;
-import org.systole.core.node.rpc.RequestTextCheck;
 import org.systole.core.node.rpc.Requester;
-import org.systole.core.node.rpc.VerbCodec;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.ClusterTime;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.snapshot.SnapshotCache;
 import org.systole.core.node.sync.ClockRounds;
 import org.systole.core.node.validation.ChangeCheck;
-import org.systole.core.node.validation.DryRuns;
 import org.systole.core.node.validation.LocalCheck;
 import org.systole.core.node.validation.ReservedAddresses;
 import org.systole.core.node.validation.TargetChecker;
@@ -80,7 +74,6 @@ import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.LogLevel;
-import org.systole.support.SimulatedMachine;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
 public final class RunningNode implements ClusterAccess, AutoCloseable {
@@ -96,9 +89,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final ControllerRuntime runtime;
     private final VersionFiles versions;
     private final AuditRounds audit;
-    private final ChangeCheck changeCheck;
-    private final LeaderRequests requests;
-    private final AgentAttributes agentAttributes;
+    private final RequestPath requestPath;
     private final Hosting hosting;
     private final Outliving outliving;
     private final SetAsideReview setAside;
@@ -145,19 +136,22 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.versions = services.add(new VersionFiles(settings.base()));
         this.audit = services.add(new AuditRounds(new AuditFiles(settings.base(), self), dispatch));
         LocalCheck localCheck = localCheck();
-        this.changeCheck = services.add(new ChangeCheck(self, localCheck, dispatch)
+        ChangeCheck changeCheck = services.add(new ChangeCheck(self, localCheck, dispatch)
                 .withNotifiers(plugIns.alerts().notifiers()::parameters));
-        this.requests = leaderRequests();
+        this.requestPath =
+                new RequestPath(self, this::now, services, dispatch, runtime.ownChanges(), changeCheck, runtime::ask);
+        LeaderRequests requests = requestPath.leader();
         services.add(new TargetChecker(
-                self, this::now, localCheck, requests::submit, System::nanoTime, TargetChecker.LIMIT));
+                self, this::now, localCheck, requests::submit, services.timer(), TargetChecker.LIMIT));
         this.supervisor = services.add(new PluginSupervisor(
                 settings.base(), link, this::now, plugIns.registries(), () -> pluginFiles.get(), requests::submit));
         services.add(new PluginFaults(self, plugIns.registries(), () -> pluginFiles.get()));
-        this.agentAttributes = services.add(new AgentAttributes(this::now, requests::submit));
+
         services.add(runtime.links().polling(requests::submit));
         this.hosting =
                 services.add(new Hosting(settings, this::now, requests::submit, link::voterAddresses, link::keys));
-        services.add(new RebootTurnMonitor(this::now, link::incarnation, requests::submit, SimulatedMachine.proc()));
+        services.add(
+                new RebootTurnMonitor(this::now, link::incarnation, requests::submit, RebootTurnMonitor::isRunning));
         this.outliving = services.add(new Outliving(self, settings.nodes(), this::now, dispatch, link));
         this.reports =
                 services.add(new ReportRounds(self, dispatch, LiveFacts.folder(settings, this::now, this::snapshot)));
@@ -175,19 +169,10 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     }
 
     private LocalCheck localCheck() {
-        return services.add(
-                new LocalCheck(settings.self(), plugIns.runner(), plugIns::isProgram, plugIns.fencing()::metadata)
-                        .revealing(() -> now().state().secrets())
-                        .reserving(() -> ReservedAddresses.of(settings)));
-    }
-
-    private LeaderRequests leaderRequests() {
-        ControllerRequests asked = new ControllerRequests(this::now, changeCheck, runtime::expectAnswer, runtime::tell);
-        OwnChanges own = runtime.ownChanges();
-        services.onRequest(Dispatch.VERB, (from, body) -> asked.ask(VerbCodec.verb(body))
-                .thenApply(a -> VerbCodec.encode(a, own.shown().index())));
-        services.onQuery(Dispatch.INDEX, body -> LeaderRequests.encodeIndex(own));
-        return new LeaderRequests(settings.self(), this::now, dispatch, own, asked::ask);
+        return services.add(new LocalCheck(
+                        settings.self(), plugIns.runner()::submit, plugIns::isProgram, plugIns.fencing()::metadata)
+                .revealing(() -> now().state().secrets())
+                .reserving(() -> ReservedAddresses.of(settings)));
     }
 
     private SnapshotCache statusServices() {
@@ -255,16 +240,12 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
-        Optional<Answer> refusal = RequestTextCheck.refusal(verb, now().state().level());
-        if (refusal.isPresent()) {
-            return CompletableFuture.completedFuture(refusal.get());
-        }
-        return verb.accept(new RequestRouter<>(agentAttributes::take, request -> requests.submit(request, timeout)));
+        return requestPath.submit(verb, timeout);
     }
 
     @Override
     public SortedMap<NodeId, SortedMap<String, String>> attributes() {
-        return agentAttributes.seen();
+        return requestPath.attributes();
     }
 
     @Override
@@ -279,7 +260,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public CompletableFuture<Boolean> catchUp(Duration timeout) {
-        return requests.catchUp(timeout);
+        return requestPath.leader().catchUp(timeout);
     }
 
     @Override
@@ -306,8 +287,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     public CompletableFuture<Answer> dryRun(Verb verb) {
         Optional<Answer> refusal =
                 hasOnlyWorkersKey() ? WorkerRights.refusal(settings.self(), now().state(), verb) : Optional.empty();
-        return refusal.map(CompletableFuture::completedFuture)
-                .orElseGet(() -> new DryRuns(changeCheck).answer(now(), verb));
+        return refusal.map(CompletableFuture::completedFuture).orElseGet(() -> requestPath.dryRun(verb));
     }
 
     @Override

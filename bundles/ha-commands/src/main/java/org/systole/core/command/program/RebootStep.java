@@ -18,9 +18,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.support.BootId;
 import org.systole.support.ProcessId;
-import org.systole.support.SimulatedMachine;
 
 /**
  * The node's part of {@code systole reboot}. The client script calls {@code systole reboot-step CALLER GOAL STATE
@@ -57,7 +55,7 @@ final class RebootStep {
         this.session = session;
         this.now = session.snapshot();
         this.self = now.self().value();
-        this.boot = BootId.read(SimulatedMachine.proc());
+        this.boot = session.host().bootId();
         this.caller = caller;
         this.deadline = session.clock().instant().plus(RebootCommand.returnTimeout(session));
         this.readiness = new RebootReadiness(now, session.forecast());
@@ -78,7 +76,7 @@ final class RebootStep {
             throw new UsageError("this is an internal part of systole reboot");
         }
         try {
-            if (!ProcessId.isRunning(SimulatedMachine.proc(), operands.get(1))) {
+            if (!session.host().isRunning(operands.get(1))) {
                 throw new Refusal(
                         ExitCode.UNSAFE,
                         "Nothing was done: this command does not run on the machine of "

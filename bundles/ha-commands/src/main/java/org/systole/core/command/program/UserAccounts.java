@@ -99,6 +99,6 @@ final class UserAccounts {
         if (problem.isPresent()) {
             throw new Refusal(ExitCode.DATA, "Invalid password for " + name + ": " + problem.get() + ".");
         }
-        return Optional.of(PasswordDigest.of(typed).text());
+        return Optional.of(session.host().digest(typed));
     }
 }

@@ -50,10 +50,10 @@ public final class Session {
      * @param forecast tells what a change would lead to
      * @param clock wall time, for labels
      */
-    public record Surroundings(ClusterAccess cluster, Audit audit, Forecast forecast, Clock clock, CommandTimer timer) {
+    public record Surroundings(ClusterAccess cluster, Audit audit, Forecast forecast, Clock clock, CommandHost host) {
         /** With the system's clocks. */
         public Surroundings(ClusterAccess cluster, Audit audit, Forecast forecast, Clock clock) {
-            this(cluster, audit, forecast, clock, CommandTimer.SYSTEM);
+            this(cluster, audit, forecast, clock, CommandHost.SYSTEM);
         }
 
         /** The same as far as this caller may see and change it. */
@@ -62,7 +62,7 @@ public final class Session {
                 return this;
             }
             GuardedCluster guarded = new GuardedCluster(cluster, caller);
-            return new Surroundings(guarded, audit, new GuardedForecast(forecast, guarded), clock, timer);
+            return new Surroundings(guarded, audit, new GuardedForecast(forecast, guarded), clock, host);
         }
     }
 
@@ -171,18 +171,22 @@ public final class Session {
 
     /** Monotonic, like {@link System#nanoTime}. */
     public long nanoTime() {
-        return surroundings.timer().nanoTime();
+        return surroundings.host().nanoTime();
     }
 
     /** The wall clock of this machine, which can differ from {@link #clock}. */
     public Instant machineTime() {
-        return surroundings.timer().machineTime();
+        return surroundings.host().machineTime();
+    }
+
+    public CommandHost host() {
+        return surroundings.host();
     }
 
     /** Waits before the next poll of the snapshot. */
     public void pause(long millis) throws Refusal {
         try {
-            surroundings.timer().sleep(Duration.ofMillis(millis));
+            surroundings.host().sleep(Duration.ofMillis(millis));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Refusal(ExitCode.TIMEOUT, "The node is stopping; what was requested may still complete.");

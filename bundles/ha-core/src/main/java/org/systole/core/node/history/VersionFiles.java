@@ -124,7 +124,7 @@ public final class VersionFiles implements NodeServices.Service, ConfigurationVe
     }
 
     /** What the state says of its last change: user, program, time and reason, with tabs between them. */
-    private static Version version(ClusterState last, ClusterState state) {
+    public static Version version(ClusterState last, ClusterState state) {
         String[] change = state.lastChange().split("\t", 4);
         boolean told = change.length == 4 && change[2].matches("\\d{1,18}");
         return new Version(

@@ -1,11 +1,11 @@
 package org.systole.core.node.membership;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +20,7 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.support.ProcessId;
+import org.systole.support.SimulatedMachine;
 
 /** Ends this node's turn in {@code systole reboot} when the node has booted, or when the command's process is gone. */
 public final class RebootTurnMonitor implements NodeServices.Service {
@@ -30,17 +31,18 @@ public final class RebootTurnMonitor implements NodeServices.Service {
     private final Supplier<NodeSnapshot> now;
     private final Supplier<Incarnation> incarnation;
     private final BiFunction<Verb, Duration, CompletableFuture<Answer>> cluster;
-    private final Path proc;
+    private final Predicate<String> isRunning;
+    private CompletableFuture<?> request = CompletableFuture.completedFuture(null);
 
     public RebootTurnMonitor(
             Supplier<NodeSnapshot> now,
             Supplier<Incarnation> incarnation,
             BiFunction<Verb, Duration, CompletableFuture<Answer>> cluster,
-            Path proc) {
+            Predicate<String> isRunning) {
         this.now = now;
         this.incarnation = incarnation;
         this.cluster = cluster;
-        this.proc = proc;
+        this.isRunning = isRunning;
     }
 
     @Override
@@ -52,13 +54,15 @@ public final class RebootTurnMonitor implements NodeServices.Service {
     private void check() {
         NodeSnapshot snapshot = now.get();
         Incarnation own = incarnation.get();
-        if (!snapshot.quorate() || !snapshot.state().node(snapshot.self()).isLiving(own)) {
+        if (!request.isDone()
+                || !snapshot.quorate()
+                || !snapshot.state().node(snapshot.self()).isLiving(own)) {
             return;
         }
         RebootTurnChanges changes = new RebootTurnChanges(snapshot.state().configuration(), "root");
         Turns.of(changes.configuration())
                 .ofNode(snapshot.self().value())
-                .flatMap(turn -> next(turn, changes, !turn.boot().equals(own.boot()), isRunning(turn.caller())))
+                .flatMap(turn -> next(turn, changes, !turn.boot().equals(own.boot()), isRunning.test(turn.caller())))
                 .ifPresent(this::submit);
     }
 
@@ -73,22 +77,24 @@ public final class RebootTurnMonitor implements NodeServices.Service {
         return Optional.of(changes.release(turn.node(), turn.phase() == Phase.REBOOTING ? "completed" : "abandoned"));
     }
 
-    private boolean isRunning(String caller) {
+    /** Whether a process of this machine runs. In doubt it does. */
+    public static boolean isRunning(String caller) {
         try {
-            return ProcessId.isRunning(proc, caller);
+            return ProcessId.isRunning(SimulatedMachine.proc(), caller);
         } catch (IOException e) {
             log.debug("Cannot read the process {}; retrying.", caller, e);
             return true;
         }
     }
 
-    private void submit(CibRequest request) {
-        Answer answer = cluster.apply(new Verb.ChangeConfiguration(request, "systole reboot"), REQUEST_TIMEOUT)
-                .join();
-        if (answer instanceof Answer.Done) {
-            log.info("Recorded the {}.", request.reason());
-        } else {
-            log.debug("Cannot change the turn of this node; retrying: {}", answer);
-        }
+    private void submit(CibRequest change) {
+        request = cluster.apply(new Verb.ChangeConfiguration(change, "systole reboot"), REQUEST_TIMEOUT)
+                .thenAccept(answer -> {
+                    if (answer instanceof Answer.Done) {
+                        log.info("Recorded the {}.", change.reason());
+                    } else {
+                        log.debug("Cannot change the turn of this node; retrying: {}", answer);
+                    }
+                });
     }
 }

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.systole.api.model.NodeId;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Rights;
@@ -37,6 +38,7 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
 
     private final Supplier<NodeSnapshot> now;
     private final Cluster cluster;
+    private final NodeTimer timer;
     private final SortedMap<String, Duration> delays = new TreeMap<>();
     private final SortedMap<NodeId, SortedMap<String, Wanted>> wanted = new TreeMap<>();
     private boolean closed;
@@ -46,7 +48,8 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
         CompletableFuture<Answer> submit(Verb verb, Duration timeout);
     }
 
-    public AgentAttributes(Supplier<NodeSnapshot> now, Cluster cluster) {
+    public AgentAttributes(Supplier<NodeSnapshot> now, Cluster cluster, NodeTimer timer) {
+        this.timer = timer;
         this.now = now;
         this.cluster = cluster;
     }
@@ -90,9 +93,7 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
         }
         Answer taken = new Answer.Done(verb.name() + " of " + verb.node() + " was accepted and will be written");
         boolean wait = delay.isZero() && now.get().quorate();
-        return wait
-                ? written.copy().completeOnTimeout(taken, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-                : CompletableFuture.completedFuture(taken);
+        return wait ? timer.completeAfter(written.copy(), PATIENCE, taken) : CompletableFuture.completedFuture(taken);
     }
 
     /** Submits an increment once: a retry after an unknown outcome could count it twice. */
@@ -128,13 +129,12 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
                 || !maySpeakOf(sent.node())
                 || (answer instanceof Answer.Refused refused && refused.code() == Rights.FORBIDDEN);
         if (one.newest == sent && (answer instanceof Answer.Done || hopeless)) {
-            one.writtenAt = System.nanoTime() - (answer instanceof Answer.Done ? 0 : SHOWN_NANOS);
+            one.writtenAt = timer.nanoTime() - (answer instanceof Answer.Done ? 0 : SHOWN_NANOS);
             one.written.complete(answer);
         } else if (answer instanceof Answer.Done) {
             send(one);
         } else if (!closed) {
-            CompletableFuture.delayedExecutor(AGAIN.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(() -> sendAgain(one));
+            timer.after(AGAIN, () -> sendAgain(one));
         }
     }
 
@@ -157,9 +157,9 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
         return all;
     }
 
-    private static boolean isOver(Wanted one, SortedMap<String, String> known) {
+    private boolean isOver(Wanted one, SortedMap<String, String> known) {
         boolean shown = Optional.ofNullable(known.get(one.newest.name())).equals(one.newest.value());
-        return one.written.isDone() && (shown || System.nanoTime() - one.writtenAt > SHOWN_NANOS);
+        return one.written.isDone() && (shown || timer.nanoTime() - one.writtenAt > SHOWN_NANOS);
     }
 
     @Override

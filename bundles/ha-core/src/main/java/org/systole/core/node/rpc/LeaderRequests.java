@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.systole.api.model.NodeId;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
@@ -17,7 +17,6 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.TwoNodeMode;
 import org.systole.core.transport.Messenger;
-import org.systole.core.transport.TimeLimit;
 
 /**
  * Puts what an operator asks to the node that leads. While nobody does, it waits; once something was sent, it is sent
@@ -35,6 +34,7 @@ public final class LeaderRequests {
     private final Dispatch dispatch;
     private final OwnChanges own;
     private final Function<Verb, CompletableFuture<Answer>> here;
+    private final NodeTimer timer;
 
     /** @param here asks this node, when it leads */
     public LeaderRequests(
@@ -42,18 +42,20 @@ public final class LeaderRequests {
             Supplier<NodeSnapshot> now,
             Dispatch dispatch,
             OwnChanges own,
-            Function<Verb, CompletableFuture<Answer>> here) {
+            Function<Verb, CompletableFuture<Answer>> here,
+            NodeTimer timer) {
         this.self = self;
         this.now = now;
         this.dispatch = dispatch;
         this.own = own;
         this.here = here;
+        this.timer = timer;
     }
 
     /** Answers after the timeout at the latest: refused if it was certainly not done, else unknown. */
     public CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
         Request request = new Request(verb, timeout);
-        TimeLimit.of(request.answer, timeout, request::timeOut);
+        timer.limit(request.answer, timeout, request::timeOut);
         request.attempt();
         return isUnprotectedIncrement(verb) ? request.answer.thenApply(LeaderRequests::warned) : request.answer;
     }
@@ -115,7 +117,7 @@ public final class LeaderRequests {
         Request(Verb verb, Duration timeout) {
             this.verb = verb;
             this.timeout = timeout;
-            this.end = System.nanoTime() + timeout.toNanos();
+            this.end = timer.nanoTime() + timeout.toNanos();
         }
 
         void attempt() {
@@ -147,7 +149,7 @@ public final class LeaderRequests {
                 return CompletableFuture.completedFuture(refusal.get());
             }
             OwnChanges.Shown before = own.shown();
-            Duration left = Duration.ofNanos(Math.max(1_000_000, end - System.nanoTime()));
+            Duration left = Duration.ofNanos(Math.max(1_000_000, end - timer.nanoTime()));
             return dispatch.ask(leader, Dispatch.VERB, VerbCodec.encode(verb), left)
                     .thenApply(VerbCodec::answered)
                     .thenCompose(said -> holdBack(said.answer())
@@ -171,8 +173,7 @@ public final class LeaderRequests {
             sent = false;
             why = reason;
             if (!answer.isDone()) {
-                CompletableFuture.delayedExecutor(AGAIN.toMillis(), TimeUnit.MILLISECONDS)
-                        .execute(this::attempt);
+                timer.after(AGAIN, this::attempt);
             }
         }
 

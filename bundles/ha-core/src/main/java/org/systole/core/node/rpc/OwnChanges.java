@@ -9,9 +9,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import org.systole.cib.CibVersion;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.core.transport.TimeLimit;
 
 /**
  * Holds the leader's answers back until this node shows what they speak of, so that the next command here builds on the
@@ -22,6 +22,7 @@ public final class OwnChanges {
     public static final Duration PATIENCE = Duration.ofSeconds(4);
 
     private final Duration patience;
+    private final NodeTimer timer;
     private final Queue<Held> held = new ConcurrentLinkedQueue<>();
     private volatile Shown shown = new Shown(0, new CibVersion(0, 0, 0));
 
@@ -30,7 +31,8 @@ public final class OwnChanges {
 
     private record Held(Predicate<Shown> until, Answer answer, CompletableFuture<Answer> given) {}
 
-    public OwnChanges(Duration patience) {
+    public OwnChanges(Duration patience, NodeTimer timer) {
+        this.timer = timer;
         this.patience = patience;
     }
 
@@ -55,7 +57,7 @@ public final class OwnChanges {
     CompletableFuture<Answer> whenShown(Verb verb, Shown before, Answer answer, OptionalLong index) {
         Held one = hold(until(verb, before, answer, index), answer);
         if (!one.given().isDone()) {
-            TimeLimit.of(one.given(), patience, () -> one.given().complete(index.isPresent() ? late(answer) : answer));
+            timer.limit(one.given(), patience, () -> one.given().complete(index.isPresent() ? late(answer) : answer));
         }
         return one.given();
     }
@@ -65,7 +67,7 @@ public final class OwnChanges {
         Answer done = new Answer.Done("");
         CompletableFuture<Answer> given =
                 hold(now -> now.index() >= index, done).given();
-        TimeLimit.of(given, timeout, () -> given.complete(late(done)));
+        timer.limit(given, timeout, () -> given.complete(late(done)));
         return given.thenApply(done::equals);
     }
 

@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -20,12 +19,11 @@ import org.systole.core.membership.Membership;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
-import org.systole.support.DaemonThreads;
-import org.systole.support.PeriodicExecutor;
 
 /** Services register here before the node starts. They start in that order, and close in the reverse order. */
 public final class NodeServices implements AutoCloseable {
     private final NodeId self;
+    private final NodeTimer timer;
     private volatile ClusterState state = ClusterState.empty();
     private final List<Consumer<Membership>> starts = new ArrayList<>();
     private final List<Consumer<ClusterState>> stateListeners = new ArrayList<>();
@@ -45,7 +43,16 @@ public final class NodeServices implements AutoCloseable {
     }
 
     public NodeServices(NodeId self) {
+        this(self, NodeTimer.SYSTEM);
+    }
+
+    public NodeServices(NodeId self, NodeTimer timer) {
         this.self = self;
+        this.timer = timer;
+    }
+
+    public NodeTimer timer() {
+        return timer;
     }
 
     public <S extends Service> S add(S service) {
@@ -100,12 +107,9 @@ public final class NodeServices implements AutoCloseable {
 
     /** Runs the task on a thread of its own while the node runs. */
     public void repeat(String threadName, Duration interval, Runnable task) {
-        ScheduledExecutorService timer = new PeriodicExecutor(DaemonThreads.factory(threadName));
-        onStart(() -> {
-            var unused =
-                    timer.scheduleWithFixedDelay(task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
-        });
-        onClose(timer::shutdownNow);
+        AtomicReference<Runnable> stop = new AtomicReference<>(() -> {});
+        onStart(() -> stop.set(timer.repeat(threadName, interval, task)));
+        onClose(() -> stop.get().run());
     }
 
     public void onClose(Runnable shutdown) {

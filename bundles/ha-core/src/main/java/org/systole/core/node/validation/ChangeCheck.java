@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -41,6 +40,7 @@ import org.systole.core.controller.Brain;
 import org.systole.core.controller.PolicyBrain;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.validation.ParameterCheck.Finding;
 import org.systole.core.node.validation.ParameterCheck.Question;
@@ -76,8 +76,8 @@ public final class ChangeCheck implements NodeServices.Service {
     /** The sections that parameters come from. */
     private static final List<String> CHECKED = List.of("resources", "rsc_defaults", "nodes");
 
-    /** They end by themselves when no change has come for a minute. */
-    private final Executor threads = Executors.newCachedThreadPool(DaemonThreads.factory("systole-change-check"));
+    private final Executor threads;
+    private final NodeTimer timer;
 
     private final RenderedCib rendered = new RenderedCib();
     private final NodeId self;
@@ -86,17 +86,33 @@ public final class ChangeCheck implements NodeServices.Service {
 
     private volatile NotifierParameters notifiers;
 
+    /** Its threads end by themselves when no change has come for a minute. */
     public ChangeCheck(NodeId self, LocalCheck local, Dispatch dispatch) {
+        this(
+                self,
+                local,
+                dispatch,
+                NodeTimer.SYSTEM,
+                Executors.newCachedThreadPool(DaemonThreads.factory("systole-change-check")));
+    }
+
+    public ChangeCheck(NodeId self, LocalCheck local, Dispatch dispatch, NodeTimer timer, Executor threads) {
+        this.timer = timer;
+        this.threads = threads;
         this.self = self;
         this.local = local;
         this.dispatch = dispatch;
-        this.notifiers = new NotifierParameters(type -> List.of(), dispatch, threads);
+        this.notifiers = new NotifierParameters(type -> List.of(), dispatch, timer, threads);
     }
 
     /** The same, which also checks alerts against the parameters of each type of notifier. */
     public ChangeCheck withNotifiers(Function<String, List<Parameter>> parameters) {
-        notifiers = new NotifierParameters(parameters, dispatch, threads);
+        notifiers = new NotifierParameters(parameters, dispatch, timer, threads);
         return this;
+    }
+
+    Executor threads() {
+        return threads;
     }
 
     @Override
@@ -354,13 +370,15 @@ public final class ChangeCheck implements NodeServices.Service {
         boolean local = sheets.values().stream()
                 .flatMap(List::stream)
                 .anyMatch(q -> ReservedAddresses.isAddressAgent(q.agent()) || q.is().containsKey("directory"));
-        return CompletableFuture.anyOf(all, local ? all : answered(sheets, asked.values()))
-                .completeOnTimeout(null, LIMIT.plus(WAY).toMillis(), TimeUnit.MILLISECONDS)
+        return timer.completeAfter(
+                        CompletableFuture.anyOf(all, local ? all : answered(sheets, asked.values())),
+                        LIMIT.plus(WAY),
+                        null)
                 .thenApply(done -> verdict(asked));
     }
 
     /** A moment after some node has answered each question: agents are the same everywhere, and one node may hang. */
-    private static CompletableFuture<Void> answered(
+    private CompletableFuture<Void> answered(
             Map<NodeId, List<Question>> sheets, Collection<CompletableFuture<List<Finding>>> answers) {
         Set<ResourceId> open = new ConcurrentSkipListSet<>();
         sheets.values().forEach(questions -> questions.forEach(q -> open.add(q.resource())));
@@ -368,7 +386,7 @@ public final class ChangeCheck implements NodeServices.Service {
         answers.forEach(answer -> answer.thenAccept(findings -> {
             findings.forEach(f -> open.remove(f.resource()));
             if (open.isEmpty()) {
-                answered.completeOnTimeout(null, WAY.toMillis(), TimeUnit.MILLISECONDS);
+                timer.limit(answered, WAY, () -> answered.complete(null));
             }
         }));
         return answered;

@@ -19,7 +19,10 @@ public record DryRuns(ChangeCheck agents) {
             return CompletableFuture.completedFuture(illegal.get());
         }
         return verb instanceof Verb.ChangeConfiguration change
-                ? agents.before(now, change, () -> CompletableFuture.supplyAsync(() -> ofCoordinator(now, verb)))
+                ? agents.before(
+                        now,
+                        change,
+                        () -> CompletableFuture.supplyAsync(() -> ofCoordinator(now, verb), agents.threads()))
                 : CompletableFuture.completedFuture(ofCoordinator(now, verb));
     }
 

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,7 @@ import org.systole.core.fencing.config.FencingParameters;
 import org.systole.core.fencing.config.FencingParameters.Problem;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.validation.ParameterCheck.Finding;
 import org.systole.core.node.validation.ParameterCheck.Question;
 import org.systole.core.node.validation.ParameterCheck.Sheet;
@@ -49,13 +51,18 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
     private static final String DEVICE = "stonith:";
 
     private final NodeId self;
-    private final OperationRunner runner;
+    private final Runner runner;
     private final Predicate<String> byProgram;
     private final Function<String, Optional<FencingDriver.Metadata>> drivers;
     private volatile Supplier<KeptSecrets> secrets = () -> KeptSecrets.NONE;
     private volatile Supplier<ReservedAddresses> reserved = () -> new ReservedAddresses(List.of());
-    private final ExecutorService threads =
-            Executors.newFixedThreadPool(THREADS, DaemonThreads.factory("systole-check"));
+    private final NodeTimer timer;
+    private final Executor threads;
+
+    /** Calls an agent, as {@link OperationRunner#submit} does. */
+    public interface Runner {
+        CompletableFuture<OperationRunner.Outcome> submit(String agent, Request request);
+    }
 
     /**
      * @param byProgram whether the agent of a type is a program on disk
@@ -63,9 +70,28 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
      */
     public LocalCheck(
             NodeId self,
-            OperationRunner runner,
+            Runner runner,
             Predicate<String> byProgram,
             Function<String, Optional<FencingDriver.Metadata>> drivers) {
+        this(
+                self,
+                runner,
+                byProgram,
+                drivers,
+                NodeTimer.SYSTEM,
+                Executors.newFixedThreadPool(THREADS, DaemonThreads.factory("systole-check")));
+    }
+
+    /** @param threads wait for the agents */
+    public LocalCheck(
+            NodeId self,
+            Runner runner,
+            Predicate<String> byProgram,
+            Function<String, Optional<FencingDriver.Metadata>> drivers,
+            NodeTimer timer,
+            Executor threads) {
+        this.timer = timer;
+        this.threads = threads;
         this.self = self;
         this.runner = runner;
         this.byProgram = byProgram;
@@ -86,7 +112,7 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
 
     /** The findings of what was answered in time; never fails. */
     public CompletableFuture<List<Finding>> check(Sheet sheet) {
-        long end = System.nanoTime() + sheet.limit().toNanos();
+        long end = timer.nanoTime() + sheet.limit().toNanos();
         KeptSecrets kept = secrets.get();
         List<Question> questions = new ArrayList<>(sheet.questions());
         ReservedAddresses addresses = reserved.get();
@@ -102,11 +128,15 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
                         .orElseGet(() -> CompletableFuture.supplyAsync(() -> withSecrets(q, kept, end), threads)
                                 .exceptionally(e -> Optional.empty())))
                 .toList();
-        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, sheet.limit().toMillis(), TimeUnit.MILLISECONDS)
+        return timer.completeAfter(
+                        CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)), sheet.limit(), null)
                 .thenApply(done -> asked.stream()
                         .flatMap(one -> one.getNow(Optional.empty()).stream())
                         .toList());
+    }
+
+    Executor threads() {
+        return threads;
     }
 
     /** One call with the values of the request's secrets, which its result hides. Cancelling it ends the call. */
@@ -175,7 +205,7 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
     }
 
     private Optional<OperationRunner.Outcome> run(Question question, SortedMap<String, String> parameters, long end) {
-        Duration left = Duration.ofNanos(end - System.nanoTime());
+        Duration left = Duration.ofNanos(end - timer.nanoTime());
         if (left.toMillis() < 1) {
             return Optional.empty();
         }
@@ -213,7 +243,9 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        if (threads instanceof ExecutorService pool) {
+            pool.shutdownNow();
+        }
     }
 
     @Override

@@ -9,21 +9,23 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeTimer;
 
 /** Looks up the parameters that notifiers declare. A coordinator may lack a notifier, and then asks the other nodes. */
 final class NotifierParameters {
     private final Function<String, List<Parameter>> local;
     private final Dispatch dispatch;
+    private final NodeTimer timer;
     private final Executor threads;
 
     /** @param local empty for a type that this node lacks; may block */
-    NotifierParameters(Function<String, List<Parameter>> local, Dispatch dispatch, Executor threads) {
+    NotifierParameters(Function<String, List<Parameter>> local, Dispatch dispatch, NodeTimer timer, Executor threads) {
+        this.timer = timer;
         this.local = local;
         this.dispatch = dispatch;
         this.threads = threads;
@@ -52,7 +54,7 @@ final class NotifierParameters {
         }
         var unused = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .whenComplete((done, failure) -> first.complete(List.of()));
-        return first.completeOnTimeout(List.of(), limit.toMillis(), TimeUnit.MILLISECONDS);
+        return timer.completeAfter(first, limit, List.of());
     }
 
     /** Answers the question of a coordinator. */

@@ -5,12 +5,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +25,7 @@ import org.systole.core.node.operation.CallMeta;
 import org.systole.core.node.operation.LocalOperations;
 import org.systole.core.node.plugin.view.AllowedNodes;
 import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.validation.TargetCheckSchedule.Check;
 import org.systole.core.node.validation.TargetCheckSchedule.Outcome;
@@ -48,8 +45,8 @@ public final class TargetChecker implements NodeServices.Service {
     public static final Duration LIMIT = Duration.ofSeconds(20);
 
     private static final Logger LOG = LoggerFactory.getLogger(TargetChecker.class);
-    private static final Duration IDLE_TICK = Duration.ofSeconds(1);
-    private static final Duration BUSY_TICK = Duration.ofMillis(250);
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(250);
     /** In OCF 1.1, {@code validate-all} checks the local host only at this level. */
     private static final int HOST_CHECK_LEVEL = 10;
     /** Checks that nobody waits for take at most a tenth of the time. */
@@ -64,18 +61,18 @@ public final class TargetChecker implements NodeServices.Service {
     private final Supplier<NodeSnapshot> now;
     private final LocalCheck local;
     private final AgentAttributes.Cluster cluster;
-    private final LongSupplier nanoTime;
+    private final NodeTimer timer;
     private final long startNanos;
     private final Duration limit;
     private final TargetCheckSchedule schedule;
     private volatile Optional<Running> running = Optional.empty();
 
-    // These belong to the thread that calls tick.
+    // These are guarded by this object.
     private List<Object> followed = List.of();
     private Duration notBefore = Duration.ZERO;
     private Duration publishedAt = REPORT_PAUSE.negated();
     private TargetReport submitted;
-    private boolean hasDueChecks;
+    private boolean closed;
     private CompletableFuture<?> publishing = CompletableFuture.completedFuture(null);
 
     private record Running(ResourceId resource, CompletableFuture<?> call) {}
@@ -86,31 +83,35 @@ public final class TargetChecker implements NodeServices.Service {
             Supplier<NodeSnapshot> now,
             LocalCheck local,
             AgentAttributes.Cluster cluster,
-            LongSupplier nanoTime,
+            NodeTimer timer,
             Duration limit) {
         this.now = now;
         this.local = local;
         this.cluster = cluster;
-        this.nanoTime = nanoTime;
-        this.startNanos = nanoTime.getAsLong();
+        this.timer = timer;
+        this.startNanos = timer.nanoTime();
         this.limit = limit;
         this.schedule = new TargetCheckSchedule(self);
     }
 
     @Override
     public void register(NodeServices services) {
-        services.repeat("systole-failover-check", IDLE_TICK, this::tickWhileChecksAreDue);
+        services.repeat("systole-failover-check", TICK, this::poll);
+        services.onClose(this::close);
         services.onStep(this::yieldToOperations);
     }
 
-    private void tickWhileChecksAreDue() {
-        try {
-            for (tick(); hasDueChecks; tick()) {
-                TimeUnit.MILLISECONDS.sleep(BUSY_TICK.toMillis());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private void poll() {
+        tick().exceptionally(failure -> {
+            Thread thread = Thread.currentThread();
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+            return null;
+        });
+    }
+
+    private synchronized void close() {
+        closed = true;
+        running.ifPresent(check -> check.call().cancel(false));
     }
 
     /** Operations of one resource run one after the other, and a start must never wait for a slow check. */
@@ -126,29 +127,23 @@ public final class TargetChecker implements NodeServices.Service {
                         .allMatch(record -> record.pending().isEmpty());
     }
 
-    /** Runs all requested checks, or else at most one that is due. */
-    void tick() {
-        hasDueChecks = false;
-        boolean more = true;
-        while (more && !Thread.currentThread().isInterrupted()) {
-            NodeSnapshot snapshot = now.get();
-            NodeRecord node = self(snapshot);
-            Incarnation present = snapshot.view().members().get(snapshot.self());
-            if (!snapshot.quorate() || !TargetChecks.takesPart(node) || present == null || !node.isLiving(present)) {
-                return;
-            }
-            follow(snapshot);
-            Optional<Check> next = schedule.next(
-                    time(), check -> isFree(snapshot, check.primitive().id()));
-            hasDueChecks = next.isPresent();
-            publish(snapshot, hasDueChecks);
-            more = next.filter(check -> check.isRequested() || mayRunUnrequested(check, node))
-                    .map(check -> {
-                        boolean requested = check.isRequested();
-                        return run(check, snapshot) && requested;
-                    })
-                    .orElse(false);
+    /** Runs all requested checks, or else at most one that is due. Completes when they have ended. */
+    synchronized CompletableFuture<Void> tick() {
+        NodeSnapshot snapshot = now.get();
+        NodeRecord node = self(snapshot);
+        Incarnation present = snapshot.view().members().get(snapshot.self());
+        boolean takesPart =
+                snapshot.quorate() && TargetChecks.takesPart(node) && present != null && node.isLiving(present);
+        if (closed || running.isPresent() || !takesPart) {
+            return CompletableFuture.completedFuture(null);
         }
+        follow(snapshot);
+        Optional<Check> next = schedule.next(
+                time(), check -> isFree(snapshot, check.primitive().id()));
+        publish(snapshot, next.isPresent());
+        return next.filter(check -> check.isRequested() || mayRunUnrequested(check, node))
+                .map(check -> run(check, snapshot))
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
     /** Another node waits for a reference check. The others leave the processors to a recovery. */
@@ -170,32 +165,39 @@ public final class TargetChecker implements NodeServices.Service {
         }
     }
 
-    /** Returns false if the check has to be repeated. */
-    private boolean run(Check check, NodeSnapshot before) {
+    private CompletableFuture<Void> run(Check check, NodeSnapshot before) {
         Primitive primitive = check.primitive();
         Duration started = time();
-        Request request = request(primitive, before);
-        CompletableFuture<OperationRunner.Outcome> call = local.validate(primitive.agent(), request);
+        CompletableFuture<OperationRunner.Outcome> call = local.validate(primitive.agent(), request(primitive, before));
         running = Optional.of(new Running(primitive.id(), call));
-        try {
-            yieldToOperations();
-            // The runner's limit begins only when the call has its turn.
-            complete(check, call.get(limit.multipliedBy(2).toMillis(), TimeUnit.MILLISECONDS), before);
-            return true;
-        } catch (ExecutionException | TimeoutException e) {
-            schedule.completed(check, Outcome.NO_RESPONSE, "no response from agent " + primitive.agent(), time());
-            return true;
-        } catch (CancellationException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        } finally {
-            call.cancel(false);
-            running = Optional.empty();
-            notBefore =
-                    time().plus(Collections.min(List.of(time().minus(started).multipliedBy(PAUSE_FACTOR), MAX_PAUSE)));
+        yieldToOperations();
+        // The runner's limit begins only when the call has its turn.
+        timer.limit(call, limit.multipliedBy(2), () -> call.completeExceptionally(new TimeoutException()));
+        return call.handleAsync((outcome, failure) -> ended(check, before, call, started), local.threads())
+                .thenCompose(more -> more ? tick() : CompletableFuture.completedFuture(null));
+    }
+
+    /** Returns whether the next check follows at once. A check that was canceled stays due. */
+    private synchronized boolean ended(
+            Check check, NodeSnapshot before, CompletableFuture<OperationRunner.Outcome> call, Duration started) {
+        boolean more = check.isRequested() && !call.isCancelled();
+        Duration share = Collections.min(List.of(time().minus(started).multipliedBy(PAUSE_FACTOR), MAX_PAUSE));
+        Duration pause = Collections.max(List.of(share, MIN_PAUSE));
+        running = Optional.empty();
+        notBefore = time().plus(pause);
+        if (!call.isCompletedExceptionally()) {
+            complete(check, call.join(), before);
+        } else if (!call.isCancelled()) {
+            schedule.completed(
+                    check,
+                    Outcome.NO_RESPONSE,
+                    "no response from agent " + check.primitive().agent(),
+                    time());
         }
+        if (!more) {
+            timer.after(pause, this::poll);
+        }
+        return more;
     }
 
     private Request request(Primitive primitive, NodeSnapshot snapshot) {
@@ -283,6 +285,6 @@ public final class TargetChecker implements NodeServices.Service {
     }
 
     private Duration time() {
-        return Duration.ofNanos(nanoTime.getAsLong() - startNanos);
+        return Duration.ofNanos(timer.nanoTime() - startNanos);
     }
 }

@@ -18,6 +18,7 @@ import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.node.rpc.LeaderRequests;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
@@ -40,11 +41,14 @@ class AgentAttributesTest {
 
     private final List<Asked> asked = new CopyOnWriteArrayList<>();
     private volatile boolean quorate = true;
-    private final AgentAttributes attributes = new AgentAttributes(this::now, (verb, limit) -> {
-        Asked one = new Asked((Verb.SetTransientAttribute) verb, new CompletableFuture<>());
-        asked.add(one);
-        return one.answer();
-    });
+    private final AgentAttributes attributes = new AgentAttributes(
+            this::now,
+            (verb, limit) -> {
+                Asked one = new Asked((Verb.SetTransientAttribute) verb, new CompletableFuture<>());
+                asked.add(one);
+                return one.answer();
+            },
+            NodeTimer.SYSTEM);
 
     private NodeSnapshot now() {
         return new NodeSnapshot(

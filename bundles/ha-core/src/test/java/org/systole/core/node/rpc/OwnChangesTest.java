@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibVersion;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 
@@ -25,7 +26,7 @@ class OwnChangesTest {
             "root test",
             false);
 
-    private final OwnChanges own = new OwnChanges(Duration.ofMinutes(5));
+    private final OwnChanges own = new OwnChanges(Duration.ofMinutes(5), NodeTimer.SYSTEM);
 
     @BeforeEach
     void begin() {
@@ -58,7 +59,7 @@ class OwnChangesTest {
 
     @Test
     void aNodeThatStaysBehindSaysThatItIsDoneAndThatItIsBehind() {
-        OwnChanges hasty = new OwnChanges(Duration.ofMillis(1));
+        OwnChanges hasty = new OwnChanges(Duration.ofMillis(1), NodeTimer.SYSTEM);
 
         assertThat(hasty.whenShown(CHANGE, hasty.shown(), DONE, OptionalLong.of(12)))
                 .succeedsWithin(Duration.ofSeconds(60))

@@ -126,7 +126,7 @@ class ChangeCheckTest {
                     new Picky(), Map.of(ResourceAgent.TYPE, "ocf:test:Script", ResourceAgent.SOURCE, "/usr/lib/ocf/x"));
             OperationRunner runner = new OperationRunner(agents, OperationLedger.none());
             runners.add(runner);
-            return new LocalCheck(n, runner, agents::isProgram, type -> Optional.of(STRIP));
+            return new LocalCheck(n, runner::submit, agents::isProgram, type -> Optional.of(STRIP));
         });
     }
 

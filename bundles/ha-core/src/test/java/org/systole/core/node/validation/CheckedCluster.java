@@ -24,6 +24,7 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.registry.Offers;
 import org.systole.core.request.Answer;
@@ -62,6 +63,27 @@ final class CheckedCluster implements AutoCloseable {
 
     interface Behavior {
         ResourceAgent.Result run(ResourceAgent.Request request) throws InterruptedException;
+    }
+
+    /** Only {@link #advance} moves the time and makes a checker tick. */
+    private final class ManualTimer implements NodeTimer {
+        @Override
+        public long nanoTime() {
+            return nanos.get();
+        }
+
+        @Override
+        public void limit(CompletableFuture<?> answer, Duration time, Runnable late) {
+            NodeTimer.SYSTEM.limit(answer, time, late);
+        }
+
+        @Override
+        public void after(Duration delay, Runnable task) {}
+
+        @Override
+        public Runnable repeat(String threadName, Duration interval, Runnable task) {
+            return () -> {};
+        }
     }
 
     private final class App implements ResourceAgent {
@@ -120,9 +142,10 @@ final class CheckedCluster implements AutoCloseable {
 
     /** Replaces the node's checker, as a restart of its process does. */
     void restart(NodeId node) {
-        LocalCheck local = new LocalCheck(node, runners.get(node), type -> false, type -> Optional.empty())
+        LocalCheck local = new LocalCheck(node, runners.get(node)::submit, type -> false, type -> Optional.empty())
                 .revealing(() -> state.secrets());
-        checkers.put(node, new TargetChecker(node, () -> snapshot(node), local, this::submit, nanos::get, limit));
+        checkers.put(
+                node, new TargetChecker(node, () -> snapshot(node), local, this::submit, new ManualTimer(), limit));
     }
 
     NodeSnapshot snapshot(NodeId self) {
@@ -177,7 +200,7 @@ final class CheckedCluster implements AutoCloseable {
     void advance(int seconds) {
         for (int i = 0; i < seconds; i++) {
             nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-            checkers.values().forEach(TargetChecker::tick);
+            checkers.values().forEach(checker -> checker.tick().join());
         }
     }
 

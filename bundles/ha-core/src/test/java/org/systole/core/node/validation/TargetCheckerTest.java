@@ -356,7 +356,7 @@ class TargetCheckerTest {
             }
             return Result.ok();
         });
-        CompletableFuture<Void> tick = CompletableFuture.runAsync(cluster.checkers.get(N2)::tick);
+        CompletableFuture<Void> tick = cluster.checkers.get(N2).tick();
         entered.await();
         cluster.execute("stop", "web", N1, 0);
         cluster.intend("start", "web", N2);
