@@ -23,6 +23,9 @@ public final class AgentFaults {
     /** Whether the agents' plug-in is not deployed. */
     public boolean undeployed;
 
+    /** Whether the checks of this failover target never end, as with hanging storage. */
+    public boolean checksHang;
+
     public void fail(String resource, String action, int times) {
         failures.put(resource + " " + action, times);
     }
@@ -59,5 +62,6 @@ public final class AgentFaults {
         delays.clear();
         withoutProgram.clear();
         undeployed = false;
+        checksHang = false;
     }
 }

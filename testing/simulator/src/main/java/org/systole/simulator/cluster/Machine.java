@@ -4,6 +4,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ActiveResource;
@@ -19,6 +20,14 @@ public final class Machine {
 
     /** The node's own records of what it may be running. They end with the boot. */
     final SortedMap<ResourceId, ActiveResource> records = new TreeMap<>();
+
+    final StoredVersions versions = new StoredVersions();
+
+    /** The running processes of {@code systole reboot}. They end with the boot. */
+    public final SortedSet<String> clients = new TreeSet<>();
+
+    /** Pending while a check of this failover target hangs. */
+    public CompletableFuture<?> hangingCheck = CompletableFuture.completedFuture(null);
 
     public boolean power;
 

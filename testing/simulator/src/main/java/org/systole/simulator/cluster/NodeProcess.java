@@ -130,9 +130,10 @@ public final class NodeProcess implements Effect.Visitor<Void> {
     }
 
     public void tell(Event event) {
-        run(() -> controller
-                .handle(event, cluster.agenda.now(), wallMillis() / 1000)
-                .forEach(effect -> effect.accept(this)));
+        run(() -> {
+            controller.handle(event, cluster.agenda.now(), wallMillis() / 1000).forEach(effect -> effect.accept(this));
+            access.stepped();
+        });
     }
 
     private void tick() {
@@ -323,6 +324,7 @@ public final class NodeProcess implements Effect.Visitor<Void> {
 
     @Override
     public Void say(Effect.Say effect) {
+        cluster.records.logged(node(), effect.text());
         if (effect.level() != Effect.Say.Level.DEBUG) {
             cluster.trace(() -> node() + " logs: " + effect.text());
         }

@@ -7,16 +7,21 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.program.PlanForecast;
-import org.systole.core.command.session.CommandTimer;
+import org.systole.core.command.session.CommandHost;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
+import org.systole.core.model.Role;
 import org.systole.core.request.Caller;
+import org.systole.core.state.ClusterUsers;
 
-/** Runs the product's commands on a simulated node. While a command waits, virtual time advances. */
+/**
+ * Runs the product's commands on a simulated node. While a command waits, virtual time advances. A line can end with {@code > FILE}, and {@code sed REGEX REPLACEMENT FILE} edits such a file.
+ */
 public final class Shell {
     private final SimulatedCluster cluster;
 
@@ -31,8 +36,44 @@ public final class Shell {
         this.cluster = cluster;
     }
 
+    /** {@code viewer}, {@code operator} and the cluster's users come by JMX. Other names are members of haclient. */
+    public static Caller caller(String user, ClusterUsers users) {
+        if (user.equals("root")) {
+            return Caller.administrator(user);
+        }
+        return users.user(user)
+                .map(account -> account.role())
+                .or(() -> Stream.of(Role.VIEWER, Role.OPERATOR)
+                        .filter(role -> role.name().equalsIgnoreCase(user))
+                        .findFirst())
+                .map(role -> Caller.of(user, role))
+                .orElseGet(() -> Caller.user(user, List.of(Caller.MEMBERS)));
+    }
+
     /** @param input the standard input */
     public Result run(NodeId node, String user, List<String> arguments, String input) {
+        int redirection = arguments.indexOf(">");
+        if (redirection > 0) {
+            Result result = run(node, user, arguments.subList(0, redirection), input);
+            if (result.succeeded()) {
+                cluster.records.files.put(arguments.get(redirection + 1), result.output());
+            }
+            return result;
+        }
+        if (arguments.get(0).equals("sed")) {
+            cluster.records.files.computeIfPresent(
+                    arguments.get(3), (name, text) -> text.replaceFirst(arguments.get(1), arguments.get(2)));
+            return new Result(ExitCode.OK, "", "");
+        }
+        if (String.join(" ", arguments).matches("systole reboot( .*)?")
+                && !arguments.contains("release")
+                && !arguments.contains("--dry-run")) {
+            return new RebootClient(cluster, node, user, arguments.subList(2, arguments.size())).start();
+        }
+        return runOnNode(node, user, arguments, input);
+    }
+
+    private Result runOnNode(NodeId node, String user, List<String> arguments, String input) {
         cluster.trace(() -> user + "@" + node + "$ " + String.join(" ", arguments));
         Optional<NodeProcess> process = cluster.process(node).filter(running -> !running.isPaused());
         if (process.isEmpty()) {
@@ -42,15 +83,15 @@ public final class Shell {
         Commands commands = new Commands(
                 new Session.Surroundings(
                         access,
-                        entry -> {},
+                        entry -> access.audit().keep(entry.change()),
                         PlanForecast.withScheduler(access.clock()),
                         access.clock(),
-                        new VirtualTimer(process.get())),
+                        new VirtualHost(process.get())),
                 (program, bug) -> {
                     throw bug;
                 });
-        CapturingTerminal terminal = new CapturingTerminal(Caller.administrator(user), input);
-        ExitCode code = commands.run(arguments, terminal);
+        CapturingTerminal terminal = new CapturingTerminal(caller(user, access.users()), input);
+        ExitCode code = access.runAs(user, () -> commands.run(arguments, terminal));
         boolean interrupted = Thread.interrupted();
         Result result = new Result(
                 interrupted ? ExitCode.NOT_CONNECTED : code, terminal.output.toString(), terminal.errors.toString());
@@ -61,10 +102,10 @@ public final class Shell {
         return result;
     }
 
-    private final class VirtualTimer implements CommandTimer {
+    private final class VirtualHost implements CommandHost {
         private final NodeProcess process;
 
-        VirtualTimer(NodeProcess process) {
+        VirtualHost(NodeProcess process) {
             this.process = process;
         }
 
@@ -79,6 +120,21 @@ public final class Shell {
         }
 
         @Override
+        public String digest(String password) {
+            return "pbkdf2-sha256:1:AAAA:AAAA";
+        }
+
+        @Override
+        public String bootId() {
+            return process.machine().bootId();
+        }
+
+        @Override
+        public boolean isRunning(String client) {
+            return process.machine().clients.contains(client);
+        }
+
+        @Override
         public void sleep(Duration time) throws InterruptedException {
             cluster.advanceUntil(time.toMillis(), () -> !process.isAlive());
             cluster.advanceUntil(Integer.MAX_VALUE, () -> !process.isPaused() || !process.isAlive());
@@ -88,7 +144,7 @@ public final class Shell {
         }
     }
 
-    private static final class CapturingTerminal implements Terminal {
+    private final class CapturingTerminal implements Terminal {
         private final Caller caller;
         private final String input;
         private final StringBuilder output = new StringBuilder();
@@ -106,7 +162,7 @@ public final class Shell {
 
         @Override
         public String way() {
-            return "socket";
+            return caller.name().equals("root") || caller.groups().contains(Caller.MEMBERS) ? "socket" : "jmx";
         }
 
         @Override
@@ -121,10 +177,11 @@ public final class Shell {
 
         @Override
         public byte[] read(String path) throws IOException {
-            if (!path.equals("-") && !path.equals(Terminal.PASSWORD)) {
+            String text = path.equals("-") || path.equals(Terminal.PASSWORD) ? input : cluster.records.files.get(path);
+            if (text == null) {
                 throw new IOException(path + " does not exist");
             }
-            return input.getBytes(StandardCharsets.UTF_8);
+            return text.getBytes(StandardCharsets.UTF_8);
         }
 
         @Override

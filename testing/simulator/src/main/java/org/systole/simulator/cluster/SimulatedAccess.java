@@ -7,37 +7,83 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.command.AuditTrail;
+import org.systole.core.command.AuditTrail.Change;
+import org.systole.core.command.AuditTrail.Kept;
 import org.systole.core.command.ClusterAccess;
-import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.command.ExitCode;
-import org.systole.core.controller.DryRun;
+import org.systole.core.command.session.Session;
 import org.systole.core.controller.Event;
 import org.systole.core.model.Problem;
-import org.systole.core.node.rpc.LeaderRequests;
+import org.systole.core.node.RequestPath;
+import org.systole.core.node.membership.RebootTurnMonitor;
+import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.rpc.OwnChanges;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.ClusterTime;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.snapshot.SnapshotCache;
+import org.systole.core.node.validation.ChangeCheck;
+import org.systole.core.node.validation.LocalCheck;
+import org.systole.core.node.validation.TargetChecker;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.LogLevel;
 
-/** What the commands see of one process. A request blocks its caller while virtual time advances. */
+/** What the commands see of one process: the product's request path and checks, on the virtual clock. */
 public final class SimulatedAccess implements ClusterAccess {
+    /** For the validation of a dry run. */
+    private static final Duration DRY_RUN_LIMIT = Duration.ofSeconds(10);
+
     private final SimulatedCluster cluster;
     private final NodeProcess process;
     private final SnapshotCache snapshots;
-    private final SortedMap<Long, Consumer<Answer>> questions = new TreeMap<>();
-    private final SortedMap<String, Optional<String>> unwritten = new TreeMap<>();
+    private final SimulatedMessenger messenger;
+    private final NodeServices services;
+    private final OwnChanges own;
+    private final RequestPath requests;
+    private final SortedMap<Long, CompletableFuture<Answer>> questions = new TreeMap<>();
     private long tickets;
+    private NodeSnapshot now;
+    private String user = "";
 
     SimulatedAccess(SimulatedCluster cluster, NodeProcess process) {
+        NodeId self = process.node();
+        VirtualTimer timer = new VirtualTimer(cluster, process);
         this.cluster = cluster;
         this.process = process;
-        this.snapshots = new SnapshotCache(this::reportedProblems, () -> cluster.agenda.now() * 1_000_000);
+        this.snapshots = new SnapshotCache(this::reportedProblems, timer::nanoTime);
+        this.messenger = new SimulatedMessenger(cluster, process);
+        this.services = new NodeServices(self, timer);
+        this.own = new OwnChanges(OwnChanges.PATIENCE, timer);
+        // NodeProcess proposes the entries, so the dispatcher needs no Raft log.
+        Dispatch dispatch = new Dispatch(self, null, messenger);
+        LocalCheck agents = services.add(new LocalCheck(
+                        self,
+                        new AgentValidation(cluster, process),
+                        type -> false,
+                        type -> Optional.empty(),
+                        timer,
+                        timer)
+                .revealing(() -> now().state().secrets()));
+        ChangeCheck changeCheck = services.add(new ChangeCheck(self, agents, dispatch, timer, timer));
+        this.requests = new RequestPath(self, this::now, services, dispatch, own, changeCheck, this::askController);
+        services.add(new TargetChecker(self, this::now, agents, requests.leader()::submit, timer, TargetChecker.LIMIT));
+        services.add(new RebootTurnMonitor(
+                this::now, process::incarnation, requests.leader()::submit, process.machine().clients::contains));
+        services.onState(process.machine().versions::applied);
+        messenger.answerWith(services::answer);
+        // None of these services follows the membership.
+        services.start(null);
     }
 
-    private List<Problem> reportedProblems(NodeSnapshot now) {
+    private List<Problem> reportedProblems(NodeSnapshot own) {
         return cluster.processes().stream()
                 .filter(other -> !other.equals(process) && cluster.network.reaches(process.node(), other.node()))
                 .flatMap(other -> other.controller().problems().stream())
@@ -45,79 +91,69 @@ public final class SimulatedAccess implements ClusterAccess {
     }
 
     private NodeSnapshot now() {
-        return NodeSnapshot.of(process.node(), process.controller());
+        if (now == null) {
+            now = NodeSnapshot.of(process.node(), process.controller());
+        }
+        return now;
     }
 
-    void applied(ClusterState state) {}
+    SimulatedMessenger messenger() {
+        return messenger;
+    }
+
+    void applied(ClusterState state) {
+        services.applied(state);
+    }
+
+    /** The controller has handled an event. */
+    void stepped() {
+        now = null;
+        own.shows(
+                process.controller().position().index(),
+                process.controller().state().version());
+        services.stepped();
+    }
+
+    private CompletableFuture<Answer> askController(Verb verb) {
+        long ticket = ++tickets;
+        questions.put(ticket, new CompletableFuture<>());
+        process.after(0, () -> process.tell(new Event.Asked(ticket, verb)));
+        return questions.get(ticket);
+    }
 
     void replied(long ticket, Answer answer) {
-        Optional.ofNullable(questions.remove(ticket)).ifPresent(then -> process.after(1, () -> then.accept(answer)));
+        Optional.ofNullable(questions.remove(ticket))
+                .ifPresent(question -> process.after(1, () -> question.complete(answer)));
     }
 
     /** What an agent does with {@code crm_attribute}. */
     void setOwnAttribute(String name, Optional<String> value) {
-        boolean sending = unwritten.containsKey(name);
-        if (sending
-                || !value.equals(Optional.ofNullable(process.controller()
-                        .state()
-                        .node(process.node())
-                        .attributes()
-                        .get(name)))) {
-            unwritten.put(name, value);
-            if (!sending) {
-                writeAttribute(name);
-            }
-        }
-    }
-
-    private void writeAttribute(String name) {
-        Optional<String> value = unwritten.get(name);
-        ask(new Verb.SetTransientAttribute(process.node(), name, value, "agent"), Duration.ofSeconds(5))
-                .thenAccept(answer -> {
-                    if (!(answer instanceof Answer.Done && unwritten.remove(name, value))) {
-                        process.after(200, () -> writeAttribute(name));
-                    }
-                });
-    }
-
-    private CompletableFuture<Answer> ask(Verb verb, Duration timeout) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
-        process.after(timeout.toMillis(), () -> answer.complete(new Answer.Unknown("no response")));
-        process.after(1, () -> send(verb, answer));
-        return answer;
-    }
-
-    private void send(Verb verb, CompletableFuture<Answer> answer) {
-        Optional<NodeProcess> leader = process.controller()
-                .leadership()
-                .leader()
-                .filter(node -> cluster.network.reaches(process.node(), node))
-                .flatMap(cluster::process);
-        if (answer.isDone()) {
-            return;
-        }
-        if (leader.isEmpty()) {
-            process.after(200, () -> send(verb, answer));
-            return;
-        }
-        SimulatedAccess other = leader.get().access();
-        other.questions.put(++other.tickets, given -> {
-            if (given instanceof Answer.Refused refused && refused.code() == LeaderRequests.NOT_NOW) {
-                process.after(200, () -> send(verb, answer));
-            } else {
-                completeWhenShown(
-                        answer, given, leader.get().controller().position().index());
+        process.run(() -> {
+            if (!value.equals(Optional.ofNullable(
+                    attributes().getOrDefault(process.node(), new TreeMap<>()).get(name)))) {
+                var unused = requests.submit(
+                        new Verb.TakeAttribute(process.node(), name, value, "agent", Optional.empty()),
+                        Session.PATIENCE);
             }
         });
-        leader.get().tell(new Event.Asked(other.tickets, verb));
     }
 
-    private void completeWhenShown(CompletableFuture<Answer> answer, Answer given, long index) {
-        if (process.controller().position().index() >= index) {
-            answer.complete(given);
-        } else if (!answer.isDone()) {
-            process.after(10, () -> completeWhenShown(answer, given, index));
-        }
+    /** Runs a command. Another one may begin and end while it waits. */
+    ExitCode runAs(String caller, Supplier<ExitCode> command) {
+        String outer = user;
+        user = caller;
+        ExitCode code = command.get();
+        user = outer;
+        return code;
+    }
+
+    /** Blocks the command while virtual time advances. */
+    private CompletableFuture<Answer> await(CompletableFuture<Answer> answer, Duration timeout) {
+        cluster.advanceUntil(timeout.toMillis() + 1, () -> answer.isDone() || !process.isAlive());
+        cluster.advanceUntil(Integer.MAX_VALUE, () -> !process.isPaused() || !process.isAlive());
+        return answer.isDone()
+                ? answer
+                : CompletableFuture.completedFuture(new Answer.Unknown("the connection was closed"));
     }
 
     @Override
@@ -127,24 +163,30 @@ public final class SimulatedAccess implements ClusterAccess {
 
     @Override
     public CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
+        if (!process.isAlive()) {
+            return await(new CompletableFuture<>(), timeout);
+        }
         cluster.requests.add(verb);
-        Verb sent = verb instanceof Verb.TakeAttribute take
-                ? new Verb.SetTransientAttribute(take.node(), take.name(), take.value(), take.origin())
-                : verb;
-        CompletableFuture<Answer> answer = ask(sent, timeout);
-        cluster.advanceUntil(timeout.toMillis() + 1, () -> answer.isDone() || !process.isAlive());
-        answer.complete(new Answer.Unknown("the connection was closed"));
+        CompletableFuture<Answer> answer = await(requests.submit(verb, timeout), timeout);
+        if (answer.join() instanceof Answer.Done) {
+            cluster.records.listeners.forEach(listener -> listener.accepted(user, verb));
+        }
         return answer;
     }
 
     @Override
     public CompletableFuture<Answer> dryRun(Verb verb) {
-        NodeSnapshot now = now();
-        return CompletableFuture.completedFuture(
-                now.quorate()
-                        ? DryRun.refusal(verb, now.state(), now.view(), now.time())
-                                .orElse(new Answer.Done(""))
-                        : new Answer.Refused(ExitCode.NO_QUORUM.number(), "this node has no quorum"));
+        return await(requests.dryRun(verb), DRY_RUN_LIMIT);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> catchUp(Duration timeout) {
+        return requests.leader().catchUp(timeout);
+    }
+
+    @Override
+    public SortedMap<NodeId, SortedMap<String, String>> attributes() {
+        return requests.attributes();
     }
 
     @Override
@@ -155,5 +197,41 @@ public final class SimulatedAccess implements ClusterAccess {
     @Override
     public Optional<String> describe(String agent) {
         return SimulatedAgent.describe(agent);
+    }
+
+    @Override
+    public boolean storesSecretsWithChanges() {
+        return now().state().level() >= LogLevel.SECRETS_WITH_CHANGES;
+    }
+
+    @Override
+    public Optional<String> secret(ResourceId resource, String name) {
+        return now().state().secrets().value(resource, name);
+    }
+
+    @Override
+    public ClusterUsers users() {
+        return now().state().users();
+    }
+
+    @Override
+    public ConfigurationVersions versions() {
+        return process.machine().versions;
+    }
+
+    @Override
+    public AuditTrail audit() {
+        return new AuditTrail() {
+            @Override
+            public void keep(Change change) {
+                cluster.records.audit.add(new Kept(process.node(), change));
+                cluster.records.logged(process.node(), change.toString());
+            }
+
+            @Override
+            public List<Kept> all() {
+                return List.copyOf(cluster.records.audit);
+            }
+        };
     }
 }

@@ -27,6 +27,7 @@ public final class SimulatedAgent {
 
     private static final int OK = 0;
     private static final int ERROR = 1;
+    private static final int INVALID_PARAMETER = 2;
     private static final int NOT_INSTALLED = 5;
     private static final int NOT_RUNNING = 7;
     private static final int PROMOTED = 8;
@@ -110,6 +111,10 @@ public final class SimulatedAgent {
             return fails ? ERROR : !visible ? NOT_RUNNING : service.promoted ? PROMOTED : OK;
         }
         lastFailedMonitors.remove(call.resource());
+        if (call.action().equals("start")
+                && AgentValidation.rejection(call.parameters()).isPresent()) {
+            return INVALID_PARAMETER;
+        }
         boolean takesEffect = !fails || cluster.agenda.chance(0.5);
         int code =
                 switch (call.action()) {

@@ -30,6 +30,8 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
     /** The requests that commands have submitted, in order. */
     public final List<Verb> requests = new ArrayList<>();
 
+    public final CommandRecords records = new CommandRecords();
+
     private final SortedMap<NodeId, Machine> machines = new TreeMap<>();
     private final SortedMap<NodeId, NodeProcess> processes = new TreeMap<>();
     private final List<Consumer<Observation>> observers = new ArrayList<>();
@@ -170,6 +172,7 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         machine.power = false;
         List.copyOf(machine.services.keySet()).forEach(resource -> endService(node, resource, "with its machine"));
         machine.records.clear();
+        machine.clients.clear();
         endProcess(node, "with its machine");
     }
 
