@@ -140,7 +140,12 @@ public final class SimulatedLog {
             return applied >= slots.size();
         }
 
-        public Leadership leadership() {
+        /** A leader has applied an entry by the time that it learns the result. */
+public void applyAll() {
+ while (open && !diverged && !isCurrent()) { catchUp(); }
+}
+
+public Leadership leadership() {
             return leadership;
         }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.simulator.cluster.Observation;
 
-/** A service that has crashed is recovered, and its stop does not wait for probes on other nodes. */
+/** A service that has crashed is recovered without waiting for probes on other nodes, and a failed stop is not repeated. */
 public final class RecoveryCheck implements Check {
     private static final long PROMPT_MILLIS = 5000;
 
@@ -15,7 +15,22 @@ public final class RecoveryCheck implements Check {
     }
 
     @Override
-    public void settled() {
+public void observed(Observation seen) {
+ if (seen.is(Observation.Kind.CALLED, "stop") && facts.isMember(seen.node())) {
+  requireFirstAttempt(seen);
+ }
+}
+
+private void requireFirstAttempt(Observation stop) {
+ Episode episode = facts.episode();
+ boolean failedBefore = episode.seen(Observation.Kind.FAILED).anyMatch(failure -> failure.detail().equals("stop") && failure.resource().equals(stop.resource()) && failure.node().equals(stop.node()));
+ boolean forgotten = episode.hasNodeFault() || episode.steps.stream().anyMatch(step -> step.text().matches(".*(cleanup|refresh|crm_failcount|repair).*"));
+ if (failedBefore && !forgotten && facts.configured().resource(stop.resource()).isPresent()) {
+  facts.cluster.report("failed-stop-repeated", stop + " again, without a cleanup");
+ }
+}
+
+@Override public void settled() {
         Episode episode = facts.episode();
         List<Observation> failures = episode.seen(Observation.Kind.FAILED).toList();
         boolean simple = episode.beganCalm

@@ -201,7 +201,9 @@ public final class NodeProcess implements Effect.Visitor<Void> {
         Consumer<Event.Submission> then = result -> tell(new Event.Submitted(effect.ticket(), result));
         Optional<NodeId> leader = replica.leadership().leader();
         if (replica.leadership().self()) {
-            cluster.log.propose(node(), entry, result -> after(0, () -> then.accept(result)));
+            cluster.log.propose(node(), entry, result -> after(0, () -> {
+ if (result.how() != Event.Submission.How.UNKNOWN && cluster.log.leader().equals(leader)) { replica.applyAll(); }
+ then.accept(result); }));
         } else if (leader.isPresent() && cluster.network.reaches(node(), leader.get())) {
             cluster.agenda.within(1, 10, () -> cluster.log.propose(leader.get(), entry, then));
         } else {

@@ -1,7 +1,11 @@
 package org.systole.simulator.generate;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.simulator.check.Configured;
 import org.systole.simulator.check.Resource;
@@ -12,6 +16,7 @@ final class Moment {
     final SimulatedCluster cluster;
     final Dice dice;
     final Configured configured;
+private final Collection<String> recent;
 
     /** A primitive on a machine. */
     record Instance(NodeId node, String resource) {
@@ -21,18 +26,24 @@ final class Moment {
         }
     }
 
-    Moment(SimulatedCluster cluster, Dice dice) {
+    /** @param recent the words of the last steps */
+Moment(SimulatedCluster cluster, Dice dice, Collection<String> recent) {
+ this.recent = recent;
         this.cluster = cluster;
         this.dice = dice;
         this.configured = new Configured(cluster.log.committed().configuration());
     }
 
-    NodeId node() {
-        return dice.pick(cluster.nodes());
-    }
+    /** Events meet only if they concern the same things, so half of the choices are among those named last. */
+private <T> Optional<T> related(List<T> all, Function<T, Stream<String>> names) {
+List<T> named = all.stream().filter(one -> names.apply(one).anyMatch(recent::contains)).toList();
+return dice.any(!named.isEmpty() && dice.chance(0.5) ? named : all);
+}
+
+NodeId node() { return node(any -> true).orElseThrow(); }
 
     Optional<NodeId> node(Predicate<NodeId> wanted) {
-        return dice.any(cluster.nodes().stream().filter(wanted).toList());
+        return related(cluster.nodes().stream().filter(wanted).toList(), node -> Stream.of(node.value()));
     }
 
     /** Mostly a node that leads, or has services. */
@@ -44,7 +55,7 @@ final class Moment {
     }
 
     Optional<String> top() {
-        return dice.any(configured.tops()).map(Resource::id);
+        return resource(resource -> resource.path().size() == 1);
     }
 
     /** A primitive, group or clone. */
@@ -53,7 +64,7 @@ final class Moment {
     }
 
     Optional<String> resource(Predicate<Resource> wanted) {
-        return dice.any(configured.resources().stream().filter(wanted).toList()).map(Resource::id);
+        return related(configured.resources().stream().filter(wanted).toList(), resource -> resource.descendants().map(Resource::id)).map(Resource::id);
     }
 
     Optional<String> primitive() {
@@ -61,9 +72,8 @@ final class Moment {
     }
 
     Optional<Instance> running() {
-        return dice.any(cluster.machines().stream()
-                .flatMap(machine -> machine.services.keySet().stream().map(id -> new Instance(machine.node, id)))
-                .toList());
+        return related(cluster.machines().stream()
+                .flatMap(machine -> machine.services.keySet().stream().map(id -> new Instance(machine.node, id))).toList(), instance -> Stream.of(instance.resource()));
     }
 
     /** A primitive on any node. */

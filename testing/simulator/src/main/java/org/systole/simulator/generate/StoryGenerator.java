@@ -16,6 +16,10 @@ import org.systole.simulator.story.Timing;
  */
 public final class StoryGenerator implements Script {
     private static final int STEPS = 24;
+
+/** Nothing is pending after these. */
+private static final String ARMS_A_FAULT = "(fail|slow|wait) .*|.*--dry-run";
+
     private static final List<EventKind> ALL = Stream.of(
                     FaultEvents.ofNodes(),
                     FaultEvents.ofAgents(),
@@ -59,7 +63,7 @@ public final class StoryGenerator implements Script {
         if (++drawn > STEPS) {
             return Optional.empty();
         }
-        if (drawn == 1 || dice.chance(0.42)) {
+        if (drawn == 1 || dice.chance(previous.matches(ARMS_A_FAULT) ? 0.8 : 0.33)) {
             return Optional.of(Timing.IDLE);
         }
         Timing.Trigger trigger = dice.pick(likelyTriggers());
@@ -86,7 +90,7 @@ public final class StoryGenerator implements Script {
 
     @Override
     public String nextEvent(SimulatedCluster cluster) {
-        Moment moment = new Moment(cluster, dice);
+        Moment moment = new Moment(cluster, dice, List.of(previous.replaceFirst("^\\S+\\$ ", "").split(" ", -1)));
         // Repairs and releases keep the cluster in states in which something can still go wrong.
         Optional<String> event =
                 dice.chance(cluster.log.leader().isEmpty() ? 0.6 : 0.2) ? FaultEvents.repair(moment) : Optional.empty();

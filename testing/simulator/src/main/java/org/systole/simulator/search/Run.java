@@ -46,6 +46,10 @@ public final class Run {
     /** Longer than the longest pause between two retries. */
     private static final long LIMIT_MILLIS = 700_000;
 
+    /** Within this time, the cluster answers a change with its next step. */
+private static final long PENDING_MILLIS = 50;
+
+private static final int MOST_ENTRIES = 600;
     private static final int MOST_OBSERVATIONS = 700;
     private static final Pattern BATCH_LINE =
             Pattern.compile("(resource|group|clone|constraint|stonith|alert|property) .*");
@@ -59,15 +63,18 @@ public final class Run {
     private final List<Violation> violations = new ArrayList<>();
     private Optional<Timing> upcoming = Optional.empty();
     private int awaitedTriggers;
-    private long stepBegan;
+private long stepBegan;
+    
     private int whileBusy;
+private int runningCommands;
 
     /**
      * @param story the steps that were played
      * @param whileBusy how many of them came while something was in progress
      * @param requests the types of the requests that commands have sent
+     * @param entries the length of the Raft log, which is a measure of the cost
      */
-    public record Outcome(Story story, List<Violation> violations, int whileBusy, Set<String> requests) {
+    public record Outcome(Story story, List<Violation> violations, int whileBusy, Set<String> requests, int entries) {
         /** The violation that is not of a known kind. */
         public Optional<Violation> failure() {
             return violations.stream()
@@ -125,7 +132,7 @@ public final class Run {
                 .map(verb -> verb.getClass().getSimpleName())
                 .collect(Collectors.toCollection(TreeSet::new));
         return new Outcome(
-                new Story(cluster.setup, configuration, played), List.copyOf(violations), whileBusy, requests);
+                new Story(cluster.setup, configuration, played), List.copyOf(violations), whileBusy, requests, cluster.log.size());
     }
 
     private void violated(Violation violation) {
@@ -167,12 +174,12 @@ public final class Run {
             step();
         } else {
             cluster.advanceUntil(
-                    LIMIT_MILLIS, () -> played.size() > before || (awaitedTriggers > 0 && isQuiet(QUIET_MILLIS)));
+                    LIMIT_MILLIS, () -> played.size() > before || (awaitedTriggers > 0 && isAtRest()));
             if (played.size() == before) {
-                step();
-            }
-        }
-    }
+ // The trigger has not come, so the step meets an idle cluster.
+ upcoming = Optional.of(Timing.IDLE);
+ awaitedTriggers = 0;
+ } } }
 
     /** The next step is scheduled first, because it may come while a command waits. */
     private void step() {
@@ -183,7 +190,7 @@ public final class Run {
         cluster.trace(() -> "==== " + step);
         upcoming = Optional.empty();
         awaitedTriggers = 0;
-        whileBusy += step.timing().isIdle() || isQuiet(QUIET_MILLIS) ? 0 : 1;
+        whileBusy += !step.timing().isIdle() && (runningCommands > 0 || !isQuiet(PENDING_MILLIS)) ? 1 : 0;
         played.add(step);
         checks.forEach(check -> check.beforeStep(step));
         facts.begin(step);
@@ -197,8 +204,10 @@ public final class Run {
     }
 
     private void execute(Step step, CommandLine command) {
-        Shell.Result result = command.run(cluster);
-        facts.episode().finished(step, result);
+        runningCommands++;
+Shell.Result result = command.run(cluster);
+runningCommands--;
+facts.episode().finished(step, result);
         checks.forEach(check -> check.afterCommand(step, result));
     }
 
@@ -227,17 +236,22 @@ public final class Run {
     // ---- episodes
 
     private boolean isQuiet(long millis) {
-        return !cluster.isBusy() && cluster.agenda.now() - Math.max(stepBegan, cluster.lastActivity()) >= millis;
+        return !cluster.isBusy() && cluster.agenda.now() - cluster.lastActivity() >= millis;
     }
 
-    private void endEpisode() {
+    private boolean isAtRest() {
+return isQuiet(QUIET_MILLIS) && cluster.agenda.now() - stepBegan >= QUIET_MILLIS;
+}
+
+private void endEpisode() {
         long begun = cluster.agenda.now();
+        int entries = cluster.log.size();
         Optional<Violation> unmet = Optional.empty();
         for (long pause = 500; !cluster.isHalted(); cluster.advance(pause)) {
             long waited = cluster.agenda.now() - begun;
             boolean complete = facts.isMembershipSettled();
             // A fencing that keeps failing fills the log, so that the cluster never becomes quiet.
-            boolean rests = complete ? isQuiet(QUIET_MILLIS) : waited >= QUIET_WITHOUT_MEMBERS_MILLIS && machinesRest();
+            boolean rests = complete ? isAtRest() : waited >= QUIET_WITHOUT_MEMBERS_MILLIS && machinesRest();
             if (rests) {
                 unmet = checks.stream().flatMap(check -> check.unmet().stream()).findFirst();
                 if (unmet.isEmpty()) {
@@ -248,7 +262,7 @@ public final class Run {
                 }
                 pause = Math.min(2 * pause, 16_000);
             }
-            if (waited > LIMIT_MILLIS) {
+            if (waited > LIMIT_MILLIS || (complete && cluster.log.size() - entries > MOST_ENTRIES)) {
                 Violation last =
                         unmet.orElse(new Violation("never-settles", "the last entries are " + cluster.log.newest()));
                 cluster.report(last.kind(), last.text());

@@ -10,11 +10,12 @@ import org.systole.simulator.story.Timing;
 
 /** Removes steps, configuration and settings from a story for as long as it has a violation of the same kind. */
 final class Shrinker {
-    private static final int MOST_RUNS = 400;
+    /** About 20 CPU seconds. */
+private static final int MOST_ENTRIES = 15_000;
 
     private final String kind;
     private Run.Outcome best;
-    private int runs;
+    private int entries;
 
     private Shrinker(Run.Outcome failed, String kind) {
         this.best = failed;
@@ -37,11 +38,12 @@ final class Shrinker {
     }
 
     private boolean accepts(Setup setup, List<String> configuration, List<Step> steps) {
-        if (++runs > MOST_RUNS) {
+        if (entries > MOST_ENTRIES) {
             return false;
         }
         Run.Outcome outcome = Run.of(new Story(setup, configuration, steps), Optional.empty());
-        boolean fails = outcome.violations().stream()
+        entries += outcome.entries();
+boolean fails = outcome.violations().stream()
                 .anyMatch(violation -> violation.kind().equals(kind));
         if (fails) {
             best = outcome;
