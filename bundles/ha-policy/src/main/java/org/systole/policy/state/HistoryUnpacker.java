@@ -36,6 +36,9 @@ final class HistoryUnpacker {
     private static final int FATAL_ERROR = 6;
     private static final int AGENT_MISSING = 7;
 
+    /** The responses that a later failure cannot weaken, from the mildest to the strictest. */
+    private static final List<OnFail> LASTING = List.of(OnFail.STOP, OnFail.STANDBY, OnFail.BLOCK, OnFail.FENCE);
+
     private final Optional<Primitive> primitive;
     private final Instant now;
     private final boolean failuresExpired;
@@ -368,6 +371,10 @@ final class HistoryUnpacker {
             wish = OnFail.RESTART; // on-fail=ignore is about the agent's results, and here no agent ran
         }
         boolean connection = primitive.map(Primitive::connection).orElse(false);
+        if (!connection && answer != null && LASTING.indexOf(answer) > LASTING.indexOf(wish)) {
+            role = leftBehind(entry);
+            return; // the monitor usually fails after a failed stop, which must not make that a restart
+        }
         failure = entry;
         if (!connection && stoppedWithContainer(entry)) {
             answer = OnFail.RESTART;
