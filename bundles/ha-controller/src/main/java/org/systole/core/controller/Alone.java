@@ -38,6 +38,7 @@ final class Alone {
     private final SortedSet<String> revokedTickets = new TreeSet<>();
     private final SortedMap<IntentId, Intent> running = new TreeMap<>();
     private SortedSet<ResourceId> ours = new TreeSet<>();
+    private SortedSet<String> agentsInFork = new TreeSet<>();
     private ClusterState fork;
     private ClusterState planned;
     private ClusterState onlyUnmanagedIn;
@@ -268,6 +269,10 @@ final class Alone {
             apply(new Entry.SetAttribute(
                     known.self(), NodeRecord.SHUTDOWN, Optional.of(String.valueOf(known.at())), known.at()));
         }
+        if (!participant.offered().isEmpty() && !participant.offered().equals(agentsInFork)) {
+            agentsInFork = new TreeSet<>(participant.offered());
+            apply(new Entry.Agents(known.self(), known.incarnation, agentsInFork, known.at()));
+        }
         for (String ticket : leases.ended()) {
             if (revokedTickets.add(ticket)) {
                 apply(leases.revokeLocally(ticket));
@@ -304,6 +309,7 @@ final class Alone {
 
     private void begin() {
         fork = known.state;
+        agentsInFork = known.me().agents();
         monitorFailed = false;
         revokedTickets.clear();
         grace.start();

@@ -93,6 +93,11 @@ final class Participant {
         agreedOn = null;
     }
 
+    /** What this node would publish; empty until it knows its agents. */
+    SortedSet<String> offered() {
+        return offered;
+    }
+
     void reportUnrecorded(List<ActiveResource> records) {
         unrecorded.forEach(offered::remove);
         unrecorded = records.stream().flatMap(UnrecordedActivity::words).toList();
