@@ -141,11 +141,13 @@ public final class SimulatedLog {
         }
 
         /** A leader has applied an entry by the time that it learns the result. */
-public void applyAll() {
- while (open && !diverged && !isCurrent()) { catchUp(); }
-}
+        public void applyAll() {
+            while (open && !diverged && !isCurrent()) {
+                catchUp();
+            }
+        }
 
-public Leadership leadership() {
+        public Leadership leadership() {
             return leadership;
         }
 

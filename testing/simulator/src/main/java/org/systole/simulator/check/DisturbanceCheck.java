@@ -72,15 +72,20 @@ public final class DisturbanceCheck implements Check {
         return configured
                 .needsOf(resource)
                 .filter(need -> need.kind() != Dependency.Kind.PREFERENCE)
-                .flatMap(need -> need.primary().primitives().stream())
-                .anyMatch(primary -> facts.episode()
-                        .seen(
-                                Observation.Kind.STOPPED,
-                                Observation.Kind.STARTED,
-                                Observation.Kind.DIED,
-                                Observation.Kind.FAILED,
-                                Observation.Kind.PROMOTED,
-                                Observation.Kind.DEMOTED)
-                        .anyMatch(seen -> seen.resource().equals(primary.id())));
+                .anyMatch(need -> hasChanged(need.primary()));
+    }
+
+    /** As in Pacemaker, a group or clone stops and starts as a whole when one of its members migrates. */
+    private boolean hasChanged(Resource needed) {
+        return needed.primitives().stream().anyMatch(primary -> facts.episode()
+                .seen(
+                        Observation.Kind.STOPPED,
+                        Observation.Kind.STARTED,
+                        Observation.Kind.DIED,
+                        Observation.Kind.FAILED,
+                        Observation.Kind.PROMOTED,
+                        Observation.Kind.DEMOTED,
+                        needed.isPrimitive() ? Observation.Kind.STOPPED : Observation.Kind.MIGRATED)
+                .anyMatch(seen -> seen.resource().equals(primary.id())));
     }
 }

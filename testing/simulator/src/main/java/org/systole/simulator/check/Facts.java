@@ -1,5 +1,6 @@
 package org.systole.simulator.check;
 
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,9 @@ import org.systole.simulator.story.Step;
 
 /** What all checks of a run know: the machines, the configuration, and the current episode. */
 public final class Facts {
+    /** After this time, the cluster has acted on a failure timeout or on the end of a constraint. */
+    private static final long EXPIRED_MILLIS = 100_000;
+
     public final SimulatedCluster cluster;
     final FailureHistory failures;
     private Episode episode;
@@ -171,15 +175,20 @@ public final class Facts {
         boolean failuresCanEnd = !failures.isEmpty()
                 && configured().primitives().stream()
                         .anyMatch(primitive ->
-                                !primitive.metaValues("failure-timeout").isEmpty()
+                                (!primitive.metaValues("failure-timeout").isEmpty()
+                                                && failures.of(primitive)
+                                                        .anyMatch(failure ->
+                                                                cluster.agenda.now() - failure.at() < EXPIRED_MILLIS))
                                         || (failures.of(primitive).findAny().isPresent() && !isComplete(primitive)));
-        boolean hasDeadline =
-                configured().xml().anyMatch(element -> element.name().equals("date_expression"))
-                        || cluster.log
-                                .committed()
-                                .tickets()
-                                .anyMatch(state -> state.attribute("expires").isPresent()
-                                        && Resource.isTrue(state.attribute("granted", "")));
+        boolean hasDeadline = configured()
+                        .xml()
+                        .anyMatch(element ->
+                                element.name().equals("date_expression") && !hasPassed(element.attribute("end", "")))
+                || cluster.log
+                        .committed()
+                        .tickets()
+                        .anyMatch(state -> state.attribute("expires").isPresent()
+                                && Resource.isTrue(state.attribute("granted", "")));
         return isMembershipSettled()
                 && !failuresCanEnd
                 && !hasDeadline
@@ -189,6 +198,14 @@ public final class Facts {
                 && cluster.machines().stream()
                         .noneMatch(machine -> machine.faults.canFail()
                                 || machine.services.values().stream().anyMatch(service -> service.hidden));
+    }
+
+    private boolean hasPassed(String date) {
+        return OffsetDateTime.parse(date.replaceFirst(" ", "T").replace(" ", ""))
+                                .toInstant()
+                                .toEpochMilli()
+                        + EXPIRED_MILLIS
+                < cluster.wallMillis();
     }
 
     private boolean isComplete(Resource primitive) {

@@ -26,7 +26,9 @@ public final class OrderCheck implements Check {
             disturbed.add(seen.resource());
         }
         // Without quorum, a node acts only on its own resources. A deleted resource has lost its constraints.
-        if (seen.kind() != Observation.Kind.CALLED || !facts.isMember(seen.node()) || facts.configured().resource(seen.resource()).isEmpty()) {
+        if (seen.kind() != Observation.Kind.CALLED
+                || !facts.isMember(seen.node())
+                || facts.configured().resource(seen.resource()).isEmpty()) {
             return;
         }
         Machine machine = facts.cluster.machine(seen.node());
@@ -97,8 +99,9 @@ public final class OrderCheck implements Check {
                 .filter(order -> order.kind() == Dependency.Kind.ORDER
                         || order.dependent().primitives().get(0).id().equals(resource.id()))
                 .filter(order -> order.kind() == Dependency.Kind.ORDER || !hasChanged(order.primary()))
-                .filter(order -> order.primary().primitives().stream().map(primitive -> facts.places(primitive.id(), order.primaryPromoted()))
- .anyMatch(places -> isLocal(configured, order) ? !places.contains(node) : places.isEmpty()))
+                .filter(order -> order.primary().primitives().stream()
+                        .map(primitive -> facts.places(primitive.id(), order.primaryPromoted()))
+                        .anyMatch(places -> isLocal(configured, order) ? !places.contains(node) : places.isEmpty()))
                 .findFirst()
                 .map(order -> "breaks the order '" + order + "'");
     }

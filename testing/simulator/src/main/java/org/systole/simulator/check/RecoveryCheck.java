@@ -15,22 +15,30 @@ public final class RecoveryCheck implements Check {
     }
 
     @Override
-public void observed(Observation seen) {
- if (seen.is(Observation.Kind.CALLED, "stop") && facts.isMember(seen.node())) {
-  requireFirstAttempt(seen);
- }
-}
+    public void observed(Observation seen) {
+        if (seen.is(Observation.Kind.CALLED, "stop") && facts.isMember(seen.node())) {
+            requireFirstAttempt(seen);
+        }
+    }
 
-private void requireFirstAttempt(Observation stop) {
- Episode episode = facts.episode();
- boolean failedBefore = episode.seen(Observation.Kind.FAILED).anyMatch(failure -> failure.detail().equals("stop") && failure.resource().equals(stop.resource()) && failure.node().equals(stop.node()));
- boolean forgotten = episode.hasNodeFault() || episode.steps.stream().anyMatch(step -> step.text().matches(".*(cleanup|refresh|crm_failcount|repair).*"));
- if (failedBefore && !forgotten && facts.configured().resource(stop.resource()).isPresent()) {
-  facts.cluster.report("failed-stop-repeated", stop + " again, without a cleanup");
- }
-}
+    private void requireFirstAttempt(Observation stop) {
+        Episode episode = facts.episode();
+        boolean failedBefore = episode.seen(Observation.Kind.FAILED)
+                .anyMatch(failure -> failure.detail().equals("stop")
+                        && failure.resource().equals(stop.resource())
+                        && failure.node().equals(stop.node()));
+        boolean forgotten = episode.hasNodeFault()
+                || episode.steps.stream()
+                        .anyMatch(step -> step.text().matches(".*(cleanup|refresh|crm_failcount|repair).*"));
+        if (failedBefore
+                && !forgotten
+                && facts.configured().resource(stop.resource()).isPresent()) {
+            facts.cluster.report("failed-stop-repeated", stop + " again, without a cleanup");
+        }
+    }
 
-@Override public void settled() {
+    @Override
+    public void settled() {
         Episode episode = facts.episode();
         List<Observation> failures = episode.seen(Observation.Kind.FAILED).toList();
         boolean simple = episode.beganCalm

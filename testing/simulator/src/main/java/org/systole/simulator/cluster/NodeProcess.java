@@ -27,6 +27,7 @@ import org.systole.simulator.SimulatedLog;
 /** One process of Systole: the product's controller, with its effects executed on a simulated machine. */
 public final class NodeProcess implements Effect.Visitor<Void> {
     private static final long TICK_MILLIS = 500;
+    private static final int MOST_PLANS = 100;
     private static final long CLOCK_ROUND_MILLIS = 5000;
     private static final String EMPTY_CIB =
             "<cib admin_epoch='0' epoch='1' num_updates='0' validate-with='pacemaker-3.9'>"
@@ -45,6 +46,8 @@ public final class NodeProcess implements Effect.Visitor<Void> {
     private boolean alive = true;
     private boolean paused;
     private long views;
+    private int plansSinceChange;
+    private long lastChange;
 
     NodeProcess(SimulatedCluster cluster, Machine machine) {
         this.cluster = cluster;
@@ -201,9 +204,16 @@ public final class NodeProcess implements Effect.Visitor<Void> {
         Consumer<Event.Submission> then = result -> tell(new Event.Submitted(effect.ticket(), result));
         Optional<NodeId> leader = replica.leadership().leader();
         if (replica.leadership().self()) {
-            cluster.log.propose(node(), entry, result -> after(0, () -> {
- if (result.how() != Event.Submission.How.UNKNOWN && cluster.log.leader().equals(leader)) { replica.applyAll(); }
- then.accept(result); }));
+            cluster.log.propose(
+                    node(),
+                    entry,
+                    result -> after(0, () -> {
+                        if (result.how() != Event.Submission.How.UNKNOWN
+                                && cluster.log.leader().equals(leader)) {
+                            replica.applyAll();
+                        }
+                        then.accept(result);
+                    }));
         } else if (leader.isPresent() && cluster.network.reaches(node(), leader.get())) {
             cluster.agenda.within(1, 10, () -> cluster.log.propose(leader.get(), entry, then));
         } else {
@@ -216,6 +226,7 @@ public final class NodeProcess implements Effect.Visitor<Void> {
 
     @Override
     public Void operate(Effect.Operate effect) {
+
         operations.operate(effect);
         return null;
     }
@@ -313,6 +324,11 @@ public final class NodeProcess implements Effect.Visitor<Void> {
     /** Mostly at once, and sometimes so late that much has changed. */
     @Override
     public Void makePlan(Effect.MakePlan effect) {
+        plansSinceChange = cluster.lastActivity() == lastChange ? plansSinceChange + 1 : 0;
+        lastChange = cluster.lastActivity();
+        if (plansSinceChange == MOST_PLANS) {
+            cluster.report("spins", node() + " makes plan after plan, although nothing changes");
+        }
         Event planned = new Event.Planned(effect.request(), Optional.of(planner.make(effect.request())), "");
         cluster.agenda.within(1, cluster.agenda.chance(0.05) ? 400 : 4, () -> tell(planned));
         return null;

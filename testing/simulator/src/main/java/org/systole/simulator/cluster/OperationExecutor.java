@@ -56,22 +56,28 @@ final class OperationExecutor {
                     intent.timeoutMillis() - 1,
                     agent.durationMillis(intent.resource().value(), action));
         }
-        boolean timesOut = action.equals("start") && definition.filter(Definition::fencing).isPresent() && !fencing.reaches(intent.resource().value());
-Runnable end = () -> { if (process.isAlive()) {
+        boolean timesOut = action.equals("start")
+                && definition.filter(Definition::fencing).isPresent()
+                && !fencing.reaches(intent.resource().value());
+        Runnable end = () -> {
+            if (process.isAlive()) {
                 Event.Execution result = call(intent.resource(), definition, action, intent.peer());
                 process.run(() -> {
                     queue.remove();
                     if (!queue.isEmpty()) {
                         begin(queue);
                     }
-                    process.tell(new Event.OperationEnded(effect.id(), result)); }); } };
-if (timesOut) {
- // With start-failure-is-fatal=false, this repeats for as long as the device is down.
- cluster.agenda.after(intent.timeoutMillis(), end);
-} else {
- cluster.busyWithin(millis, millis, end);
-}
-}
+                    process.tell(new Event.OperationEnded(effect.id(), result));
+                });
+            }
+        };
+        if (timesOut) {
+            // With start-failure-is-fatal=false, this repeats for as long as the device is down.
+            cluster.agenda.after(intent.timeoutMillis(), end);
+        } else {
+            cluster.busyWithin(millis, millis, end);
+        }
+    }
 
     private Optional<Definition> configured(ResourceId resource) {
         return process.controller().state().view().primitive(resource).map(Primitive::definition);

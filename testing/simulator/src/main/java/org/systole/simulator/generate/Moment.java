@@ -16,7 +16,7 @@ final class Moment {
     final SimulatedCluster cluster;
     final Dice dice;
     final Configured configured;
-private final Collection<String> recent;
+    private final Collection<String> recent;
 
     /** A primitive on a machine. */
     record Instance(NodeId node, String resource) {
@@ -27,20 +27,24 @@ private final Collection<String> recent;
     }
 
     /** @param recent the words of the last steps */
-Moment(SimulatedCluster cluster, Dice dice, Collection<String> recent) {
- this.recent = recent;
+    Moment(SimulatedCluster cluster, Dice dice, Collection<String> recent) {
+        this.recent = recent;
         this.cluster = cluster;
         this.dice = dice;
         this.configured = new Configured(cluster.log.committed().configuration());
     }
 
     /** Events meet only if they concern the same things, so half of the choices are among those named last. */
-private <T> Optional<T> related(List<T> all, Function<T, Stream<String>> names) {
-List<T> named = all.stream().filter(one -> names.apply(one).anyMatch(recent::contains)).toList();
-return dice.any(!named.isEmpty() && dice.chance(0.5) ? named : all);
-}
+    private <T> Optional<T> related(List<T> all, Function<T, Stream<String>> names) {
+        List<T> named = all.stream()
+                .filter(one -> names.apply(one).anyMatch(recent::contains))
+                .toList();
+        return dice.any(!named.isEmpty() && dice.chance(0.5) ? named : all);
+    }
 
-NodeId node() { return node(any -> true).orElseThrow(); }
+    NodeId node() {
+        return node(any -> true).orElseThrow();
+    }
 
     Optional<NodeId> node(Predicate<NodeId> wanted) {
         return related(cluster.nodes().stream().filter(wanted).toList(), node -> Stream.of(node.value()));
@@ -64,7 +68,9 @@ NodeId node() { return node(any -> true).orElseThrow(); }
     }
 
     Optional<String> resource(Predicate<Resource> wanted) {
-        return related(configured.resources().stream().filter(wanted).toList(), resource -> resource.descendants().map(Resource::id)).map(Resource::id);
+        return related(configured.resources().stream().filter(wanted).toList(), resource -> resource.descendants()
+                        .map(Resource::id))
+                .map(Resource::id);
     }
 
     Optional<String> primitive() {
@@ -72,8 +78,12 @@ NodeId node() { return node(any -> true).orElseThrow(); }
     }
 
     Optional<Instance> running() {
-        return related(cluster.machines().stream()
-                .flatMap(machine -> machine.services.keySet().stream().map(id -> new Instance(machine.node, id))).toList(), instance -> Stream.of(instance.resource()));
+        return related(
+                cluster.machines().stream()
+                        .flatMap(
+                                machine -> machine.services.keySet().stream().map(id -> new Instance(machine.node, id)))
+                        .toList(),
+                instance -> Stream.of(instance.resource()));
     }
 
     /** A primitive on any node. */

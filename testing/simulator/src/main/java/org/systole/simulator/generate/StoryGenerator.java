@@ -17,8 +17,8 @@ import org.systole.simulator.story.Timing;
 public final class StoryGenerator implements Script {
     private static final int STEPS = 24;
 
-/** Nothing is pending after these. */
-private static final String ARMS_A_FAULT = "(fail|slow|wait) .*|.*--dry-run";
+    /** Nothing is pending after these. */
+    private static final String ARMS_A_FAULT = "(fail|slow|wait) .*|.*--dry-run";
 
     private static final List<EventKind> ALL = Stream.of(
                     FaultEvents.ofNodes(),
@@ -90,10 +90,13 @@ private static final String ARMS_A_FAULT = "(fail|slow|wait) .*|.*--dry-run";
 
     @Override
     public String nextEvent(SimulatedCluster cluster) {
-        Moment moment = new Moment(cluster, dice, List.of(previous.replaceFirst("^\\S+\\$ ", "").split(" ", -1)));
+        Moment moment = new Moment(
+                cluster, dice, List.of(previous.replaceFirst("^\\S+\\$ ", "").split(" ", -1)));
         // Repairs and releases keep the cluster in states in which something can still go wrong.
         Optional<String> event =
-                dice.chance(cluster.log.leader().isEmpty() ? 0.6 : 0.2) ? FaultEvents.repair(moment) : Optional.empty();
+                dice.chance(cluster.log.leader().isEmpty() ? 0.6 : previous.matches(ARMS_A_FAULT) ? 0 : 0.3)
+                        ? FaultEvents.repair(moment)
+                        : Optional.empty();
         if (event.isEmpty() && dice.chance(0.3)) {
             event = ResourceEvents.release(moment);
         }

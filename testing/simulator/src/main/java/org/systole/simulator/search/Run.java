@@ -47,9 +47,9 @@ public final class Run {
     private static final long LIMIT_MILLIS = 700_000;
 
     /** Within this time, the cluster answers a change with its next step. */
-private static final long PENDING_MILLIS = 50;
+    private static final long PENDING_MILLIS = 50;
 
-private static final int MOST_ENTRIES = 600;
+    private static final int MOST_ENTRIES = 600;
     private static final int MOST_OBSERVATIONS = 700;
     private static final Pattern BATCH_LINE =
             Pattern.compile("(resource|group|clone|constraint|stonith|alert|property) .*");
@@ -63,10 +63,10 @@ private static final int MOST_ENTRIES = 600;
     private final List<Violation> violations = new ArrayList<>();
     private Optional<Timing> upcoming = Optional.empty();
     private int awaitedTriggers;
-private long stepBegan;
-    
+    private long stepBegan;
+
     private int whileBusy;
-private int runningCommands;
+    private int runningCommands;
 
     /**
      * @param story the steps that were played
@@ -132,7 +132,11 @@ private int runningCommands;
                 .map(verb -> verb.getClass().getSimpleName())
                 .collect(Collectors.toCollection(TreeSet::new));
         return new Outcome(
-                new Story(cluster.setup, configuration, played), List.copyOf(violations), whileBusy, requests, cluster.log.size());
+                new Story(cluster.setup, configuration, played),
+                List.copyOf(violations),
+                whileBusy,
+                requests,
+                cluster.log.size());
     }
 
     private void violated(Violation violation) {
@@ -173,13 +177,14 @@ private int runningCommands;
             endEpisode();
             step();
         } else {
-            cluster.advanceUntil(
-                    LIMIT_MILLIS, () -> played.size() > before || (awaitedTriggers > 0 && isAtRest()));
+            cluster.advanceUntil(LIMIT_MILLIS, () -> played.size() > before || (awaitedTriggers > 0 && isAtRest()));
             if (played.size() == before) {
- // The trigger has not come, so the step meets an idle cluster.
- upcoming = Optional.of(Timing.IDLE);
- awaitedTriggers = 0;
- } } }
+                // The trigger has not come, so the step meets an idle cluster.
+                upcoming = Optional.of(Timing.IDLE);
+                awaitedTriggers = 0;
+            }
+        }
+    }
 
     /** The next step is scheduled first, because it may come while a command waits. */
     private void step() {
@@ -205,9 +210,9 @@ private int runningCommands;
 
     private void execute(Step step, CommandLine command) {
         runningCommands++;
-Shell.Result result = command.run(cluster);
-runningCommands--;
-facts.episode().finished(step, result);
+        Shell.Result result = command.run(cluster);
+        runningCommands--;
+        facts.episode().finished(step, result);
         checks.forEach(check -> check.afterCommand(step, result));
     }
 
@@ -240,10 +245,10 @@ facts.episode().finished(step, result);
     }
 
     private boolean isAtRest() {
-return isQuiet(QUIET_MILLIS) && cluster.agenda.now() - stepBegan >= QUIET_MILLIS;
-}
+        return isQuiet(QUIET_MILLIS) && cluster.agenda.now() - stepBegan >= QUIET_MILLIS;
+    }
 
-private void endEpisode() {
+    private void endEpisode() {
         long begun = cluster.agenda.now();
         int entries = cluster.log.size();
         Optional<Violation> unmet = Optional.empty();

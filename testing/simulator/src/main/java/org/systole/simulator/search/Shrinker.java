@@ -11,7 +11,7 @@ import org.systole.simulator.story.Timing;
 /** Removes steps, configuration and settings from a story for as long as it has a violation of the same kind. */
 final class Shrinker {
     /** About 20 CPU seconds. */
-private static final int MOST_ENTRIES = 15_000;
+    private static final int MOST_ENTRIES = 15_000;
 
     private final String kind;
     private Run.Outcome best;
@@ -43,7 +43,7 @@ private static final int MOST_ENTRIES = 15_000;
         }
         Run.Outcome outcome = Run.of(new Story(setup, configuration, steps), Optional.empty());
         entries += outcome.entries();
-boolean fails = outcome.violations().stream()
+        boolean fails = outcome.violations().stream()
                 .anyMatch(violation -> violation.kind().equals(kind));
         if (fails) {
             best = outcome;
