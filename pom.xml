@@ -59,7 +59,7 @@
 
   <properties>
     <!-- The version of Systole. -->
-    <revision>0.3.0</revision>
+    <revision>0.4.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /** Redirects plug-in projects that depend on a released version of the API to the current, compatible one. */
 final class RelocationPoms {
-    private static final List<String> RELEASED_VERSIONS = List.of("0.1.0", "0.2.0");
+    private static final List<String> RELEASED_VERSIONS = List.of("0.1.0", "0.2.0", "0.3.0");
 
     private RelocationPoms() {}
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
 import org.systole.testbed.Programs;
@@ -17,7 +18,8 @@ public enum Released {
     LOG_FORMAT_1("9beef32", 1),
     LOG_FORMAT_3("c0933ce", 3),
     LOG_FORMAT_4("b6d9d5e", 4),
-    LOG_FORMAT_5("bddd6b3", 5);
+    LOG_FORMAT_5("bddd6b3", 5),
+    LOG_FORMAT_6("3a5f6bf", 6);
 
     private static final String DISTRIBUTION = "/var/lib/released-";
 
@@ -53,6 +55,14 @@ public enum Released {
     /** Has a node use the distribution that was built. */
     static void replace(Bed bed, String node) {
         require(bed, node, "umount", "/opt/systole");
+    }
+
+    /** Restarts a member with the distribution that was built, and waits until all members are online. */
+    static void upgrade(TestCluster cluster, String node) {
+        cluster.stopSoftware(node);
+        replace(cluster.bed(), node);
+        cluster.startSoftware(node);
+        cluster.status().awaitAllOnline();
     }
 
     /** Unpacks the released distribution. */

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,7 +19,6 @@ import org.systole.testbed.Bed;
 
 /** A node goes on with the directory that a node of an earlier version left; the kernel and the agent's marks judge. */
 @Tag("cluster")
-@Tag("gate")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ReleasedDirectoryIT {
     private static final String NODE = StoredDirectories.NODE;
@@ -39,8 +39,22 @@ class ReleasedDirectoryIT {
         }
     }
 
+    /** The later directories contain what this release stored, so the gate leaves it out. */
+    @Test
+    @Tag("extended")
+    void theDirectoryOfLogFormat3IsOpenedWhole() throws Exception {
+        aDirectoryThatWasLeftIsOpenedWhole(Released.LOG_FORMAT_3);
+    }
+
+    @Test
+    @Tag("extended")
+    void aBackupOfLogFormat5IsRestored() throws IOException {
+        aBackupIsRestoredOnAnEmptyMachine(Released.LOG_FORMAT_5);
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @Tag("gate")
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LOG_FORMAT_3")
     void aDirectoryThatWasLeftIsOpenedWhole(Released release) throws Exception {
         StoredDirectories.restore(release, bed);
         bed.startNode(NODE);
@@ -63,6 +77,10 @@ class ReleasedDirectoryIT {
         if (release.logFormat() >= 5) {
             assertTheWorkerIsKnown();
             assertTheExportedFileIsApplied(release);
+        }
+        if (release.logFormat() >= 6) {
+            assertThat(node.require("cibsecret", "get", "a", "password").strip())
+                    .isEqualTo(StoredDirectories.SECRET);
         }
 
         node.require("crm_resource", "-r", "a", "-p", "title", "-v", "another");
@@ -115,7 +133,8 @@ class ReleasedDirectoryIT {
     }
 
     @ParameterizedTest
-    @EnumSource(from = "LOG_FORMAT_5")
+    @Tag("gate")
+    @EnumSource(from = "LOG_FORMAT_6")
     void aBackupIsRestoredOnAnEmptyMachine(Released release) throws IOException {
         Files.copy(ReleasedFiles.committed(release).backup(), bed.inside(NODE, "/var/tmp/cluster.backup"));
         node.require("systole", "restore", "/var/tmp/cluster.backup");

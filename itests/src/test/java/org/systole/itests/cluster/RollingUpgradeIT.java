@@ -20,7 +20,14 @@ import org.systole.itests.fixture.TestCluster;
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class RollingUpgradeIT {
     @ParameterizedTest
-    @CsvSource({"LOG_FORMAT_4, 2", "LOG_FORMAT_4, 3", "LOG_FORMAT_5, 2", "LOG_FORMAT_5, 3"})
+    @CsvSource({
+        "LOG_FORMAT_4, 2",
+        "LOG_FORMAT_4, 3",
+        "LOG_FORMAT_5, 2",
+        "LOG_FORMAT_5, 3",
+        "LOG_FORMAT_6, 2",
+        "LOG_FORMAT_6, 3"
+    })
     void theServiceOnlyMovesAndFailsOverAfterwards(Released release, int nodes) throws Exception {
         try (TestCluster cluster = TestCluster.start("rolling-upgrade-" + nodes, ClusterSpec.ofNodes(nodes), bed -> {
             bed.nodes().forEach(node -> release.install(bed, node));
@@ -50,7 +57,7 @@ class RollingUpgradeIT {
     void workersAndVotersOfDifferentVersionsWorkTogether() throws Exception {
         try (TestCluster cluster = TestCluster.start(
                 "rolling-upgrade-workers", ClusterSpec.ofNodes(5).withWorkers(), bed -> {
-                    bed.nodes().forEach(node -> Released.LOG_FORMAT_5.install(bed, node));
+                    bed.nodes().forEach(node -> Released.LOG_FORMAT_6.install(bed, node));
                     return new SystoleStack(bed);
                 })) {
             upgrade(cluster, "node2");

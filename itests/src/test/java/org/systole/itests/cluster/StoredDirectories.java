@@ -108,6 +108,16 @@ final class StoredDirectories {
                             + "=0 resource-discovery=exclusive");
             stored.backUpAndExport(bed, Released.LOG_FORMAT_5);
             stored.stopAndCopy(bed, Released.LOG_FORMAT_5);
+
+            Released.LOG_FORMAT_6.install(bed, NODE);
+            start(bed);
+            // The worker has never joined, so it keeps the cluster at the level with which it was added.
+            shell(bed, "cibadmin -D -X '<rsc_location id=\"location-plugged-" + WORKER + "\"/>'");
+            shell(bed, "systole remove " + WORKER + " && systole worker add --new " + WORKER);
+            shell(bed, "echo " + SECRET + " | systole resource update a password=- --force");
+            assertThat(shell(bed, "cibadmin -Q")).doesNotContain(SECRET);
+            stored.backUpAndExport(bed, Released.LOG_FORMAT_6);
+            stored.stopAndCopy(bed, Released.LOG_FORMAT_6);
         }
     }
 

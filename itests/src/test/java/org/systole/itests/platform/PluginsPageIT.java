@@ -165,7 +165,10 @@ class PluginsPageIT {
     }
 
     private static Stream<Arguments> releasesWithATemplate() {
-        return Stream.of(Arguments.of(Released.LOG_FORMAT_4, "0.1.0"), Arguments.of(Released.LOG_FORMAT_5, "0.2.0"));
+        return Stream.of(
+                Arguments.of(Released.LOG_FORMAT_4, "0.1.0"),
+                Arguments.of(Released.LOG_FORMAT_5, "0.2.0"),
+                Arguments.of(Released.LOG_FORMAT_6, "0.3.0"));
     }
 
     @ParameterizedTest
