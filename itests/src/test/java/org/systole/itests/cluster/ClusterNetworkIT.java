@@ -31,7 +31,7 @@ class ClusterNetworkIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRollingUpgradeAndADowngradeStopNoService(boolean multicast) throws Exception {
+    void aRollingUpgradeStopsNoService(boolean multicast) throws Exception {
         cluster = TestCluster.start("format-upgrade-" + multicast, spec(multicast, 1), bed -> {
             bed.nodes().forEach(node -> Released.LOG_FORMAT_4.install(bed, node));
             return new SystoleStack(bed);
@@ -53,9 +53,6 @@ class ClusterNetworkIT {
             firewall.matching("", (from, to) -> false);
         }
         awaitSwitch();
-
-        restart("node3", () -> Released.LOG_FORMAT_4.install(bed, "node3"));
-        awaitStatus("an earlier version runs on node3");
 
         assertThat(daemon()).isEqualTo(daemon);
         assertThat(cluster.fencings()).isEmpty();

@@ -8,10 +8,11 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.MarkerResources;
 import org.systole.itests.fixture.SystoleStack;
@@ -19,7 +20,7 @@ import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
 
-/** A cluster that is being updated: one of three nodes is of an earlier version, gets the new one, and goes back. */
+/** A cluster that is being upgraded: the last node of an earlier version gets the new one, and cannot go back. */
 @Tag("cluster")
 @Tag("extended")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
@@ -30,14 +31,14 @@ class MixedVersionsIT {
     /** What stands in the log only where all nodes know it. */
     private static final String OF_LEVEL_2 = "<definition ";
 
-    private final Released released = Released.LOG_FORMAT_1;
+    private Released released;
     private TestCluster cluster;
     private MarkerResources lamps;
 
-    @BeforeEach
-    void prepare() throws IOException {
+    private void prepare(Released release) throws IOException {
+        released = release;
         cluster = TestCluster.prepare("mixed-versions", MarkerResources.withAgent(ClusterSpec.empty(3)), bed -> {
-            released.install(bed, OLD);
+            bed.nodes().forEach(node -> release.install(bed, node));
             return new SystoleStack(bed);
         });
         lamps = new MarkerResources(cluster, "node2");
@@ -51,7 +52,27 @@ class MixedVersionsIT {
     }
 
     @Test
-    void versionsWorkTogetherUntilAllNodesHaveTheNewOne() throws IOException {
+    void aNodeThatHasNeverJoinedDoesNotDelayTheUpgradeAndNeedsItToo() throws IOException {
+        prepare(Released.LOG_FORMAT_6);
+        NEW.forEach(cluster::startSoftware);
+        awaitOnline(NEW);
+        for (String node : NEW) {
+            cluster.stopSoftware(node);
+            Released.replace(cluster.bed(), node);
+            cluster.startSoftware(node);
+            awaitOnline(NEW);
+        }
+
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(
+                        () -> cluster.require("node2", "echo long-enough-password | systole user add ana viewer"));
+        theOldOneIsRefusedUntilItIsUpgraded();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOG_FORMAT_1", "LOG_FORMAT_6"})
+    void versionsWorkTogetherUntilAllNodesHaveTheNewOne(Released release) throws IOException {
+        prepare(release);
         startWithTheOldOneLeading();
         aNewOneShowsWhatItHasChanged();
         lamps.create("first", "red");
@@ -103,7 +124,11 @@ class MixedVersionsIT {
             assertThat(LogText.of(cluster.bed(), node))
                     .containsPattern("operation=\"start\" resource=\"fourth\"[^>]*>" + OF_LEVEL_2);
         }
-        backAgainWhenNothingNewIsInUse();
+
+        cluster.stopSoftware(OLD);
+        released.install(cluster.bed(), OLD);
+        theOldOneIsRefusedUntilItIsUpgraded();
+        lamps.awaitActive("node3:first.green", "node1:fourth.white");
     }
 
     /** The old leader does not say how far the log was when it answered. */
@@ -115,23 +140,21 @@ class MixedVersionsIT {
         assertThat(missed).isBlank();
     }
 
-    private void backAgainWhenNothingNewIsInUse() {
-        cluster.stopSoftware(OLD);
-        cluster.require("node2", "crm_ticket -t north --grant --force");
-        released.install(cluster.bed(), OLD);
+    private void theOldOneIsRefusedUntilItIsUpgraded() {
         cluster.startSoftware(OLD);
-        String why = "refuses node1: its version of Systole is too old, as this cluster uses tickets";
+        String why = "refuses node1: its version of Systole is too old, as this cluster uses Raft log format";
         await().atMost(TestCluster.LONG_LIMIT)
                 .untilAsserted(() -> assertThat(console(OLD)).contains(why));
         await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(console("node2") + console("node3"))
                 .contains(why));
-        assertThat(cluster.require("node2", "crm_ticket -t north -G granted")).contains("true");
+        awaitOnline(NEW);
 
-        cluster.require("node2", "crm_ticket -t north --cleanup --force");
-        cluster.status().awaitAllOnline();
-        lamps.awaitActive("node3:first.green", "node1:fourth.white");
-        lamps.move("first", OLD);
-        lamps.awaitActive("node1:first.green", "node1:fourth.white");
+        Released.upgrade(cluster, OLD);
+    }
+
+    private void awaitOnline(List<String> nodes) {
+        await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(nodes)
+                .allSatisfy(node -> assertThat(cluster.status().online(node)).hasSameElementsAs(nodes)));
     }
 
     private String console(String node) throws IOException {
@@ -141,6 +164,7 @@ class MixedVersionsIT {
     /** Who has the longer log is elected: the others leave in turn, and who left first comes back first. */
     private void startWithTheOldOneLeading() throws IOException {
         cluster.startNodes();
+        NEW.forEach(node -> Released.upgrade(cluster, node));
         String leader = cluster.status().awaitCoordinator();
         if (!leader.equals(OLD)) {
             String other = NEW.get(1 - NEW.indexOf(leader));
@@ -159,7 +183,8 @@ class MixedVersionsIT {
         cluster.status().awaitSameCib();
         Bed bed = cluster.bed();
         for (String node : bed.nodes()) {
-            assertThat(LogText.of(bed, node)).contains("<intent ").doesNotContain(OF_LEVEL_2);
+            assertThat(LogText.of(bed, node)).contains("<intent ");
+            assertThat(LogText.of(bed, node).contains(OF_LEVEL_2)).isEqualTo(released.logFormat() >= 2);
         }
         assertThat(bed.nodeProcess(OLD)
                         .orElseThrow(() -> new BedException("never started"))

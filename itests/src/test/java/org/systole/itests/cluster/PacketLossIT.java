@@ -42,9 +42,14 @@ class PacketLossIT {
     @Tag("extended")
     void theReturningVoterRunsTheLastRelease() throws IOException {
         try (TestCluster cluster = TestCluster.start("packet-loss-mixed", ClusterSpec.of(Layout.THREE_VOTERS), bed -> {
-            Released.LOG_FORMAT_5.install(bed, RETURNING);
+            bed.nodes().forEach(node -> Released.LOG_FORMAT_6.install(bed, node));
             return new SystoleStack(bed);
         })) {
+            cluster.require(ACTIVE, "systole maintenance on");
+            cluster.members().stream()
+                    .filter(node -> !node.equals(RETURNING))
+                    .forEach(node -> Released.upgrade(cluster, node));
+            cluster.require(ACTIVE, "systole maintenance off");
             LargeChange.make(cluster, RETURNING, "released").awaitEverywhere();
             await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
                             cluster.run(ACTIVE, "systole status").text())

@@ -32,13 +32,14 @@ class ProblemCodesIT {
     private static final String FULL_MAP = MAP + "node3:plug-node3'";
 
     /**
-     * These need a PVFS2 set-up, further machines, a replaced Raft log, or last only for a moment.
-     * {@link FailoverTargetsIT} provokes the failed check, with a stock agent.
+     * These need a PVFS2 set-up, further machines, a replaced Raft log, an unfinished upgrade, or last only for a
+     * moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent.
      */
     private static final List<String> NOT_PROVOKED = List.of(
             "diverged-logs",
             "duplicate-name",
             "failover-check-failed",
+            "other",
             "pvfs2-server-missing",
             "shared-file",
             "shared-file-conflict",
@@ -193,12 +194,10 @@ class ProblemCodesIT {
         repair("stonith_admin --release-brake --reason test");
 
         cluster.stack().stop("node3");
-        Released.LOG_FORMAT_4.install(cluster.bed(), "node3");
-        cluster.require("node3", "echo text > " + BASE + "/deploy/broken.jar");
         NodeClocks.disableSharedMemory(cluster.bed().pid1("node3").orElseThrow());
         NodeClocks.setOffset(cluster.bed(), "node3", 600);
         cluster.bed().startNode("node3", NodeClocks.ENVIRONMENT);
-        expect("other", "clock");
+        expect("clock");
         cluster.stack().stop("node3");
         provoke("systole remove node3 --keep; systole property set two-node=false", "two-node");
     }

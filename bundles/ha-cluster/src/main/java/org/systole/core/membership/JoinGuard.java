@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -26,11 +28,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Outsider;
+import org.systole.core.state.LogLevel;
 import org.systole.core.transport.MemberAddress;
 
 /**
  * Lets only nodes of the node list into a view, and each name once. It stands directly below the view protocol and
- * intercepts requests to join and to merge. The refused node is told why, so that both sides log it.
+ * intercepts requests to join and to merge. The refused node is told why, so that both sides log it. A member whose
+ * version turns out to be too old is ignored and expelled.
  */
 public final class JoinGuard extends Protocol {
     private static final Logger LOG = LoggerFactory.getLogger(JoinGuard.class);
@@ -51,6 +55,7 @@ public final class JoinGuard extends Protocol {
     private final Border border;
     private final Map<String, Long> reported = new LinkedHashMap<>();
     private volatile View view;
+    private volatile Future<?> versionCheck;
     private volatile OutsiderWatch outsiders = new OutsiderWatch();
 
     /** @param nodes the names that may be members, as far as this node knows now */
@@ -85,6 +90,19 @@ public final class JoinGuard extends Protocol {
     /** Whether the border keeps out the sender of this message. */
     public boolean isForeign(Message message) {
         return border.isForeign(message);
+    }
+
+    @Override
+    public void start() {
+        versionCheck =
+                getTransport().getTimer().scheduleWithFixedDelay(this::expelOutdatedMembers, 1, 1, TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void stop() {
+        if (versionCheck != null) {
+            versionCheck.cancel(false);
+        }
     }
 
     @Override
@@ -132,7 +150,7 @@ public final class JoinGuard extends Protocol {
         }
         GMS.GmsHeader header = message.getHeader(VIEWS);
         if (header == null) {
-            return false;
+            return outdated(message.getSrc()).isPresent();
         }
         return switch (header.getType()) {
             case GMS.GmsHeader.JOIN_REQ, GMS.GmsHeader.JOIN_REQ_WITH_STATE_TRANSFER -> refusesJoin(
@@ -140,6 +158,32 @@ public final class JoinGuard extends Protocol {
             case GMS.GmsHeader.MERGE_REQ -> refuses(List.of(message.getSrc()));
             default -> false;
         };
+    }
+
+    /**
+     * Removes the members whose version is too old from the view. They were admitted before this node had created the
+     * cluster, or had replayed its Raft log. Every member checks, because only the first that remains can act.
+     */
+    private void expelOutdatedMembers() {
+        View present = view;
+        if (present == null) {
+            return;
+        }
+        for (Address member : present.getMembers()) {
+            outdated(member).ifPresent(objection -> {
+                report(objection);
+                down_prot.down(new EmptyMessage(member).putHeader(ID, new Refusal(objection)));
+                up_prot.up(new Event(Event.SUSPECT, List.of(member)));
+            });
+        }
+    }
+
+    /** Only a passport that was shown counts against a member. */
+    private Optional<String> outdated(Address member) {
+        return Optional.ofNullable(member)
+                .flatMap(border::shownBy)
+                .filter(shown -> shown.knows() < LogLevel.NEWEST && !shown.equals(Passport.MISSING))
+                .flatMap(shown -> versionObjection(member, shown));
     }
 
     private Optional<String> versionObjection(Address joiner, Passport shown) {

@@ -2,8 +2,15 @@ package org.systole.core.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.core.model.Position;
+import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 
 class PassportTest {
     private final Passport own = Passport.of(ClusterState.empty());
@@ -13,6 +20,19 @@ class PassportTest {
         assertThat(own.objectionTo(Passport.MISSING)).isEmpty();
         assertThat(own.objectionTo(new Passport("c", 99, own.knows(), "tickets")))
                 .isEmpty();
+    }
+
+    @Test
+    void aNewClusterRefusesTheLastRelease() {
+        Entry seed = new Entry.Seed("c", Element.of("cib"), List.of(new NodeId("n1"), new NodeId("n2")), 1);
+        Passport seeded = Passport.of(
+                Applier.apply(ClusterState.empty(), new Position(1, 1), seed).state());
+
+        assertThat(seeded.objectionTo(own)).isEmpty();
+        assertThat(seeded.objectionTo(new Passport("", 6, 1, "")))
+                .get()
+                .asString()
+                .contains("too old, as this cluster uses Raft log format " + LogLevel.NEWEST);
     }
 
     @Test

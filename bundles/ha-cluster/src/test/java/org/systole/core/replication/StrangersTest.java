@@ -7,16 +7,45 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.membership.Passport;
 
-/** A node with the right key and a name of the list, whose log is another cluster's. */
+/** A node with the right key and a name of the list, whose log is another cluster's or whose version is too old. */
 @Timeout(120)
 class StrangersTest {
     @TempDir
     Path base;
+
+    /** It has entered while the others had not yet replayed their logs, and may lead the view and the log. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aMemberWhoseVersionIsTooOldIsExpelled(int old) {
+        try (TestCluster cluster = new TestCluster(base, 3, LogStore.Limits.NORMAL)) {
+            List<TestCluster.Member> current = new ArrayList<>();
+            for (int number = 1; number <= 3; number++) {
+                cluster.startWith(new Passport("ours", number == old ? 6 : 7, 1, ""));
+                current.add(cluster.start(number));
+            }
+            TestCluster.Member outdated = current.remove(old - 1);
+            cluster.write("before");
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> outdated.machine.entries().contains("before"));
+
+            current.forEach(member -> member.node.show(() -> new Passport("ours", 7, 7, "Raft log format 7")));
+
+            await().atMost(Duration.ofSeconds(30)).until(() -> current.stream()
+                    .allMatch(
+                            member -> member.node.membership().view().members().size() == 2));
+            cluster.write("after");
+            assertThat(outdated.machine.entries()).doesNotContain("after");
+        }
+    }
 
     @Test
     void itStaysAloneUntilItsLogIsMovedAway() throws IOException {

@@ -67,16 +67,22 @@ final class CoordinatedCluster {
 
     /** These nodes have joined; node1 to node3 belong to the cluster in any case. */
     CoordinatedCluster(String configuration, List<NodeId> joined) {
+        this(configuration, joined, LogLevel.NEWEST);
+    }
+
+    /** The cluster was created by the version of this level, which the nodes that have joined run. */
+    CoordinatedCluster(String configuration, List<NodeId> joined, int level) {
         members = new Members("");
         members.known.state = ClusterState.empty();
         members.apply(new Entry.Barrier(1, Members.SELF, 100));
         Element cib = Members.xml("<cib epoch='4'><configuration>" + configuration + "</configuration></cib>");
         SortedSet<NodeId> all = new TreeSet<>(Members.NODES);
         all.addAll(joined);
-        members.apply(new Entry.Seed("11111111-2222-3333-4444-555555555555", cib, List.copyOf(all), 100));
+        int seeded = level >= LogLevel.ENFORCED_MINIMUM ? level : LogLevel.FIRST;
+        members.apply(new Entry.Seed("11111111-2222-3333-4444-555555555555", cib, List.copyOf(all), 100, seeded));
         for (NodeId node : joined) {
             members.apply(new Entry.Joined(1, node, Members.life(node), 100));
-            offers(node, LogLevel.NEWEST);
+            offers(node, level);
         }
         members.see(joined);
         coordinator = new Coordinator(members.known);

@@ -10,12 +10,15 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
 
 /** A worker is registered with a running cluster, and does not connect. */
 class UnjoinedWorkerTest {
     private static final NodeId WORKER = new NodeId("io1");
     private static final String RESOURCES =
             "<resources>" + CoordinatedCluster.DEVICE + CoordinatedCluster.service("disk") + "</resources>";
+    private static final String DECLARED = CoordinatedCluster.options("stonith-enabled=false")
+            + "<nodes><node id='io1' uname='io1' type='remote'/></nodes>" + RESOURCES + "<constraints/>";
 
     private static CoordinatedCluster added(boolean mayBeActive, String option) {
         CoordinatedCluster cluster = new CoordinatedCluster(CoordinatedCluster.options(option) + "<nodes/><resources>"
@@ -57,11 +60,18 @@ class UnjoinedWorkerTest {
     }
 
     @Test
-    void aDeclaredWorkerBlocksStartsWhileAnUnknownVoterPreventsItsRegistration() {
-        CoordinatedCluster cluster = new CoordinatedCluster(
-                CoordinatedCluster.options("stonith-enabled=false")
-                        + "<nodes><node id='io1' uname='io1' type='remote'/></nodes>" + RESOURCES + "<constraints/>",
-                Members.NODES.subList(0, 2));
+    void aDeclaredWorkerIsRegisteredThoughAVoterHasNeverJoined() {
+        CoordinatedCluster cluster = new CoordinatedCluster(DECLARED, Members.NODES.subList(0, 2));
+
+        assertThat(cluster.runFor(200).state().isWorker(WORKER)).isTrue();
+        cluster.members.apply(new Entry.ConfirmDown(WORKER, "root", cluster.members.known.at()));
+        assertThat(cluster.runFor(20).running()).anyMatch(service -> service.startsWith("disk"));
+    }
+
+    @Test
+    void beforeLevel7ADeclaredWorkerBlocksStartsWhileAnUnknownVoterPreventsItsRegistration() {
+        CoordinatedCluster cluster =
+                new CoordinatedCluster(DECLARED, Members.NODES.subList(0, 2), LogLevel.ENFORCED_MINIMUM - 1);
 
         assertThat(cluster.runFor(200).running()).isEmpty();
         assertThat(cluster.problems()).anyMatch(cause -> cause.contains("no resource can start until node3"));

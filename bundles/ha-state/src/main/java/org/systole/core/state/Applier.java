@@ -84,7 +84,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                 new CibVersion(version.adminEpoch(), Math.max(1, version.epoch()), 0),
                 "\tsystole node\t" + entry.at() + "\tseed");
         for (NodeId voter : entry.voters()) {
-            next = next.withNode(NodeRecord.unseen(voter));
+            next = next.withNode(NodeRecord.unseen(voter).withLevel(entry.level()));
         }
         return changed(BackupState.restore(next, entry.cib()), entry.at());
     }

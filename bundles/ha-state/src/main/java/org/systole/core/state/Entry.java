@@ -85,8 +85,12 @@ public sealed interface Entry {
         R changeNodes(ChangeNodes entry);
     }
 
-    /** The first configuration of an empty log: a hand-placed CIB, or none. */
-    record Seed(String clusterId, Element cib, List<NodeId> voters, long at) implements Entry {
+    /** The first configuration of an empty log, and the {@link LogLevel} at which the cluster starts. */
+    record Seed(String clusterId, Element cib, List<NodeId> voters, long at, int level) implements Entry {
+        public Seed(String clusterId, Element cib, List<NodeId> voters, long at) {
+            this(clusterId, cib, voters, at, LogLevel.NEWEST);
+        }
+
         public Seed {
             voters = List.copyOf(voters);
         }

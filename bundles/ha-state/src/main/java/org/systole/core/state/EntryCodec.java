@@ -68,7 +68,7 @@ public final class EntryCodec {
     private static final class Writer implements Entry.Visitor<Element> {
         @Override
         public Element seed(Entry.Seed e) {
-            return of("seed", "id", e.clusterId(), "voters", names(e.voters()), "at", e.at())
+            return of("seed", "id", e.clusterId(), "voters", names(e.voters()), "at", e.at(), "level", e.level())
                     .and(e.cib());
         }
 
@@ -362,7 +362,8 @@ public final class EntryCodec {
     private static Entry read(Element e) {
         long at = number(e, "at");
         return switch (e.name()) {
-            case "seed" -> new Entry.Seed(need(e, "id"), withoutLocations(only(e)), nodes(need(e, "voters")), at);
+            case "seed" -> new Entry.Seed(
+                    need(e, "id"), withoutLocations(only(e)), nodes(need(e, "voters")), at, Seeding.level(e));
             case "barrier" -> new Entry.Barrier(
                     number(e, "term"), node(e, "leader"), at, Boolean.parseBoolean(e.attribute("sets-back", "false")));
             case "joined" -> new Entry.Joined(number(e, "term"), node(e, "node"), life(e), at);

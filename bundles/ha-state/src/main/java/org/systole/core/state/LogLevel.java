@@ -3,6 +3,7 @@ package org.systole.core.state;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 import org.systole.cib.Element;
 import org.systole.cib.view.Turns;
 import org.systole.core.plugin.PluginFile;
@@ -12,6 +13,9 @@ import org.systole.core.plugin.PluginFile;
  * while it is of a level that both know; so every node says in {@link Entry.Agents} up to which one it does, and {@link
  * ClusterState#level} is what all know. Whoever adds a kind of entry, a field that counts, or a rule to {@link Applier}
  * or {@link Admission}, asks for the level first.
+ *
+ * <p>A new cluster starts at the level of its {@link Entry.Seed}. An upgraded one reaches {@link #ENFORCED_MINIMUM}
+ * when all nodes that have ever joined have published it.
  */
 public final class LogLevel {
     /** Stands before the level among what a node offers. */
@@ -230,8 +234,11 @@ public final class LogLevel {
     /** A node that is added keeps the entry that the configuration already has for it. */
     public static final int EXISTING_NODE_ENTRIES = 6;
 
-    /** What this version knows. Release 0.2.0 has level 5, so every new kind of entry or rule needs level 6. */
-    public static final int NEWEST = 6;
+    /** The cluster's level is a minimum: older nodes are refused, so a node that has never joined does not lower it. */
+    public static final int ENFORCED_MINIMUM = 7;
+
+    /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
+    public static final int NEWEST = 7;
 
     private LogLevel() {}
 
@@ -240,6 +247,9 @@ public final class LogLevel {
 
     /** What would be lost or misread if a node came that knows less than all do now. */
     public static List<Use> inUse(ClusterState state) {
+        if (state.level() >= ENFORCED_MINIMUM) {
+            return List.of(new Use(state.level(), "Raft log format " + state.level()));
+        }
         List<Use> uses = new ArrayList<>();
         if (!state.tickets().children().isEmpty()) {
             uses.add(new Use(TICKETS, "tickets"));
@@ -307,10 +317,8 @@ public final class LogLevel {
      */
     static ClusterState settled(ClusterState before, ClusterState next) {
         int known = before.level();
-        boolean all = next.nodes().values().stream().noneMatch(n -> isForgotten(n, known) && !next.isWorker(n.node()));
-        ClusterState settled = all
-                ? next
-                : next.mapNodes(n -> isForgotten(n, known) && !next.isWorker(n.node()) ? n.withLevel(known) : n);
+        int reached = Math.max(next.level(), ofJoinedNodes(next));
+        ClusterState settled = reached >= ENFORCED_MINIMUM ? raised(next, reached) : forgotten(next, known);
         int now = settled.level();
         if (known >= EXCLUSIVE_CLAIMS && now < EXCLUSIVE_CLAIMS) {
             settled = ExclusiveClaims.cleared(settled);
@@ -322,6 +330,28 @@ public final class LogLevel {
         return known < SHUTDOWN_LOCKS == now < SHUTDOWN_LOCKS
                 ? agreed
                 : ShutdownLocks.none(agreed).withTickets(Element.of("tickets"));
+    }
+
+    /** The lowest level of the nodes that have ever joined. The coordinator counts too: it decides before it joins. */
+    private static int ofJoinedNodes(ClusterState state) {
+        return state.nodes().values().stream()
+                .filter(node -> node.incarnation().isPresent()
+                        || state.coordinator().filter(node.node()::equals).isPresent())
+                .mapToInt(NodeRecord::level)
+                .min()
+                .orElse(FIRST);
+    }
+
+    /** The nodes that have never joined can do so only with this level, so they count with it. */
+    private static ClusterState raised(ClusterState state, int level) {
+        return state.level() == level ? state : state.mapNodes(n -> n.withLevel(Math.max(n.level(), level)));
+    }
+
+    private static ClusterState forgotten(ClusterState state, int known) {
+        Predicate<NodeRecord> forgotten = n -> isForgotten(n, known) && !state.isWorker(n.node());
+        return state.nodes().values().stream().noneMatch(forgotten)
+                ? state
+                : state.mapNodes(n -> forgotten.test(n) ? n.withLevel(known) : n);
     }
 
     private static boolean isForgotten(NodeRecord node, int known) {

@@ -11,6 +11,11 @@ final class Seeding {
 
     private Seeding() {}
 
+    /** The level of a stored {@link Entry.Seed}. Versions before 0.4.0 stored none. */
+    static int level(Element seed) {
+        return seed.attribute("level").map(Integer::parseInt).orElse(LogLevel.FIRST);
+    }
+
     static Element configuration(Element cib, List<NodeId> voters) {
         Element configuration = cib.childOrEmpty("configuration");
         for (String section : SECTIONS) {

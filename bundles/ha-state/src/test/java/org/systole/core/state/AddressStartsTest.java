@@ -22,7 +22,7 @@ class AddressStartsTest {
         Element cib =
                 Xml.parse("test", "<cib><configuration><resources>" + resources + "</resources></configuration></cib>");
         cluster =
-                StateBuilder.cluster(cib, "n1", "n2").joined("n1").joined("n2").knowing(LogLevel.EXCLUSIVE_CLAIMS);
+                StateBuilder.cluster(cib, "n1", "n2").joined("n1").joined("n2").knowing(LogLevel.NEWEST);
         List.of("ip", "same", "other").forEach(id -> cluster.absent(id, "n1", "n2"));
     }
 

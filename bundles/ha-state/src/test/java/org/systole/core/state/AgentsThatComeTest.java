@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.state.StateBuilder.cluster;
 
 import java.util.List;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -18,7 +17,7 @@ class AgentsThatComeTest {
 
     private void offers(String node, String... agents) {
         cluster.apply(new Entry.Agents(
-                new NodeId(node), cluster.node(node).incarnation().orElseThrow(), new TreeSet<>(List.of(agents)), 100));
+                new NodeId(node), cluster.node(node).incarnation().orElseThrow(), StateBuilder.published(agents), 100));
     }
 
     private void cannotLook(String node) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Fencing.Outcome;
 
-/** Two of five nodes pass; what goes on longer waits for a human, or for ten minutes. */
+/** Two running members of five are declared lost; a third waits for an operator, or for ten minutes. */
 class BrakeTest {
     private final StateBuilder cluster = five();
 
@@ -21,9 +21,8 @@ class BrakeTest {
     }
 
     private void fence(String node, long at) {
-        cluster.lost(node).fencing(node, "n1", "reboot", at);
-        if (cluster.last().accepted()) {
-            cluster.fenced(node, Outcome.CONFIRMED, at);
+        if (cluster.lostWhileRunning(node, at).last().accepted()) {
+            cluster.fencing(node, "n1", "reboot", at).fenced(node, Outcome.CONFIRMED, at);
         }
     }
 
@@ -46,32 +45,42 @@ class BrakeTest {
         assertThat(cluster.last().text())
                 .contains("n4 is not fenced: the circuit breaker has tripped", "[n2, n3]", "1970-01-01T00:26:40Z")
                 .contains("systole fence release");
-        assertThat(cluster.node("n4").life()).isEqualTo(Life.UNCLEAN);
+        assertThat(cluster.node("n4").life()).isEqualTo(Life.ONLINE);
     }
 
     @Test
     void aSiteThatEndsIsNotHeldBack() {
-        cluster.knowing(LogLevel.ENDING_SITES);
         fence("n2", 1000);
         fence("n3", 1001);
         leaves("n1");
+        leaves("n4");
         fence("n4", 1002);
         assertThat(cluster.last().accepted()).as("n5 stays").isFalse();
 
         leaves("n5");
-        cluster.fencing("n4", "n1", "reboot", 1003);
+        fence("n4", 1003);
 
         assertThat(cluster.last().accepted()).isTrue();
     }
 
     @Test
     void attemptsUnderWayCount() {
-        cluster.lost("n2").lost("n3").lost("n4");
+        cluster.lost("n2").lost("n3");
         cluster.fencing("n2", "n1", "reboot", 1000).fencing("n3", "n1", "reboot", 1000);
 
-        cluster.fencing("n4", "n1", "reboot", 1000);
+        fence("n4", 1000);
 
         assertThat(cluster.last().accepted()).isFalse();
+    }
+
+    @Test
+    void anAbsentNodeIsFencedAllTheSame() {
+        fence("n2", 1000);
+        fence("n3", 1001);
+
+        cluster.lost("n4").fencing("n4", "n1", "reboot", 1002);
+
+        assertThat(cluster.last().accepted()).isTrue();
     }
 
     @Test

@@ -16,7 +16,7 @@ class ClusterZoneTest {
         cluster.apply(new Entry.Agents(
                 new NodeId(node),
                 cluster.node(node).incarnation().orElseThrow(),
-                new TreeSet<>(List.of("ocf:x:Y", Capabilities.ZONE + zone)),
+                new TreeSet<>(List.of("ocf:x:Y", Capabilities.ZONE + zone, LogLevel.WORD + LogLevel.NEWEST)),
                 100));
     }
 

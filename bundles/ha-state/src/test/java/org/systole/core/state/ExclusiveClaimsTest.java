@@ -13,7 +13,7 @@ class ExclusiveClaimsTest {
             .joined("n1")
             .joined("n2")
             .joined("n3")
-            .knowing(LogLevel.EXCLUSIVE_CLAIMS)
+            .knowing(LogLevel.NEWEST)
             .absent("web", "n1", "n2", "n3")
             .absent("every", "n1", "n2", "n3");
 

@@ -63,7 +63,7 @@ class FencingRulesTest {
 
     @Test
     void aNodeThatIsRebootingCanBeSwitchedOff() {
-        cluster.knowing(LogLevel.OFF_WHILE_DOWN);
+        cluster.knowing(LogLevel.NEWEST);
         ask("reboot", "ana");
         cluster.fencing("n2", "n1", "reboot", 100).fenced("n2", Outcome.CONFIRMED);
         ask("reboot", "ana");
@@ -78,7 +78,7 @@ class FencingRulesTest {
     }
 
     private void switchOffWhileDown() {
-        cluster.knowing(LogLevel.OFF_WHILE_DOWN);
+        cluster.knowing(LogLevel.NEWEST);
         cluster.apply(new Entry.SetAttribute(N2, NodeRecord.SHUTDOWN, Optional.of("100"), 100));
         cluster.apply(new Entry.Drained(StateBuilder.TERM, N2, StateBuilder.life("n2", 1, 1), 100));
         ask("off", "ana");

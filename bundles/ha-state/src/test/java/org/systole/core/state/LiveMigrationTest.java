@@ -134,10 +134,11 @@ class LiveMigrationTest {
 
     @Test
     void copiesOfACloneAreSentBesideOthersOnceAllNodesKnowHow() {
+        cluster.knowing(LogLevel.COPIES_MIGRATE - 1);
         cluster.absent("every", "n1", "n2", "n3").started("every", "n1").started("every", "n3");
         assertThat(cluster.migrate("migrate_to", "every", "n1", "n2").last().text())
                 .contains("not all nodes run a version");
-        cluster.knowing(LogLevel.COPIES_MIGRATE);
+        cluster.knowing(LogLevel.NEWEST);
 
         assertThat(cluster.migrate("migrate_to", "every", "n1", "n3").last().text())
                 .as("there is one already")
@@ -158,7 +159,7 @@ class LiveMigrationTest {
 
     @Test
     void whatIsPromotedIsNotSent() {
-        cluster.knowing(LogLevel.COPIES_MIGRATE)
+        cluster.knowing(LogLevel.NEWEST)
                 .absent("db", "n1", "n2", "n3")
                 .started("db", "n1")
                 .intent("promote", "db", "n1")
@@ -244,7 +245,9 @@ class LiveMigrationTest {
             assertThat(cluster.known("web", "n2")).isEqualTo(Known.STRAY);
             assertRefused("start", "n3", "n2");
             cluster.intent("monitor", "web", "n2").result("web", "n2", 0);
-            assertThat(cluster.known("web", "n2")).isEqualTo(Known.STARTED);
+            assertThat(cluster.known("web", "n2").failed())
+                    .as("the transfer may be incomplete")
+                    .isTrue();
         }
 
         @Test

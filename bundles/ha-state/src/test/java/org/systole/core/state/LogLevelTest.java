@@ -1,7 +1,6 @@
 package org.systole.core.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.systole.core.state.StateBuilder.cluster;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -18,8 +17,10 @@ import org.systole.core.model.Position;
 class LogLevelTest {
     private static final String LEVEL_2 = LogLevel.WORD + LogLevel.DEFINITIONS;
 
-    private final StateBuilder cluster =
-            cluster("n1", "n2", "n3").joined("n1").joined("n2").joined("n3");
+    private final StateBuilder cluster = StateBuilder.ofEarlierVersion("n1", "n2", "n3")
+            .joined("n1")
+            .joined("n2")
+            .joined("n3");
 
     private Entry says(String node, String... words) {
         return new Entry.Agents(

@@ -239,8 +239,26 @@ class NothingStartsTwiceTest {
     }
 
     @Test
-    void onlyADrainedNodeLeavesCleanly() {
+    void whatANodeLeavesRunningDoesNotStartElsewhere() {
         StateBuilder cluster = threeNodes().absent("web", "n1", "n2", "n3").started("web", "n2");
+        Entry drained = new Entry.Drained(StateBuilder.TERM, new NodeId("n2"), StateBuilder.life("n2", 1, 1), 100);
+        assertThat(cluster.apply(drained).last().accepted())
+                .as("it was not asked to leave")
+                .isFalse();
+
+        cluster.apply(new Entry.SetAttribute(new NodeId("n2"), NodeRecord.SHUTDOWN, Optional.of("100"), 100))
+                .apply(drained);
+
+        assertThat(cluster.node("n2").life()).isEqualTo(Life.DOWN);
+        assertThat(cluster.intent("start", "web", "n1").last().accepted()).isFalse();
+    }
+
+    @Test
+    void beforeLevel6OnlyAnIdleNodeLeavesCleanly() {
+        StateBuilder cluster = threeNodes()
+                .knowing(LogLevel.LEFT_RESOURCES - 1)
+                .absent("web", "n1", "n2", "n3")
+                .started("web", "n2");
         Incarnation life = cluster.node("n2").incarnation().orElseThrow();
         cluster.apply(new Entry.SetAttribute(new NodeId("n2"), NodeRecord.SHUTDOWN, Optional.of("100"), 100))
                 .apply(new Entry.Drained(StateBuilder.TERM, new NodeId("n2"), life, 100));
@@ -272,7 +290,7 @@ class NothingStartsTwiceTest {
     @Test
     void refusesWhatWasPlannedBeforeTheNodeAskedToBeProbedAgain() {
         StateBuilder cluster = threeNodes()
-                .knowing(LogLevel.REPROBE)
+                .knowing(LogLevel.NEWEST)
                 .absent("web", "n1", "n2", "n3")
                 .started("web", "n2");
         NodeRecord node = cluster.node("n2");

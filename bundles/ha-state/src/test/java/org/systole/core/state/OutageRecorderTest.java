@@ -424,7 +424,7 @@ class OutageRecorderTest {
         assertThat(new String(StateCodec.encode(cluster.state()), StandardCharsets.UTF_8))
                 .doesNotContain("outages");
 
-        cluster.knowing(LogLevel.OUTAGES);
+        cluster.knowing(LogLevel.NEWEST);
 
         assertThat(story.history().services())
                 .map(ServiceOutages::since)

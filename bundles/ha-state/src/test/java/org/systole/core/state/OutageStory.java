@@ -23,7 +23,7 @@ final class OutageStory {
             .joined("n1")
             .joined("n2")
             .joined("n3")
-            .knowing(LogLevel.OUTAGES);
+            .knowing(LogLevel.NEWEST);
 
     OutageStory() {
         change(

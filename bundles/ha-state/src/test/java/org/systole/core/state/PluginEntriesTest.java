@@ -29,7 +29,7 @@ class PluginEntriesTest {
             .joined("n2")
             .joined("n3")
             .joined("n4")
-            .knowing(LogLevel.PLUGINS);
+            .knowing(LogLevel.NEWEST);
     private int rollouts;
 
     private void apply(PluginChange change) {
@@ -253,6 +253,7 @@ class PluginEntriesTest {
 
     @Test
     void anInstalledPlugInExcludesEarlierVersions() {
+        cluster.knowing(LogLevel.ENFORCED_MINIMUM - 1);
         install(V1);
 
         assertThat(LogLevel.inUse(cluster.state()))

@@ -32,7 +32,7 @@ class RepeatedMonitorResultTest {
 
     @Test
     void aRepeatedResultIsRecordedOnce() {
-        cluster.knowing(LogLevel.UNIQUE_MONITOR_RESULTS);
+        cluster.knowing(LogLevel.NEWEST);
         long calls = cluster.state().calls();
 
         submit(DIGEST, 0, 0, 1, 1, 1);
@@ -43,7 +43,7 @@ class RepeatedMonitorResultTest {
 
     @Test
     void aNewFailureCounts() {
-        cluster.knowing(LogLevel.UNIQUE_MONITOR_RESULTS);
+        cluster.knowing(LogLevel.NEWEST);
 
         submit(DIGEST, 1, 0, 1, 7);
         cluster.intent("stop", "web", "n1").result("web", "n1", 0).started("web", "n1");
@@ -54,7 +54,7 @@ class RepeatedMonitorResultTest {
 
     @Test
     void eachFailureThatAnOperatorReportsCounts() {
-        cluster.knowing(LogLevel.UNIQUE_MONITOR_RESULTS);
+        cluster.knowing(LogLevel.NEWEST);
 
         submit("", 1, 1);
 

@@ -55,6 +55,7 @@ class SecretLifetimesTest {
         cluster.apply(change(KeptSecrets.NONE, "resources"));
         waitFor(SecretLifetimes.RETENTION.minusSeconds(1));
         assertThat(stored()).isPresent();
+        cluster.knowing(LogLevel.ENFORCED_MINIMUM - 1);
         assertThat(LogLevel.inUse(cluster.state())).noneMatch(use -> use.level() == LogLevel.SECRETS_WITH_CHANGES);
         waitFor(Duration.ofSeconds(1));
         assertThat(cluster.state().secrets()).isEqualTo(KeptSecrets.NONE);
@@ -135,6 +136,7 @@ class SecretLifetimesTest {
 
         assertThat(SecretReferences.withAlertSecrets(cluster.state()).descendants())
                 .anyMatch(pair -> pair.attribute("value", "").equals("s3cret <&"));
+        cluster.knowing(LogLevel.ENFORCED_MINIMUM - 1);
         assertThat(LogLevel.inUse(cluster.state())).anyMatch(use -> use.level() == LogLevel.SECRETS_WITH_CHANGES);
     }
 }

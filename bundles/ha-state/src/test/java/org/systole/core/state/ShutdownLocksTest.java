@@ -72,7 +72,7 @@ class ShutdownLocksTest {
 
     @Test
     void whatRanThereIsLockedToItSinceItAskedToLeave() {
-        level(LogLevel.SHUTDOWN_LOCKS);
+        level(LogLevel.NEWEST);
         locks(true);
         leaves();
 
@@ -90,7 +90,7 @@ class ShutdownLocksTest {
 
     @Test
     void snapshotsHaveIt() {
-        level(LogLevel.SHUTDOWN_LOCKS);
+        level(LogLevel.NEWEST);
         locks(true);
         leaves();
 
@@ -100,7 +100,7 @@ class ShutdownLocksTest {
 
     @Test
     void withoutTheOptionItsHistoryGoesWithIt() {
-        level(LogLevel.SHUTDOWN_LOCKS);
+        level(LogLevel.NEWEST);
         leaves();
 
         assertThat(cluster.state().node(N1).resources()).isEmpty();
@@ -118,7 +118,7 @@ class ShutdownLocksTest {
     /** Until it is asked, it is not certain that it does not run there. */
     @Test
     void theLockLastsUntilItStartsOnTheNodeThatIsBack() {
-        level(LogLevel.SHUTDOWN_LOCKS);
+        level(LogLevel.NEWEST);
         locks(true);
         leaves();
         cluster.joined("n1", life("n1", 2, 2));
@@ -136,7 +136,7 @@ class ShutdownLocksTest {
 
     @Test
     void itEndsWhenTheNodeIsLostOtherwise() {
-        level(LogLevel.SHUTDOWN_LOCKS);
+        level(LogLevel.NEWEST);
         locks(true);
         leaves();
         cluster.joined("n1", life("n1", 2, 2)).lost("n1");
@@ -148,7 +148,7 @@ class ShutdownLocksTest {
 
     @Test
     void itEndsWhenSomebodyCleansUpOnThatNodeOnly() {
-        level(LogLevel.SHUTDOWN_LOCKS);
+        level(LogLevel.NEWEST);
         locks(true);
         leaves();
         cluster.apply(new Entry.CleanUp(WEB, Optional.empty(), 100));
@@ -160,7 +160,7 @@ class ShutdownLocksTest {
 
     @Test
     void itEndsWithTheOption() {
-        level(LogLevel.SHUTDOWN_LOCKS);
+        level(LogLevel.NEWEST);
         locks(true);
         leaves();
         locks(false);
@@ -171,7 +171,7 @@ class ShutdownLocksTest {
     /** An older node came, took over a snapshot without what it does not know, and was updated. */
     @Test
     void allAgreeWhenANodeDidNotKnowLocksForAWhile() {
-        level(LogLevel.SHUTDOWN_LOCKS);
+        level(LogLevel.NEWEST);
         locks(true);
         leaves();
         String snapshot = new String(StateCodec.encode(cluster.state()), StandardCharsets.UTF_8);

@@ -27,14 +27,25 @@ final class StateBuilder {
         return cluster(cib(), nodes);
     }
 
+    /** A new cluster, which has the newest level. */
     static StateBuilder cluster(Element cib, String... nodes) {
+        return seeded(LogLevel.NEWEST, cib, nodes);
+    }
+
+    /** A cluster that 0.3.0 or an earlier version created: it has the first level until all nodes publish theirs. */
+    static StateBuilder ofEarlierVersion(String... nodes) {
+        return seeded(LogLevel.FIRST, cib(), nodes);
+    }
+
+    private static StateBuilder seeded(int level, Element cib, String... nodes) {
         StateBuilder builder = new StateBuilder();
         builder.apply(new Entry.Barrier(TERM, new NodeId(nodes[0]), 100));
         builder.apply(new Entry.Seed(
                 "11111111-2222-3333-4444-555555555555",
                 cib,
                 List.of(nodes).stream().map(NodeId::new).toList(),
-                100));
+                100,
+                level));
         return builder;
     }
 
@@ -54,6 +65,15 @@ final class StateBuilder {
         } catch (Xml.Malformed e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** The words, with the newest level unless they specify one. */
+    static TreeSet<String> published(String... words) {
+        TreeSet<String> all = new TreeSet<>(List.of(words));
+        if (all.stream().noneMatch(word -> word.startsWith(LogLevel.WORD))) {
+            all.add(LogLevel.WORD + LogLevel.NEWEST);
+        }
+        return all;
     }
 
     static Incarnation life(String node, int boot, long counter) {
@@ -123,6 +143,11 @@ final class StateBuilder {
 
     StateBuilder lost(String node) {
         return apply(new Entry.Lost(TERM, new NodeId(node), node(node).incarnation(), "is gone", 100));
+    }
+
+    /** The coordinator declares a running member lost, in order to fence it. */
+    StateBuilder lostWhileRunning(String node, long at) {
+        return apply(new Entry.Lost(TERM, new NodeId(node), node(node).incarnation(), "a stop failed", at, true));
     }
 
     StateBuilder intent(String operation, String resource, String node) {

@@ -42,7 +42,7 @@ class StrayDeliveryTest {
         BEING_FENCED(Life.UNCLEAN, c -> c.lost("n2").fencing("n2", "n3")),
         FENCED(Life.DOWN, c -> c.lost("n2").fencing("n2", "n3").fenced("n2", Fencing.Outcome.CONFIRMED)),
         BEING_SWITCHED_OFF(Life.DOWN, c -> {
-            FENCED.befalls.accept(c.knowing(LogLevel.OFF_WHILE_DOWN));
+            FENCED.befalls.accept(c.knowing(LogLevel.NEWEST));
             c.apply(new Entry.FenceRequest(N2, "off", "me", "test", 100));
             assertThat(c.fencing("n2", "n3", "off", 100).state().fencings()).containsKey(N2);
         }),

@@ -33,7 +33,7 @@ class TicketsTest {
     }
 
     private ClusterState granted() {
-        ClusterState known = says(says(cluster.state(), "n1", LogLevel.TICKETS), "n2", LogLevel.TICKETS);
+        ClusterState known = says(says(cluster.state(), "n1", LogLevel.NEWEST), "n2", LogLevel.NEWEST);
         TicketChange change =
                 new TicketChange("north", new TreeMap<>(Map.of("granted", "true")), new TreeSet<>(), false);
         return after(known, new Entry.Ticket(change, 100));

@@ -41,7 +41,7 @@ class TimeSetBackTest {
     }
 
     private void fence(String node, long at) {
-        cluster.lost(node).fencing(node, "n1", "reboot", at).fenced(node, Outcome.CONFIRMED, at);
+        cluster.lostWhileRunning(node, at).fencing(node, "n1", "reboot", at).fenced(node, Outcome.CONFIRMED, at);
         assertThat(cluster.last().accepted()).isTrue();
     }
 
@@ -74,11 +74,11 @@ class TimeSetBackTest {
     @Test
     void theBrakeLetsGoTenMinutesAfterTheFencing() {
         setBack(NOW);
-        cluster.lost("n4").fencing("n4", "n1", "reboot", NOW + 1).fenced("n4", Outcome.CONFIRMED, NOW + 1);
+        fence("n4", NOW + 1);
 
-        cluster.lost("n5").fencing("n5", "n1", "reboot", NOW + 400);
+        cluster.lostWhileRunning("n5", NOW + 400);
         assertThat(cluster.last().text()).contains("the circuit breaker has tripped");
-        cluster.fencing("n5", "n1", "reboot", NOW + 501);
+        cluster.lostWhileRunning("n5", NOW + 501);
         assertThat(cluster.last().accepted()).isTrue();
     }
 

@@ -5,8 +5,6 @@ import static org.systole.core.state.StateBuilder.cluster;
 import static org.systole.core.state.StateBuilder.life;
 
 import java.time.Instant;
-import java.util.List;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +18,7 @@ import org.systole.policy.SnapshotInput;
 class WitnessTest {
     private static Entry.Agents says(StateBuilder cluster, String node, String... agents) {
         return new Entry.Agents(
-                new NodeId(node), cluster.node(node).incarnation().orElseThrow(), new TreeSet<>(List.of(agents)), 100);
+                new NodeId(node), cluster.node(node).incarnation().orElseThrow(), StateBuilder.published(agents), 100);
     }
 
     /** n3 is a witness in its first life. */
