@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -291,7 +290,7 @@ class WorkerSessionTest
     private void join() {
         commit(new Entry.Barrier(1, VOTER, 1));
         commit(new Entry.Joined(1, WORKER, INCARNATION, 1));
-        commit(new Entry.Agents(WORKER, INCARNATION, new TreeSet<>(TOKEN.words(INCARNATION)), 1));
+        commit(new Entry.Agents(WORKER, INCARNATION, NewestLevel.with(TOKEN.words(INCARNATION)), 1));
         awaitSameState();
     }
 
@@ -411,7 +410,7 @@ class WorkerSessionTest
         commit(new Entry.Barrier(1, VOTER, 1));
         commit(new Entry.Joined(1, WORKER, INCARNATION, 1));
         List<String> words = new MachineToken("other", "other").words(INCARNATION);
-        commit(new Entry.Agents(WORKER, INCARNATION, new TreeSet<>(words), 1));
+        commit(new Entry.Agents(WORKER, INCARNATION, NewestLevel.with(words), 1));
         assertThatThrownBy(session.ask(VOTER, new byte[1], TIMEOUT)::join).hasMessageContaining("another machine");
     }
 

@@ -29,6 +29,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
 import org.systole.core.state.IntentId;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord.Ended;
 
@@ -88,7 +89,11 @@ class AloneTest {
                 100));
         for (NodeId node : NODES) {
             apply(new Entry.Joined(1, node, life(node), 100));
-            apply(new Entry.Agents(node, life(node), new TreeSet<>(List.of("ocf:x:Y", "systole:node")), 100));
+            apply(new Entry.Agents(
+                    node,
+                    life(node),
+                    new TreeSet<>(List.of("ocf:x:Y", "systole:node", LogLevel.WORD + LogLevel.NEWEST)),
+                    100));
         }
         operation("monitor", 7, 7);
         if (webRuns) {
@@ -244,7 +249,11 @@ class AloneTest {
         beginMaintenance();
         assertThat(participant.mayLeave()).isPresent();
 
-        apply(new Entry.Agents(SELF, life(SELF), new TreeSet<>(List.of(Capabilities.WATCHDOG + 5000)), 100));
+        apply(new Entry.Agents(
+                SELF,
+                life(SELF),
+                new TreeSet<>(List.of(Capabilities.WATCHDOG + 5000, LogLevel.WORD + LogLevel.NEWEST)),
+                100));
         assertThat(participant.mayLeave()).isEmpty();
     }
 

@@ -13,6 +13,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
 import org.systole.core.state.Intent;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.ResourceRecord;
 
 /** A clone whose copies are told of each other; a plan is made after every change, as in a cluster. */
@@ -196,7 +197,11 @@ class CloneNoticesTest {
 
     @Test
     void anAgentThatIsMissingIsNotWaitedFor() {
-        members.apply(new Entry.Agents(NODE1, Members.life(NODE1), new TreeSet<>(List.of("systole:node")), 100));
+        members.apply(new Entry.Agents(
+                NODE1,
+                Members.life(NODE1),
+                new TreeSet<>(List.of("systole:node", LogLevel.WORD + LogLevel.NEWEST)),
+                100));
         standby(NODE2, false);
 
         assertThat(step()).containsExactly("start disk on node2");

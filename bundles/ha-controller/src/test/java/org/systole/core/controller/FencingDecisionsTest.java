@@ -22,6 +22,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
+import org.systole.core.state.LogLevel;
 import org.systole.core.transition.Walk;
 
 /** Who drives the device. */
@@ -83,7 +84,8 @@ class FencingDecisionsTest {
         for (NodeId node : NODES) {
             members.put(node, life(node));
             apply(new Entry.Joined(1, node, life(node), 100));
-            TreeSet<String> offered = new TreeSet<>(List.of("stonith:strip", "systole:node"));
+            TreeSet<String> offered =
+                    new TreeSet<>(List.of("stonith:strip", "systole:node", LogLevel.WORD + LogLevel.NEWEST));
             if (node.equals(NODES.get(0))) {
                 offered.add("stonith:door");
             }
@@ -242,7 +244,10 @@ class FencingDecisionsTest {
     }
 
     @Test
-    void theBrakeIsShoutedOnceAndReleased() {
+    void beforeLevel5TheBreakerDelaysAnyFencingAndIsAnnouncedOnce() {
+        TreeSet<String> earlier =
+                Members.published("stonith:strip", LogLevel.WORD + (LogLevel.BREAKER_FOR_RUNNING_NODES - 1));
+        apply(new Entry.Agents(SELF, life(SELF), earlier, 100));
         NodeId node1 = NODES.get(0);
         NodeId node2 = NODES.get(1);
         lost(node1);

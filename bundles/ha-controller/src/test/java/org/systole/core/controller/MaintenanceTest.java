@@ -23,6 +23,7 @@ import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.OperationRecord;
 
 /** What lets a node's process be restarted while its services go on. */
@@ -172,7 +173,8 @@ class MaintenanceTest {
     void beforeItLeavesNobodyCountsOnItsWatchdogAnyMore() throws Exception {
         cluster(true);
         NodeId self = NODES.get(1);
-        TreeSet<String> offered = new TreeSet<>(List.of("ocf:x:Y", Capabilities.WATCHDOG + "21000", "systole:node"));
+        TreeSet<String> offered = new TreeSet<>(
+                List.of("ocf:x:Y", Capabilities.WATCHDOG + "21000", "systole:node", LogLevel.WORD + LogLevel.NEWEST));
         apply(new Entry.Agents(self, life(self), offered, 100));
         List<Effect> effects = new ArrayList<>();
         NodeController controller = controller(self, effects);

@@ -20,6 +20,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
 import org.systole.core.state.IntentId;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.ResourceRecord;
 
@@ -48,11 +49,20 @@ final class Members {
                 100));
         for (NodeId node : NODES) {
             apply(new Entry.Joined(1, node, life(node), 100));
-            apply(new Entry.Agents(node, life(node), new TreeSet<>(List.of(offered)), 100));
+            apply(new Entry.Agents(node, life(node), published(offered), 100));
         }
         see(NODES);
         known.leadership = new Leadership(1, Optional.of(SELF), true);
         known.wallSeconds = 100;
+    }
+
+    /** The words, with the newest level unless they specify one. */
+    static TreeSet<String> published(String... words) {
+        TreeSet<String> all = new TreeSet<>(List.of(words));
+        if (all.stream().noneMatch(word -> word.startsWith(LogLevel.WORD))) {
+            all.add(LogLevel.WORD + LogLevel.NEWEST);
+        }
+        return all;
     }
 
     static Element xml(String text) {

@@ -39,7 +39,7 @@ class NodeChangesTest {
             .replace(
                     "<constraints/>",
                     "<constraints><rsc_location id='l' rsc='web' node='node2' score='5'/></constraints>");
-    private static final String WORD = LogLevel.WORD + LogLevel.VOTERS;
+    private static final String WORD = LogLevel.WORD + LogLevel.NEWEST;
     private static final NodeId NODE4 = new NodeId("node4");
 
     private Members members = new Members(OPTIONS.formatted("false"), WORD);
@@ -84,7 +84,7 @@ class NodeChangesTest {
         assertThat(answer(add(NODE4))).isInstanceOf(Answer.Done.class);
         assertThat(state().roll().voters()).containsExactly(NODE1, NODE2, SELF);
         assertThat(state().node(NODE4).life()).isEqualTo(Life.DOWN);
-        assertThat(state().level()).as("nothing is lost by it").isEqualTo(LogLevel.VOTERS);
+        assertThat(state().level()).as("nothing is lost by it").isEqualTo(LogLevel.NEWEST);
         assertThat(state().configuration().toString()).contains("uname=\"node4\"");
         assertThat(members.known.majority()).isEqualTo(2);
 

@@ -24,6 +24,7 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
 import org.systole.core.state.IntentId;
 import org.systole.core.state.Known;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.ResourceRecord;
 import org.systole.core.transition.Walk;
@@ -84,7 +85,11 @@ class PlanMakerTest {
         Incarnation life = new Incarnation("uuid-" + node, "boot" + boot, boot);
         lives.put(node, life);
         apply(new Entry.Joined(term, node, life, time));
-        apply(new Entry.Agents(node, life, new TreeSet<>(List.of("ocf:x:Y", "systole:node", "stonith:z")), time));
+        apply(new Entry.Agents(
+                node,
+                life,
+                new TreeSet<>(List.of("ocf:x:Y", "systole:node", "stonith:z", LogLevel.WORD + LogLevel.NEWEST)),
+                time));
     }
 
     private PlanRequest request(Manner manner) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 
 class PlanningTest {
     private static final String TWO =
@@ -152,7 +153,10 @@ class PlanningTest {
         assertThat(known.takeEffects()).isEmpty();
 
         members.apply(new Entry.Agents(
-                Members.NODE1, Members.life(Members.NODE1), new TreeSet<>(List.of("systole:node")), 101));
+                Members.NODE1,
+                Members.life(Members.NODE1),
+                new TreeSet<>(List.of("systole:node", LogLevel.WORD + LogLevel.NEWEST)),
+                101));
         planning.made(ask());
         assertThat(planning.trouble()).isEmpty();
     }

@@ -13,7 +13,7 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 
 class PluginRolloutsTest {
-    private final Members members = new Members("<resources/>", "systole:node", LogLevel.WORD + LogLevel.PLUGINS);
+    private final Members members = new Members("<resources/>", "systole:node", LogLevel.WORD + LogLevel.NEWEST);
     private final Requests requests = new Requests(members.known);
 
     private static Verb install(NodeId... holders) {

@@ -338,7 +338,7 @@ class SelfFencingTest {
         cluster = cluster("30");
         cluster.lost(Members.NODE1);
 
-        assertThat(cluster.apply(new Entry.Agents(Members.NODE1, Members.life(Members.NODE1), new TreeSet<>(), 100))
+        assertThat(cluster.apply(new Entry.Agents(Members.NODE1, Members.life(Members.NODE1), Members.published(), 100))
                         .verdict()
                         .text())
                 .isEqualTo("node1 is UNCLEAN");

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
+import org.systole.core.state.LogLevel;
 import org.systole.core.transition.Leftovers;
 
 /** What runs is operated as it was started, whatever somebody does to the configuration meanwhile. */
@@ -32,10 +33,10 @@ class StartedWithTest {
         return household;
     }
 
-    private final Household household = with("systole:level:2");
+    private final Household household = with(LogLevel.WORD + LogLevel.NEWEST);
 
     @ParameterizedTest
-    @ValueSource(strings = {"systole:level:1", "systole:level:2"})
+    @ValueSource(strings = {"systole:level:1", "systole:level:2", LogLevel.WORD + LogLevel.NEWEST})
     void aChangedParameterLeavesNothingOfTheOldOne(String level) {
         Household household = with(level);
         household.resources(primitive("a", "Y", "2")).calm();
@@ -103,7 +104,7 @@ class StartedWithTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"systole:level:1", "systole:level:2"})
+    @ValueSource(strings = {"systole:level:1", "systole:level:2", LogLevel.WORD + LogLevel.NEWEST})
     void whatIsDeletedIsStoppedOnce(String level) {
         Household household = with(level);
         household.resources("").calm();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Entry;
@@ -20,7 +19,7 @@ class WrongClocksTest {
 
     private void offer(String... words) {
         for (NodeId node : Members.NODES) {
-            members.apply(new Entry.Agents(node, Members.life(node), new TreeSet<>(List.of(words)), AHEAD));
+            members.apply(new Entry.Agents(node, Members.life(node), Members.published(words), AHEAD));
         }
     }
 
@@ -38,7 +37,7 @@ class WrongClocksTest {
 
     @Test
     void theLogIsSetBackOnceEveryNodeKnowsHow() {
-        offer("ocf:x:Y");
+        offer("ocf:x:Y", LogLevel.WORD + LogLevel.FIRST);
         assertThat(step(1)).noneMatch(Entry.Barrier.class::isInstance);
         assertThat(members.known.at()).isEqualTo(AHEAD);
         step(301);

@@ -23,6 +23,7 @@ import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 /** The watcher with its pollers and the real state machine, on a manual clock. */
@@ -200,7 +201,11 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
     @Test
     void mailboxesCountOnlyWithAWatchdogAndInTheirOwnBoot() {
         runFor(2);
-        commit(new Entry.Agents(SELF, INCARNATION, new TreeSet<>(Set.of(Capabilities.MAILBOX + "boot:node1")), 1));
+        commit(new Entry.Agents(
+                SELF,
+                INCARNATION,
+                new TreeSet<>(Set.of(Capabilities.MAILBOX + "boot:node1", LogLevel.WORD + LogLevel.NEWEST)),
+                1));
         assertThat(state.node(SELF).armedMailboxes()).isEmpty();
         mailboxesChanged();
         commit(new Entry.Joined(1, SELF, new Incarnation("uuid", "next-boot", 2), 1));
@@ -234,7 +239,8 @@ class MailboxWatcherTest implements MailboxWatcher.Host {
 
     @Override
     public void mailboxesChanged() {
-        SortedSet<String> words = new TreeSet<>(Set.of(Capabilities.WATCHDOG + 12_000));
+        SortedSet<String> words =
+                new TreeSet<>(Set.of(Capabilities.WATCHDOG + 12_000, LogLevel.WORD + LogLevel.NEWEST));
         watcher.offered().forEach(id -> words.add(Capabilities.MAILBOX + "boot:" + id));
         commit(new Entry.Agents(SELF, INCARNATION, words, 1));
     }

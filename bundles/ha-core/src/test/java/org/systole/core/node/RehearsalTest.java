@@ -21,6 +21,7 @@ import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
+import org.systole.core.state.LogLevel;
 
 class RehearsalTest {
     private static final List<NodeId> NODES =
@@ -87,7 +88,11 @@ class RehearsalTest {
         int first = rehearsal.plans();
         assertThat(first).isPositive();
 
-        apply(new Entry.Agents(NODES.get(2), life(NODES.get(2)), new TreeSet<>(List.of("ocf:x:Y")), 101));
+        apply(new Entry.Agents(
+                NODES.get(2),
+                life(NODES.get(2)),
+                new TreeSet<>(List.of("ocf:x:Y", LogLevel.WORD + LogLevel.NEWEST)),
+                101));
         looks(3);
         assertThat(rehearsal.plans()).isEqualTo(first);
         rehearsal.look();

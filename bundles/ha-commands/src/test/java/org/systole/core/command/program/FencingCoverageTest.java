@@ -41,6 +41,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.DeviceReports;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 import org.systole.core.status.StatusModel;
 
 /** As in the founding example, the spare node5 has no device. */
@@ -88,7 +89,8 @@ class FencingCoverageTest {
         for (NodeId node : NODES) {
             members.put(node, life);
             entries.add(new Entry.Joined(0, node, life, 1));
-            entries.add(new Entry.Agents(node, life, new TreeSet<>(List.of("stonith:apc")), 1));
+            entries.add(new Entry.Agents(
+                    node, life, new TreeSet<>(List.of("stonith:apc", LogLevel.WORD + LogLevel.NEWEST)), 1));
         }
         reports.all().forEach(report -> entries.add(new Entry.DevicesProved(report.node(), life, List.of(report), 1)));
         ClusterState state = ClusterState.empty();

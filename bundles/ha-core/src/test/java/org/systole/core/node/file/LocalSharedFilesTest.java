@@ -25,6 +25,7 @@ import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 
 class LocalSharedFilesTest {
     private static final NodeId SELF = new NodeId("n1");
@@ -72,7 +73,8 @@ class LocalSharedFilesTest {
     }
 
     private void offer(String word) {
-        apply(new Entry.Agents(SELF, LIFE, new TreeSet<>(List.of(Capabilities.SPOKEN, word)), 100));
+        apply(new Entry.Agents(
+                SELF, LIFE, new TreeSet<>(List.of(Capabilities.SPOKEN, word, LogLevel.WORD + LogLevel.NEWEST)), 100));
     }
 
     private void apply(Entry entry) {

@@ -23,6 +23,7 @@ import org.systole.core.model.Position;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 import org.systole.policy.Plan;
 
 class PlanKeeperTest {
@@ -53,7 +54,8 @@ class PlanKeeperTest {
         apply(new Entry.Seed("11111111-2222-3333-4444-555555555555", Xml.parse("t", cib), List.of(SELF, OTHER), 100));
         for (NodeId node : List.of(SELF, OTHER)) {
             apply(new Entry.Joined(1, node, life(node), 100));
-            apply(new Entry.Agents(node, life(node), new TreeSet<>(List.of("stonith:z")), 100));
+            apply(new Entry.Agents(
+                    node, life(node), new TreeSet<>(List.of("stonith:z", LogLevel.WORD + LogLevel.NEWEST)), 100));
         }
     }
 

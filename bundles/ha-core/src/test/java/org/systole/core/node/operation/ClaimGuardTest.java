@@ -119,7 +119,7 @@ class ClaimGuardTest {
         apply(new Entry.Seed("id", cib, List.of(SELF, PEER), 1));
         for (NodeId node : List.of(SELF, PEER)) {
             apply(new Entry.Joined(1, node, INCARNATION, 1));
-            publishLevel(node, LogLevel.EXCLUSIVE_CLAIMS);
+            publishLevel(node, LogLevel.NEWEST);
             probe(DISK, node, 7);
             probe(ALIAS, node, 7);
         }
@@ -180,7 +180,7 @@ class ClaimGuardTest {
         probe(DISK, SELF, 0);
         publishLevel(PEER, LogLevel.EXCLUSIVE_CLAIMS - 1);
         run(Operation.MONITOR);
-        publishLevel(PEER, LogLevel.EXCLUSIVE_CLAIMS);
+        publishLevel(PEER, LogLevel.NEWEST);
         run(Operation.MONITOR);
         run(Operation.MONITOR);
         assertThat(agent.calls).containsExactly("monitor", "monitor", "identify", "monitor");

@@ -44,6 +44,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
 import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.LogLevel;
 import org.systole.core.transport.Messenger;
 
 /** Five nodes: n1 coordinates, n2 is like it, n3 is of an older version, n4 hangs, n5 may run nothing of this. */
@@ -175,7 +176,11 @@ class ChangeCheckTest {
             members.put(node, life);
             entries.add(new Entry.Joined(1, node, life, 100));
             entries.add(new Entry.Agents(
-                    node, life, new TreeSet<>(List.of("ocf:test:Native", "ocf:test:Script", "stonith:strip")), 100));
+                    node,
+                    life,
+                    new TreeSet<>(List.of(
+                            "ocf:test:Native", "ocf:test:Script", "stonith:strip", LogLevel.WORD + LogLevel.NEWEST)),
+                    100));
         }
         long index = 0;
         for (Entry entry : entries) {

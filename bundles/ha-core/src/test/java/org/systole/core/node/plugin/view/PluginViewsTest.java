@@ -57,7 +57,7 @@ class PluginViewsTest {
 
     private void offer(String node, String... words) {
         SortedSet<String> all = new TreeSet<>(List.of(words));
-        all.add(LogLevel.WORD + LogLevel.PLUGINS);
+        all.add(LogLevel.WORD + LogLevel.NEWEST);
         apply(new Entry.Agents(new NodeId(node), INCARNATION, all, 100));
     }
 

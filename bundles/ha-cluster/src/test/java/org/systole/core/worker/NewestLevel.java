@@ -1,0 +1,16 @@
+package org.systole.core.worker;
+
+import java.util.List;
+import java.util.TreeSet;
+import org.systole.core.state.LogLevel;
+
+/** A node that publishes no level would put its cluster under the rules of the first release. */
+final class NewestLevel {
+    private NewestLevel() {}
+
+    static TreeSet<String> with(List<String> words) {
+        TreeSet<String> all = new TreeSet<>(words);
+        all.add(LogLevel.WORD + LogLevel.NEWEST);
+        return all;
+    }
+}
