@@ -134,10 +134,19 @@ public final class Facts {
                 || configured().related(resource).stream().anyMatch(this::isItselfHeld);
     }
 
+    /** A lost ticket with {@code loss-policy=freeze} has the same effect as the meta attributes. */
+    boolean mayBeUnmanaged(Resource primitive) {
+        return primitive.mayBeUnmanaged()
+                || configured()
+                        .constraintsOn(primitive, "rsc_ticket")
+                        .anyMatch(ticket -> ticket.attribute("loss-policy", "").equals("freeze")
+                                && !isGranted(ticket.attribute("ticket", "")).orElse(false));
+    }
+
     private boolean isItselfHeld(Resource primitive) {
         boolean stopBlocks =
                 !configured().hasFencing() || !primitive.onFail("stop").isEmpty();
-        return primitive.mayBeUnmanaged()
+        return mayBeUnmanaged(primitive)
                 || failures.answeredWith(primitive, "block").findAny().isPresent()
                 || (stopBlocks
                         && failures.of(primitive)

@@ -72,7 +72,7 @@ public final class OrderCheck implements Check {
     private boolean isDoubtful(Resource resource) {
         return resource.primitives().stream()
                 .anyMatch(primitive -> disturbed.contains(primitive.id())
-                        || primitive.mayBeUnmanaged()
+                        || facts.mayBeUnmanaged(primitive)
                         || facts.places(primitive.id(), false).stream()
                                 .anyMatch(node -> !facts.isMember(node) || facts.isSet(node, "maintenance")));
     }

@@ -65,7 +65,7 @@ public final class PlacementCheck implements Check {
         boolean held = facts.configured().is("maintenance-mode")
                 || facts.isSet(machine.node, "maintenance")
                 || facts.configured().related(primitive).stream()
-                        .anyMatch(other -> other.mayBeUnmanaged()
+                        .anyMatch(other -> facts.mayBeUnmanaged(other)
                                 || facts.failures.of(other).findAny().isPresent()
                                 || machine.faults.canFail(other.id()));
         return facts.configured()

@@ -60,11 +60,10 @@ public final class RecoveryCheck implements Check {
                 .filter(resource -> !facts.isHeld(resource)
                         && resource.onFail("monitor").stream().allMatch("restart"::equals));
         List<Observation> calls = facts.episode().seen(Observation.Kind.CALLED).toList();
-        // A probe on the same node, or of the service itself, may have to be awaited.
+        // A probe on the same node may have to be awaited.
         boolean mayWait = calls.stream()
-                .anyMatch(call -> call.detail().equals("probe")
-                        ? call.node().equals(failure.node()) || call.resource().equals(failure.resource())
-                        : call.at() < failure.at());
+                .anyMatch(call ->
+                        call.detail().equals("probe") ? call.node().equals(failure.node()) : call.at() < failure.at());
         if (primitive.isPresent()
                 && !mayWait
                 && calls.stream()

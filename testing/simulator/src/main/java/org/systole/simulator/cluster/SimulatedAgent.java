@@ -25,6 +25,9 @@ public final class SimulatedAgent {
     public static final String PING_ATTRIBUTE = "pingd";
     public static final List<String> TYPES = List.of(SERVICE, STATEFUL, PING);
 
+    /** The setting {@code slow-agents} names the nodes and the actions that take this long. */
+    private static final int SLOW_MILLIS = 8000;
+
     private static final int OK = 0;
     private static final int ERROR = 1;
     private static final int INVALID_PARAMETER = 2;
@@ -67,7 +70,9 @@ public final class SimulatedAgent {
     }
 
     long durationMillis(String resource, String action) {
-        return 1
+        List<String> slow = List.of(cluster.setup.text("slow-agents", "").split(" ", -1));
+        boolean isSlow = slow.contains(machine.node.value()) && slow.contains(action);
+        return (isSlow ? SLOW_MILLIS : 1)
                 + cluster.agenda.pick((int) cluster.setup.number("agent-ms", 20))
                 + machine.faults.delayMillis(resource, action);
     }

@@ -31,6 +31,10 @@ final class ConfigurationGenerator {
     private final Setup setup;
     private final Dice dice;
     private final Set<Feature> features = EnumSet.allOf(Feature.class);
+
+    /** These are used almost wherever they can be. */
+    private final Set<Feature> dominant = EnumSet.allOf(Feature.class);
+
     private final List<String> lines = new ArrayList<>();
     private final List<String> primitives = new ArrayList<>();
     private final List<Top> tops = new ArrayList<>();
@@ -42,8 +46,9 @@ final class ConfigurationGenerator {
         this.dice = dice;
         features.removeIf(feature -> dice.chance(
                 feature == Feature.CAPACITY || feature == Feature.TICKETS || feature == Feature.CONNECTIVITY
-                        ? 0.8
-                        : 0.5));
+                        ? 0.75
+                        : 0.4));
+        dominant.removeIf(feature -> dice.chance(feature == Feature.ON_FAIL ? 0.9 : 0.6));
     }
 
     List<String> draw() {
@@ -51,9 +56,9 @@ final class ConfigurationGenerator {
         if (features.contains(Feature.CONNECTIVITY)) {
             primitive("ping", SimulatedAgent.PING, " clone");
         }
-        for (int index = 0, count = dice.between(1, 5); index < count; index++) {
+        for (int index = 0, count = dice.pick(List.of(1, 2, 2, 2, 3, 3, 4, 5)); index < count; index++) {
             Top top = resource("r" + index);
-            if (!tops.isEmpty() && dice.chance(0.7)) {
+            if (!tops.isEmpty() && dice.chance(0.8)) {
                 relate(top, dice.pick(tops));
             }
             place(top);
@@ -69,7 +74,7 @@ final class ConfigurationGenerator {
     }
 
     private boolean uses(Feature feature, double probability) {
-        return features.contains(feature) && dice.chance(probability);
+        return features.contains(feature) && dice.chance(dominant.contains(feature) ? 0.85 : probability);
     }
 
     private void option(double probability, String name, String... values) {
@@ -94,34 +99,35 @@ final class ConfigurationGenerator {
     }
 
     private Top resource(String id) {
-        if (uses(Feature.GROUPS, 0.35)) {
+        Feature shape = dice.pick(List.of(Feature.GROUPS, Feature.CLONES, Feature.PROMOTABLE));
+        if (!uses(shape, 0.6)) {
+            primitive(id, SimulatedAgent.SERVICE, "");
+            return new Top(id, false, false);
+        }
+        if (shape == Feature.GROUPS) {
             for (char member = 'a', last = (char) ('a' + dice.between(1, 2)); member <= last; member++) {
                 primitive(id + member, SimulatedAgent.SERVICE, " --group " + id);
             }
-            if (!uses(Feature.CLONES, 0.2)) {
+            if (!features.contains(Feature.CLONES) || dice.chance(0.8)) {
                 return new Top(id, false, false);
             }
             lines.add("clone create " + id + cloneOptions());
             return new Top(id + "-clone", true, false);
         }
-        if (uses(Feature.CLONES, 0.35)) {
+        if (shape == Feature.CLONES) {
             primitive(id, SimulatedAgent.SERVICE, " clone" + cloneOptions());
             return new Top(id + "-clone", true, false);
         }
-        if (uses(Feature.PROMOTABLE, 0.35)) {
-            primitive(id, SimulatedAgent.STATEFUL, " promotable" + cloneOptions());
-            return new Top(id + "-clone", true, true);
-        }
-        primitive(id, SimulatedAgent.SERVICE, "");
-        return new Top(id, false, false);
+        primitive(id, SimulatedAgent.STATEFUL, " promotable" + cloneOptions());
+        return new Top(id + "-clone", true, true);
     }
 
     private String cloneOptions() {
         return dice.maybe(0.5, " interleave=true")
                 + (features.contains(Feature.CLONE_OPTIONS)
-                        ? dice.maybe(0.4, " ordered=true")
-                                + dice.maybe(0.25, " notify=true")
-                                + dice.maybe(0.4, " clone-max=" + dice.between(1, 2))
+                        ? dice.maybe(0.5, " ordered=true")
+                                + dice.maybe(0.15, " notify=true")
+                                + dice.maybe(0.5, " clone-max=" + dice.between(1, 2))
                         : "");
     }
 

@@ -14,7 +14,7 @@ import org.systole.simulator.cluster.SimulatedAgent;
 final class ResourceEvents {
     private ResourceEvents() {}
 
-    static List<EventKind> operations() {
+    static List<EventKind> repairs() {
         return List.of(
                 onResource((moment, id) -> moment.dice.oneOf(
                                 "systole resource refresh " + id,
@@ -29,8 +29,12 @@ final class ResourceEvents {
                 onResource((moment, id) ->
                         moment.dice.oneOf("systole resource restart " + id, "crm_resource -r " + id + " --restart")),
                 EventKind.ifPossible(moment -> moment.running()
-                        .map(instance ->
-                                moment.change("systole resource fail " + instance.resource() + " " + instance.node()))),
+                        .map(instance -> moment.change(
+                                "systole resource fail " + instance.resource() + " " + instance.node()))));
+    }
+
+    static List<EventKind> moves() {
+        return List.of(
                 onTop((moment, id) -> moment.dice.oneOf(
                                         "systole move " + id + " ",
                                         "systole resource move " + id + " ",
@@ -47,7 +51,11 @@ final class ResourceEvents {
                         moment.change("systole drain " + (moment.dice.chance(0.15) ? "--all" : moment.victim()))),
                 EventKind.of(moment -> moment.change(moment.dice.oneOf(
                                 "systole standby " + moment.victim(), "crm_standby -v on -N " + moment.victim())))
-                        .times(3),
+                        .times(3));
+    }
+
+    static List<EventKind> holds() {
+        return List.of(
                 onResource((moment, id) -> moment.dice.oneOf(
                                 "systole resource disable " + id,
                                 "crm_resource -r " + id + " --meta -p target-role -v Stopped"))
@@ -55,9 +63,7 @@ final class ResourceEvents {
                 onResource((moment, id) ->
                         moment.dice.oneOf("systole resource unmanage " + id, "systole maintenance on " + id)),
                 EventKind.of(moment ->
-                        moment.change("systole maintenance on" + moment.dice.maybe(0.5, " " + moment.node()))),
-                EventKind.ifPossible(moment -> ticket(moment).map(moment::change))
-                        .times(3));
+                        moment.change("systole maintenance on" + moment.dice.maybe(0.5, " " + moment.node()))));
     }
 
     static List<EventKind> edits() {
@@ -88,7 +94,8 @@ final class ResourceEvents {
                                         "attrd_updater -n rack -U b -N " + moment.node()))));
     }
 
-    private static Optional<String> ticket(Moment moment) {
+    /** Empty unless a resource needs the ticket. */
+    static Optional<String> ticket(Moment moment) {
         String name = ConfigurationGenerator.TICKET;
         long end = moment.cluster.wallMillis() / 1000 + moment.dice.between(10, 60);
         return Optional.of(moment.dice.oneOf(
@@ -99,7 +106,8 @@ final class ResourceEvents {
                         "crm_ticket -t " + name + " -g --force -S expires -v " + end,
                         "crm_ticket -t " + name + " -g --force -S expires -v " + end))
                 .filter(any ->
-                        moment.configured.constraints("rsc_ticket").findAny().isPresent());
+                        moment.configured.constraints("rsc_ticket").findAny().isPresent())
+                .map(moment::change);
     }
 
     /** Ends one of the operator's holds. */

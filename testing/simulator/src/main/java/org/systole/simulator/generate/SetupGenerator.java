@@ -25,6 +25,13 @@ final class SetupGenerator {
         if (dice.chance(0.4)) {
             settings.put("boot-ms", dice.oneOf("8000", "30000"));
         }
+        if (dice.chance(0.4)) {
+            settings.put(
+                    "slow-agents",
+                    Setup.node(dice.between(1, voters)) + " "
+                            + dice.oneOf(
+                                    "probe", "probe", "stop", "start", "promote demote", "migrate_to migrate_from"));
+        }
         return new Setup(seed, settings);
     }
 }

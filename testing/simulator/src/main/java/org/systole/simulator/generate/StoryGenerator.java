@@ -4,35 +4,38 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.systole.simulator.cluster.Setup;
 import org.systole.simulator.cluster.SimulatedCluster;
 import org.systole.simulator.story.Script;
 import org.systole.simulator.story.Timing;
 
 /**
- * Draws a story from a seed. Each seed uses a random subset of the kinds of event, so that rare combinations occur
+ * Draws a story from a seed. Each seed uses a few kinds of event from a few families, so that rare combinations occur
  * many times in one story. An event is drawn at its moment, and so concerns what runs then.
  */
 public final class StoryGenerator implements Script {
-    private static final int STEPS = 24;
+    private static final int STEPS = 30;
 
     /** Nothing is pending after these. */
     private static final String ARMS_A_FAULT = "(fail|slow|wait) .*|.*--dry-run";
 
-    private static final List<EventKind> ALL = Stream.of(
-                    FaultEvents.ofNodes(),
-                    FaultEvents.ofAgents(),
-                    ResourceEvents.operations(),
-                    ResourceEvents.edits(),
-                    FencingGenerator.events())
-            .flatMap(List::stream)
-            .toList();
+    private static final List<List<EventKind>> FAMILIES = List.of(
+            FaultEvents.ofNodes(),
+            FaultEvents.ofAgents(),
+            ResourceEvents.repairs(),
+            ResourceEvents.moves(),
+            ResourceEvents.holds(),
+            ResourceEvents.edits(),
+            FencingGenerator.events());
+
+    private static final List<EventKind> ALL =
+            FAMILIES.stream().flatMap(List::stream).toList();
 
     private final Setup setup;
     private final List<String> configuration = new ArrayList<>();
     private final Dice dice;
     private final List<EventKind> kinds = new ArrayList<>();
+    private final double idleShare;
     private int drawn;
     private String previous = "";
 
@@ -42,11 +45,14 @@ public final class StoryGenerator implements Script {
         configuration.addAll(FencingGenerator.configuration(setup, root.split()));
         configuration.addAll(new ConfigurationGenerator(setup, root.split()).draw());
         this.dice = root.split();
-        double share = dice.pick(List.of(0.08, 0.15, 0.3));
-        while (kinds.size() < 3) {
-            ALL.stream()
-                    .filter(kind -> dice.chance(share))
-                    .forEach(kind -> kinds.addAll(Collections.nCopies(kind.weight() * dice.between(1, 3), kind)));
+        this.idleShare = dice.pick(List.of(0.05, 0.05, 0.2, 0.75));
+        for (int families = dice.between(2, 4); families > 0; families--) {
+            List<EventKind> family = dice.pick(FAMILIES).stream()
+                    .flatMap(kind -> Collections.nCopies(kind.weight(), kind).stream())
+                    .toList();
+            for (int count = dice.between(1, 4); count > 0; count--) {
+                kinds.add(dice.pick(family));
+            }
         }
     }
 
@@ -63,7 +69,7 @@ public final class StoryGenerator implements Script {
         if (++drawn > STEPS) {
             return Optional.empty();
         }
-        if (drawn == 1 || dice.chance(previous.matches(ARMS_A_FAULT) ? 0.8 : 0.33)) {
+        if (drawn == 1 || dice.chance(previous.matches(ARMS_A_FAULT) ? 0.8 : idleShare)) {
             return Optional.of(Timing.IDLE);
         }
         Timing.Trigger trigger = dice.pick(likelyTriggers());
@@ -99,6 +105,9 @@ public final class StoryGenerator implements Script {
                         : Optional.empty();
         if (event.isEmpty() && dice.chance(0.3)) {
             event = ResourceEvents.release(moment);
+        }
+        if (event.isEmpty() && dice.chance(0.2)) {
+            event = ResourceEvents.ticket(moment);
         }
         for (int tries = 0; event.isEmpty(); tries++) {
             event = dice.pick(tries < 10 ? kinds : ALL).draw().apply(moment);
