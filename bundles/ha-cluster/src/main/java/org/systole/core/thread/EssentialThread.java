@@ -25,13 +25,22 @@ public final class EssentialThread extends Thread {
         return task -> new EssentialThread(task, name, true);
     }
 
+    /** Runs a task on an executor, which would hide its failure, and reports that as the death of the thread. */
+    public static void runEssential(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | Error e) {
+            report(Thread.currentThread(), "has died", e);
+        }
+    }
+
     /** Reports a failure here, because the caller may be a scheduled task, whose exceptions nobody sees. */
     @Override
     public synchronized void start() {
         try {
             super.start();
         } catch (OutOfMemoryError e) {
-            report("cannot be started", e);
+            report(this, "cannot be started", e);
             throw e;
         }
     }
@@ -41,17 +50,16 @@ public final class EssentialThread extends Thread {
         try {
             super.run();
         } catch (Error e) {
-            report("has died", e);
+            report(this, "has died", e);
         } catch (RuntimeException e) {
             if (replaceable) {
                 throw e;
             }
-            report("has died", e);
+            report(this, "has died", e);
         }
     }
 
-    private void report(String what, Throwable cause) {
-        getUncaughtExceptionHandler()
-                .uncaughtException(this, new InternalError("thread " + getName() + " " + what + ": " + cause, cause));
+    private static void report(Thread thread, String what, Throwable cause) {
+        thread.getUncaughtExceptionHandler().uncaughtException(thread, new InternalError("thread " + thread.getName() + " " + what + ": " + cause, cause));
     }
 }

@@ -48,11 +48,10 @@ final class LogFeed implements AutoCloseable {
     private static final long TICK_MILLIS = 100;
     private static final Duration SNAPSHOT_REUSE = Duration.ofSeconds(60);
 
-    private final ScheduledExecutorService thread =
-            new PeriodicExecutor(DaemonThreads.factory("systole-log-feed"), new ThreadPoolExecutor.DiscardPolicy());
-    private final ExecutorService snapshotThread =
-            Executors.newSingleThreadExecutor(DaemonThreads.factory("systole-log-snapshot"));
-    private final ViewFeed views = new ViewFeed(snapshotThread);
+    private final WorkerPlatform platform;
+    private final WorkerPlatform.TaskQueue thread;
+    private final WorkerPlatform.TaskQueue snapshotThread;
+    private final ViewFeed views;
     private final NavigableMap<Long, Stored> entries = new TreeMap<>();
     private final Map<NodeId, Long> concernedAt = new HashMap<>();
     private final List<Poll> polls = new ArrayList<>();
@@ -80,7 +79,14 @@ final class LogFeed implements AutoCloseable {
 
     private record Snapshot(Position position, AtomicLong usedNanos, CompletableFuture<byte[]> compressed) {}
 
-    /** Takes the state after an entry, or without one after a restored snapshot. */
+    LogFeed(WorkerPlatform platform) {
+ this.platform = platform;
+ this.thread = platform.newQueue(DaemonThreads.factory("systole-log-feed"));
+ this.snapshotThread = platform.newQueue(DaemonThreads.factory("systole-log-snapshot"));
+ this.views = new ViewFeed(snapshotThread, platform::nanoTime);
+ }
+
+ /** Takes the state after an entry, or without one after a restored snapshot. */
     void applied(Position position, Optional<byte[]> entry, ClusterState next) {
         thread.execute(() -> {
             if (entry.isEmpty() || head.index() == 0) {
@@ -100,7 +106,7 @@ final class LogFeed implements AutoCloseable {
 
     private void store(Position position, byte[] entry) {
         byte[] compressed = WorkerProtocol.compress(entry);
-        entries.put(position.index(), new Stored(position, ByteBuffer.wrap(compressed), System.nanoTime()));
+        entries.put(position.index(), new Stored(position, ByteBuffer.wrap(compressed), platform.nanoTime()));
         storedBytes += compressed.length;
         while (storedBytes > KEPT_BYTES) {
             Stored oldest = entries.pollFirstEntry().getValue();
@@ -142,13 +148,12 @@ final class LogFeed implements AutoCloseable {
                 in.readUTF(),
                 new Position(in.readLong(), in.readLong()),
                 in.available() > 0 && in.readBoolean(),
-                System.nanoTime(),
+                platform.nanoTime(),
                 new CompletableFuture<>());
         thread.execute(() -> {
             if (!ticking) {
                 ticking = true;
-                var unused = thread.scheduleWithFixedDelay(
-                        this::respondWhereDue, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+                thread.repeat(TICK_MILLIS, TICK_MILLIS, this::respondWhereDue);
             }
             if (!respondIfDue(poll)) {
                 polls.add(poll);
@@ -159,7 +164,7 @@ final class LogFeed implements AutoCloseable {
 
     private void respondWhereDue() {
         polls.removeIf(this::respondIfDue);
-        if (snapshot != null && System.nanoTime() - snapshot.usedNanos().get() > SNAPSHOT_REUSE.toNanos()) {
+        if (snapshot != null && platform.nanoTime() - snapshot.usedNanos().get() > SNAPSHOT_REUSE.toNanos()) {
             snapshot = null;
         }
     }
@@ -215,11 +220,11 @@ final class LogFeed implements AutoCloseable {
     private boolean isDue(Poll poll) {
         long index = poll.after().index();
         if (index >= head.index()) {
-            return System.nanoTime() - poll.nanos() > POLL_TIMEOUT.toNanos();
+            return platform.nanoTime() - poll.nanos() > POLL_TIMEOUT.toNanos();
         }
         int staggeredMillis = BATCH_MILLIS + Math.floorMod(poll.worker().hashCode() * 97, BATCH_MILLIS);
         return Math.max(allConcernedAt, concernedAt.getOrDefault(poll.worker(), 0L)) > index
-                || System.nanoTime() - entries.higherEntry(index).getValue().nanos()
+                || platform.nanoTime() - entries.higherEntry(index).getValue().nanos()
                         > TimeUnit.MILLISECONDS.toNanos(staggeredMillis);
     }
 
@@ -248,7 +253,7 @@ final class LogFeed implements AutoCloseable {
             ClusterState current = state;
             snapshot = new Snapshot(
                     head,
-                    new AtomicLong(System.nanoTime()),
+                    new AtomicLong(platform.nanoTime()),
                     CompletableFuture.supplyAsync(
                             () -> WorkerProtocol.compress(StateCodec.encode(current)), snapshotThread));
         }
@@ -268,7 +273,7 @@ final class LogFeed implements AutoCloseable {
         if (current == null || current.position().index() != in.readLong()) {
             throw new IOException("the snapshot has been replaced");
         }
-        current.usedNanos().set(System.nanoTime()); // a slow download must not outlast the snapshot
+        current.usedNanos().set(platform.nanoTime()); // a slow download must not outlast the snapshot
         int offset = in.readInt();
         return current.compressed()
                 .thenApply(bytes -> Arrays.copyOfRange(bytes, offset, Math.min(bytes.length, offset + CHUNK_BYTES)));
@@ -276,7 +281,7 @@ final class LogFeed implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
-        snapshotThread.shutdownNow();
+        thread.close();
+        snapshotThread.close();
     }
 }

@@ -24,23 +24,31 @@ final class LogFollower implements AutoCloseable {
 
     private final Supplier<String> clusterId;
     private final Runnable diverged;
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private Optional<RpcChannel> source = Optional.empty();
+    private final WorkerPlatform.TaskQueue thread;
+ private StateMachine machine;
+    private Optional<WorkerChannel> source = Optional.empty();
     private CompletableFuture<byte[]> pending = new CompletableFuture<>();
     private Position applied = Position.NONE;
     private boolean hasView;
     private boolean viewRejected;
 
-    LogFollower(Supplier<String> clusterId, Runnable diverged) {
+    /** Processes a response on the follower's thread. */
+ private interface Step {
+ void accept(byte[] response) throws IOException;
+ }
+
+ LogFollower(WorkerPlatform platform, Supplier<String> clusterId, Runnable diverged) {
+ this.thread = platform.newQueue(EssentialThread.factory("systole-log-follower"));
         this.clusterId = clusterId;
         this.diverged = diverged;
     }
 
-    void start(StateMachine machine) {
-        new EssentialThread(() -> run(machine), "systole-log-follower").start();
+    void start(StateMachine target) {
+        machine = target;
+        thread.scheduleEssential(0, this::fetch);
     }
 
-    synchronized void setSource(Optional<RpcChannel> next) {
+    synchronized void setSource(Optional<WorkerChannel> next) {
         if (!next.equals(source)) {
             source = next;
             pending.completeExceptionally(new IOException("another voter is the source now"));
@@ -53,56 +61,46 @@ final class LogFollower implements AutoCloseable {
                 .isPresent();
     }
 
-    private synchronized Optional<RpcChannel> source() {
+    private synchronized Optional<WorkerChannel> source() {
         return source;
     }
 
-    private void run(StateMachine machine) {
-        try {
-            boolean succeeded = true;
-            while (!closed.await(succeeded ? 0 : RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
-                succeeded = source().map(voter -> fetch(voter, machine)).orElse(false);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private void fetch() {
+        source().ifPresentOrElse(this::fetchFrom, () -> thread.scheduleEssential(RETRY_MILLIS, this::fetch));
     }
 
-    private boolean fetch(RpcChannel voter, StateMachine machine) {
+    private void fetchFrom(WorkerChannel voter) {
         // Entries cannot be applied to a state without its secrets.
         Position after = hasView && !voter.access().restricted() ? Position.NONE : applied;
-        try {
-            DataInputStream in = WorkerProtocol.reader(ask(voter, WorkerProtocol.FETCH, out -> {
-                        out.writeUTF(clusterId.get());
-                        out.writeLong(after.term());
-                        out.writeLong(after.index());
-                        out.writeBoolean(hasView && !viewRejected);
-                    })
-                    .join());
-            switch (in.readByte()) {
-                case LogFeed.ENTRIES -> {
-                    while (in.readBoolean()) {
-                        Position position = new Position(in.readLong(), in.readLong());
-                        machine.apply(position, WorkerProtocol.decompress(in.readNBytes(in.readInt())));
-                        applied = position;
-                    }
-                }
-                case LogFeed.SNAPSHOT -> {
+        byte[] request = WorkerProtocol.bytes(out -> {
+            out.writeUTF(clusterId.get());
+            out.writeLong(after.term());
+            out.writeLong(after.index());
+            out.writeBoolean(hasView && !viewRejected);
+        });
+        ask(voter, WorkerProtocol.FETCH, request, response -> fetched(voter, WorkerProtocol.reader(response)));
+    }
+
+    private void fetched(WorkerChannel voter, DataInputStream in) throws IOException {
+        switch (in.readByte()) {
+            case LogFeed.ENTRIES -> {
+                while (in.readBoolean()) {
                     Position position = new Position(in.readLong(), in.readLong());
-                    machine.restore(position, download(voter, position, in.readInt()));
+                    machine.apply(position, WorkerProtocol.decompress(in.readNBytes(in.readInt())));
                     applied = position;
-                    hasView = false;
                 }
-                case LogFeed.VIEW -> applyView(in, (ViewReceiver) machine);
-                default -> {
-                    close();
-                    diverged.run();
-                }
+                fetch();
             }
-            return true;
-        } catch (IOException | CompletionException e) {
-            LOG.debug("Cannot fetch the Raft log from {}: {}", voter.peer(), RpcChannel.messageOf(e));
-            return false;
+            case LogFeed.SNAPSHOT -> download(
+                    voter, new Position(in.readLong(), in.readLong()), in.readInt(), new ByteArrayOutputStream());
+            case LogFeed.VIEW -> {
+                applyView(in, (ViewReceiver) machine);
+                fetch();
+            }
+            default -> {
+                close();
+                diverged.run();
+            }
         }
     }
 
@@ -119,31 +117,43 @@ final class LogFollower implements AutoCloseable {
         viewRejected = false;
     }
 
-    private byte[] download(RpcChannel voter, Position position, int length) throws IOException {
-        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-        while (compressed.size() < length) {
-            compressed.write(ask(voter, WorkerProtocol.SNAPSHOT_CHUNK, out -> {
-                        out.writeLong(position.index());
-                        out.writeInt(compressed.size());
-                    })
-                    .join());
-        }
-        return WorkerProtocol.decompress(compressed.toByteArray());
+    private void download(WorkerChannel voter, Position position, int length, ByteArrayOutputStream compressed) {
+        byte[] request = WorkerProtocol.bytes(out -> {
+            out.writeLong(position.index());
+            out.writeInt(compressed.size());
+        });
+        ask(voter, WorkerProtocol.SNAPSHOT_CHUNK, request, chunk -> {
+            compressed.write(chunk);
+            if (compressed.size() < length) {
+                download(voter, position, length, compressed);
+                return;
+            }
+            machine.restore(position, WorkerProtocol.decompress(compressed.toByteArray()));
+            applied = position;
+            hasView = false;
+            fetch();
+        });
     }
 
-    private synchronized CompletableFuture<byte[]> ask(RpcChannel voter, byte kind, WorkerProtocol.Encoder request)
-            throws IOException {
-        if (!source.equals(Optional.of(voter))) {
-            throw new IOException("another voter is the source now");
-        }
-        pending = voter.ask(kind, WorkerProtocol.bytes(request), LogFeed.POLL_TIMEOUT.multipliedBy(2))
-                .copy();
-        return pending;
+    /** After a failure, the next fetch follows in place of the step. */
+    private synchronized void ask(WorkerChannel voter, byte kind, byte[] request, Step then) {
+        CompletableFuture<byte[]> response = source.equals(Optional.of(voter))
+                ? voter.ask(kind, request, LogFeed.POLL_TIMEOUT.multipliedBy(2)).copy()
+                : CompletableFuture.failedFuture(new IOException("another voter is the source now"));
+        pending = response;
+        var unused = response.whenComplete((bytes, failure) -> thread.scheduleEssential(0, () -> {
+            try {
+                then.accept(response.join());
+            } catch (IOException | CompletionException e) {
+                LOG.debug("Cannot fetch the Raft log from {}: {}", voter.peer(), RpcChannel.messageOf(e));
+                thread.scheduleEssential(RETRY_MILLIS, this::fetch);
+            }
+        }));
     }
 
     @Override
     public void close() {
-        closed.countDown();
+        thread.close();
         setSource(Optional.empty());
     }
 }

@@ -30,7 +30,7 @@ final class RequestBudget {
     }
 
     /** Calls the handler, unless the request exceeds the budget. */
-    CompletableFuture<byte[]> handle(byte kind, byte[] body, RpcChannel.Handler handler) throws IOException {
+    CompletableFuture<byte[]> handle(byte kind, byte[] body, WorkerChannel.Handler handler) throws IOException {
         if (!requests.tryAcquire(1) || !bytes.tryAcquire(body.length) || !open.tryAcquire()) {
             throw new IOException("the voter ignored the request, because this worker sends too many; retry later");
         }

@@ -29,10 +29,10 @@ import org.systole.support.DaemonThreads;
  * Requests and responses in both directions of an authenticated connection. No caller blocks: if the peer does not
  * read, the connection is closed when its queue is full. Thread-safe.
  */
-final class RpcChannel implements AutoCloseable {
+final class RpcChannel implements WorkerChannel {
     private static final Logger LOG = LoggerFactory.getLogger(RpcChannel.class);
-    private static final int MAX_BYTES = 64 << 20;
-    private static final int MAX_RESTRICTED_BYTES = 4 << 20;
+    static final int MAX_BYTES = 64 << 20;
+    static final int MAX_RESTRICTED_BYTES = 4 << 20;
     private static final int HEADER_BYTES = 1 + Long.BYTES;
     private static final int MAX_QUEUED_FRAMES = 4096;
     private static final byte RESPONSE = 0;
@@ -56,25 +56,6 @@ final class RpcChannel implements AutoCloseable {
 
     private volatile boolean closedByPeer;
 
-    /** Is called on the reading thread, and must not block. */
-    interface Handler {
-        CompletableFuture<byte[]> handle(byte kind, byte[] body) throws IOException;
-    }
-
-    /**
-     * How the connection was authenticated.
-     *
-     * @param onWorker whether this is the worker's end
-     * @param restricted whether the worker has used the workers' key
-     * @param fingerprint that of the cluster key
-     */
-    record Access(boolean onWorker, boolean restricted, String fingerprint) {
-        /** The largest frame from the worker. */
-        int maxWorkerBytes() {
-            return restricted ? MAX_RESTRICTED_BYTES : MAX_BYTES;
-        }
-    }
-
     RpcChannel(NodeId peer, String address, EncryptedStream stream, Access access) {
         this.access = access;
         this.peer = peer;
@@ -82,29 +63,33 @@ final class RpcChannel implements AutoCloseable {
         this.stream = stream;
     }
 
-    NodeId peer() {
+    @Override
+    public NodeId peer() {
         return peer;
     }
 
-    Access access() {
+    @Override
+    public Access access() {
         return access;
     }
 
-    String address() {
+    @Override
+    public String address() {
         return address;
     }
 
-    boolean isOpen() {
+    @Override
+    public boolean isOpen() {
         return !writer.isShutdown();
     }
 
-    /** Whether closing the connection now would abort a large transfer. */
-    boolean isTransferring() {
+    @Override
+    public boolean isTransferring() {
         return isOpen() && transfers.isActive();
     }
 
-    /** Fails with an {@link IOException}, after which the peer may or may not have acted. */
-    CompletableFuture<byte[]> ask(byte kind, byte[] body, Duration timeout) {
+    @Override
+    public CompletableFuture<byte[]> ask(byte kind, byte[] body, Duration timeout) {
         long number = numbers.incrementAndGet();
         CompletableFuture<byte[]> response = request(kind, number, body);
 
@@ -113,8 +98,8 @@ final class RpcChannel implements AutoCloseable {
         return response;
     }
 
-    /** Has no timeout: the caller closes a connection that does not respond. */
-    CompletableFuture<byte[]> ask(byte kind, byte[] body) {
+    @Override
+    public CompletableFuture<byte[]> ask(byte kind, byte[] body) {
         return request(kind, numbers.incrementAndGet(), body);
     }
 
@@ -190,19 +175,17 @@ final class RpcChannel implements AutoCloseable {
             LOG.debug("The connection to {} has ended: {}", peer, e.toString());
             noteEnd(e);
         } finally {
-            close();
-        }
+ close();
+ }
+ if (closedByPeer) {
+ handler.closedByPeer();
+ }
     }
 
     private void noteEnd(Exception cause) {
         if (isOpen() && cause instanceof IOException && !(cause instanceof SocketTimeoutException)) {
             closedByPeer = true;
         }
-    }
-
-    /** Whether the other machine has ended the connection, as it does when the process exits. A power cut does not. */
-    boolean isClosedByPeer() {
-        return closedByPeer;
     }
 
     private void respond(Handler handler, byte kind, long number, byte[] request) {

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
@@ -23,6 +24,7 @@ final class ViewFeed {
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Executor background;
+ private final LongSupplier nanoTime;
     private final NavigableMap<Long, ClusterState> recent = new TreeMap<>();
     private final Map<NodeId, Sent> sent = new HashMap<>();
     private ClusterState state = ClusterState.empty();
@@ -31,7 +33,8 @@ final class ViewFeed {
     private record Sent(Position position, WorkerView view, long nanos, CompletableFuture<byte[]> response) {}
 
     /** @param background encodes complete states */
-    ViewFeed(Executor background) {
+    ViewFeed(Executor background, LongSupplier nanoTime) {
+ this.nanoTime = nanoTime;
         this.background = background;
     }
 
@@ -40,7 +43,7 @@ final class ViewFeed {
         if (next.configuration() != state.configuration()) {
             // An old configuration, with all that is derived from it, is too large to keep for long.
             recent.clear();
-            sent.values().removeIf(last -> System.nanoTime() - last.nanos() > KEPT_NANOS);
+            sent.values().removeIf(last -> nanoTime.getAsLong() - last.nanos() > KEPT_NANOS);
         }
         recent.put(position.index(), next);
         if (recent.size() > RECENT_STATES) {
@@ -62,7 +65,7 @@ final class ViewFeed {
                         .map(Sent::view)
                         .or(() -> Optional.ofNullable(recent.get(position.index()))
                                 .map(old -> new WorkerView(old, worker, Optional.empty()))));
-        if (base.isEmpty() && last.filter(ViewFeed::isRecent).isPresent()) {
+        if (base.isEmpty() && last.filter(this::isRecent).isPresent()) {
             return Optional.empty();
         }
         WorkerView view = new WorkerView(state, worker, last.map(Sent::view));
@@ -75,11 +78,11 @@ final class ViewFeed {
                     out.write(compressed);
                 }),
                 base.isPresent() ? Runnable::run : background);
-        sent.put(worker, new Sent(position, view, System.nanoTime(), response));
+        sent.put(worker, new Sent(position, view, nanoTime.getAsLong(), response));
         return Optional.of(response);
     }
 
-    private static boolean isRecent(Sent last) {
-        return !last.response().isDone() || System.nanoTime() - last.nanos() < COMPLETE_INTERVAL_NANOS;
+    private boolean isRecent(Sent last) {
+        return !last.response().isDone() || nanoTime.getAsLong() - last.nanos() < COMPLETE_INTERVAL_NANOS;
     }
 }

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,24 +30,25 @@ final class VoterConnection implements AutoCloseable {
     private static final int MAX_UNANSWERED = 2;
     private static final int CLOSE_AFTER_UNANSWERED = 200;
 
-    private final InetSocketAddress address;
+    private final WorkerPlatform platform;
+ private final WorkerPlatform.Connector connector;
     private final Owner owner;
-    private final Semaphore wakeUp = new Semaphore(0);
+    private final WorkerPlatform.TaskQueue thread;
 
     /** Earlier connections, which stay open until their large transfer has ended. */
-    private final List<RpcChannel> replaced = new CopyOnWriteArrayList<>();
+    private final List<WorkerChannel> replaced = new CopyOnWriteArrayList<>();
 
     private volatile boolean closed;
-    private volatile RpcChannel channel;
+    private volatile WorkerChannel channel;
     private volatile Grant grant;
     private volatile String failure = "no response";
     private final AtomicInteger unanswered = new AtomicInteger();
-    private int failedHandshakes;
+    private long rounds;
 
     /** A lease counts from when the worker requested it. */
-    record Grant(RpcChannel channel, Lease lease, long requestedNanos) {}
+    record Grant(WorkerChannel channel, Lease lease, long requestedNanos) {}
 
-    interface Owner extends RpcChannel.Handler {
+    interface Owner extends WorkerChannel.Handler {
         NodeSettings settings();
 
         KeyRing keys();
@@ -66,18 +68,16 @@ final class VoterConnection implements AutoCloseable {
         void leasesChanged();
     }
 
-    VoterConnection(InetSocketAddress address, Owner owner) {
-        this.address = address;
+    VoterConnection(WorkerPlatform platform, WorkerPlatform.Connector connector, Owner owner) {
+        this.platform = platform;
+        this.connector = connector;
         this.owner = owner;
-    }
-
-    void start() {
-        new EssentialThread(this::run, "systole-voter-heartbeat").start();
+        this.thread = platform.newQueue(EssentialThread.factory("systole-voter-heartbeat"));
     }
 
     Optional<Grant> grant() {
         return Optional.ofNullable(grant)
-                .filter(last -> System.nanoTime() - last.requestedNanos()
+                .filter(last -> platform.nanoTime() - last.requestedNanos()
                         < owner.settings().deadtime().toNanos());
     }
 
@@ -85,33 +85,30 @@ final class VoterConnection implements AutoCloseable {
         return failure;
     }
 
-    private void run() {
-        try {
-            long next;
-            do {
-                next = System.nanoTime() + owner.settings().keepalive().toNanos();
-                sendHeartbeat();
-                // After packet loss TCP backs off for longer than deadtime, so a new connection is quicker.
-                if (!(isResponsive() && hasCurrentKey()) && owner.announced().isPresent()) {
-                    reconnect();
-                }
-                closeReplaced(old -> !old.isTransferring());
-                if (unanswered.get() > CLOSE_AFTER_UNANSWERED) {
-                    channel.close();
-                }
-                if (wakeUp.tryAcquire(next - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                    wakeUp.drainPermits();
-                }
-            } while (!closed);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            close();
+    private void round() {
+        long number = ++rounds;
+        long next = platform.nanoTime() + owner.settings().keepalive().toNanos();
+        sendHeartbeat();
+        // After packet loss TCP backs off for longer than deadtime, so a new connection is quicker.
+        if (!(isResponsive() && hasCurrentKey()) && owner.announced().isPresent()) {
+            reconnect();
         }
+        closeReplaced(old -> !old.isTransferring());
+        if (unanswered.get() > CLOSE_AFTER_UNANSWERED) {
+            channel.close();
+        }
+        if (closed) {
+            close(); // a connection may have been opened since
+        }
+        thread.scheduleEssential(TimeUnit.NANOSECONDS.toMillis(next - platform.nanoTime()), () -> {
+            if (number == rounds) {
+                round();
+            }
+        });
     }
 
-    private void closeReplaced(Predicate<RpcChannel> finished) {
-        for (RpcChannel old : List.copyOf(replaced)) {
+    private void closeReplaced(Predicate<WorkerChannel> finished) {
+        for (WorkerChannel old : List.copyOf(replaced)) {
             if (finished.test(old)) {
                 old.close();
                 replaced.remove(old);
@@ -119,9 +116,9 @@ final class VoterConnection implements AutoCloseable {
         }
     }
 
-    /** Ends the current interval, which may be longer than a new {@code deadtime}. */
+    /** Starts the heartbeats, or ends the current interval, which may be longer than a new {@code deadtime}. */
     void sendHeartbeatNow() {
-        wakeUp.release();
+        thread.scheduleEssential(0, this::round);
     }
 
     boolean isResponsive() {
@@ -136,10 +133,10 @@ final class VoterConnection implements AutoCloseable {
     }
 
     private void sendHeartbeat() {
-        RpcChannel current = channel;
+        WorkerChannel current = channel;
         Optional<Incarnation> incarnation = owner.announced();
         if (current != null && current.isOpen() && incarnation.isPresent()) {
-            long requested = System.nanoTime();
+            long requested = platform.nanoTime();
             unanswered.incrementAndGet();
             Heartbeat heartbeat = new Heartbeat(
                     incarnation.get(),
@@ -156,7 +153,7 @@ final class VoterConnection implements AutoCloseable {
         }
     }
 
-    private void granted(RpcChannel current, byte[] response, long requested) {
+    private void granted(WorkerChannel current, byte[] response, long requested) {
         try {
             Optional<Grant> before = grant();
             if (!current.equals(channel)) {
@@ -175,11 +172,10 @@ final class VoterConnection implements AutoCloseable {
     }
 
     private void reconnect() {
-        Socket socket = null;
         try {
-            socket = SmallSegmentSocket.open();
-            socket.connect(address, (int) owner.settings().keepalive().toMillis());
-            RpcChannel next = authenticate(socket);
+            // Without a lease to save, giving up early would only add to the load of a busy voter.
+            Duration handshake = owner.settings().deadtime().dividedBy(grant().isPresent() ? 3 : 1);
+            WorkerChannel next = connector.connect(owner.settings(), owner.keys(), handshake, owner);
             if (isResponsive() && hasCurrentKey()) {
                 next.close();
                 return;
@@ -187,48 +183,17 @@ final class VoterConnection implements AutoCloseable {
             Optional.ofNullable(channel).ifPresent(replaced::add);
             channel = next;
             unanswered.set(0);
-            DaemonThreads.create(() -> next.serve(owner), "systole-voter-receive")
-                    .start();
             sendHeartbeat();
         } catch (IOException e) {
             failure = RpcChannel.messageOf(e);
-            Optional.ofNullable(socket).ifPresent(RpcChannel::closeQuietly);
-        }
-    }
-
-    /** Tries the keys in turn, because the voter may have only one of them during a rotation. */
-    private RpcChannel authenticate(Socket socket) throws IOException {
-        KeyRing ring = owner.keys();
-        List<Integer> numbers = List.copyOf(ring.keys().keySet());
-        int number = numbers.get(Math.floorMod(numbers.indexOf(ring.active()) + failedHandshakes, numbers.size()));
-        try {
-            // Without a lease to save, giving up early would only add to the load of a busy voter.
-            socket.setSoTimeout((int) owner.settings()
-                    .deadtime()
-                    .dividedBy(grant().isPresent() ? 3 : 1)
-                    .toMillis());
-            RpcChannel next = WorkerProtocol.connect(
-                    socket, ring, number, owner.settings().self());
-            socket.setSoTimeout(0);
-            return next;
-        } catch (SocketTimeoutException e) {
-            throw new IOException("no response", e);
-        } catch (IOException | IllegalArgumentException e) {
-            failedHandshakes++;
-            throw new IOException(
-                    "it closed the connection; "
-                            + (ring.isForWorkers()
-                                    ? "check that authkeys is the current output of 'systole worker key'"
-                                    : "check that both have the same authkeys"),
-                    e);
         }
     }
 
     @Override
     public void close() {
         closed = true;
-        wakeUp.release();
-        Optional.ofNullable(channel).ifPresent(RpcChannel::close);
+        thread.close();
+        Optional.ofNullable(channel).ifPresent(WorkerChannel::close);
         closeReplaced(old -> true);
     }
 }

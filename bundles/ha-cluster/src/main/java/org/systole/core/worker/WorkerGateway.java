@@ -68,17 +68,17 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private final Supplier<KeyRing> keys;
     private final OutsiderWatch outsiders;
     private final CombinedMembership membership;
-    private final WorkerListener listener;
+    private final WorkerPlatform.Listener listener;
     private final WorkerConditions conditions;
-    private final LogFeed feed = new LogFeed();
+    private final LogFeed feed;
     private final WorkerLeases leases = new WorkerLeases();
     private final NameOwners owners = new NameOwners();
-    private final RebootClaims reboots = new RebootClaims(System::nanoTime);
+    private final RebootClaims reboots;
     private final Map<BudgetKey, RequestBudget> budgets = new ConcurrentHashMap<>();
-    private final Map<Holder, RpcChannel> channels = new ConcurrentHashMap<>();
+    private final Map<Holder, WorkerChannel> channels = new ConcurrentHashMap<>();
     private final Map<NodeId, List<String>> addresses = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer =
-            new PeriodicExecutor(EssentialThread.factory("systole-workers"), new ThreadPoolExecutor.DiscardPolicy());
+    private final WorkerPlatform platform;
+    private final WorkerPlatform.TaskQueue timer;
     private final AtomicBoolean started = new AtomicBoolean();
     private final AtomicBoolean changed = new AtomicBoolean();
     private volatile BiFunction<NodeId, byte[], CompletableFuture<byte[]>> handler;
@@ -98,15 +98,23 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             Supplier<Leadership> leadership,
             Supplier<KeyRing> keys,
             OutsiderWatch outsiders) {
-        this.outsiders = outsiders;
+ this(settings, members, messenger, leadership, keys, outsiders, new SystemPlatform());
+ }
+
+ public WorkerGateway(NodeSettings settings, Membership members, Messenger messenger, Supplier<Leadership> leadership, Supplier<KeyRing> keys, OutsiderWatch outsiders, WorkerPlatform platform) {
+ this.platform = platform;
+ this.timer = platform.newQueue(EssentialThread.factory("systole-workers"));
+ this.feed = new LogFeed(platform);
+ this.reboots = new RebootClaims(platform::nanoTime);
+ this.outsiders = outsiders;
         this.self = settings.self();
         this.deadtime = settings.deadtime();
         this.members = members;
         this.messenger = messenger;
         this.leadership = leadership;
         this.keys = keys;
-        this.membership = new CombinedMembership(self, members, () -> state, System::nanoTime);
-        this.listener = new WorkerListener(settings, keys, this::serve);
+        this.membership = new CombinedMembership(self, members, () -> state, platform::nanoTime);
+        this.listener = platform.newListener(settings, keys, Connection::new);
         this.conditions = new WorkerConditions(self, settings.networkNames());
         members.listen(view -> changed.set(true));
     }
@@ -154,7 +162,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     public void applied(Position position, Optional<byte[]> entry, ClusterState next) {
         state = next;
         if (!next.roll().workers().isEmpty() && !started.getAndSet(true)) {
-            var unused = timer.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            timer.repeat(0, TICK_MILLIS, this::tick);
         }
         if (started.get()) {
             membership.dropCopies();
@@ -251,25 +259,11 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                 new TreeMap<>(addresses));
     }
 
-    private void serve(RpcChannel channel) {
-        Connection connection = new Connection(channel);
-        AtomicReference<byte[]> sentLease = new AtomicReference<>();
-        channel.serve((kind, body) -> connection
-                .handle(kind, body)
-                .thenApply(response ->
-                        kind == WorkerProtocol.HEARTBEAT && Arrays.equals(sentLease.getAndSet(response), response)
-                                ? new byte[0]
-                                : response));
-        if (channel.isClosedByPeer() && channels.containsValue(channel)) {
-            membership.workerExited(channel.peer());
-        }
-    }
-
     private record BudgetKey(NodeId worker, boolean restricted, byte kind) {}
 
     /** The requests on one connection of a worker. Used only on its reading thread. */
-    private final class Connection {
-        private final RpcChannel channel;
+    private final class Connection implements WorkerChannel.Handler {
+        private final WorkerChannel channel;
         private final NodeId worker;
         private final boolean restricted;
 
@@ -277,8 +271,9 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         private final RequestBudget heartbeats;
 
         private Optional<Heartbeat> accepted = Optional.empty();
+ private byte[] sentLease;
 
-        Connection(RpcChannel channel) {
+        Connection(WorkerChannel channel) {
             this.channel = channel;
             this.worker = channel.peer();
             this.restricted = channel.access().restricted();
@@ -286,10 +281,18 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         }
 
         private RequestBudget newBudget(byte kind) {
-            return new RequestBudget(kind, restricted, channel.access().maxWorkerBytes(), System::nanoTime);
+            return new RequestBudget(kind, restricted, channel.access().maxWorkerBytes(), platform::nanoTime);
         }
 
-        CompletableFuture<byte[]> handle(byte kind, byte[] body) throws IOException {
+        @Override
+ public void closedByPeer() {
+ if (channels.containsValue(channel)) {
+ membership.workerExited(worker);
+ }
+ }
+
+ @Override
+ public CompletableFuture<byte[]> handle(byte kind, byte[] body) throws IOException {
             if (kind == WorkerProtocol.HEARTBEAT) {
                 return heartbeats.handle(kind, body, (same, bytes) -> heartbeat(Heartbeat.decode(bytes)));
             }
@@ -331,7 +334,9 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             requireWorker();
             byte[] granted = renew(channel, heartbeat);
             accepted = Optional.of(heartbeat);
-            return CompletableFuture.completedFuture(granted);
+            boolean unchanged = Arrays.equals(sentLease, granted);
+ sentLease = granted;
+ return CompletableFuture.completedFuture(unchanged ? new byte[0] : granted);
         }
 
         private CompletableFuture<byte[]> request(byte kind, byte[] body) throws IOException {
@@ -364,7 +369,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
 
     /** Whether the process is connected, and is the machine that the cluster has recorded, if there is one. */
     private boolean isEstablished(Holder holder) {
-        RpcChannel channel = channels.get(holder);
+        WorkerChannel channel = channels.get(holder);
         return channel != null
                 && channel.isOpen()
                 && state.node(holder.node())
@@ -374,7 +379,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                         .orElse(true);
     }
 
-    private byte[] renew(RpcChannel channel, Heartbeat heartbeat) throws IOException {
+    private byte[] renew(WorkerChannel channel, Heartbeat heartbeat) throws IOException {
         if (heartbeat.level() < state.level()) {
             throw new IOException("this worker's version of Systole is older than the cluster's; update it");
         }
@@ -405,7 +410,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         return lease;
     }
 
-    private void report(RpcChannel channel, Heartbeat heartbeat) {
+    private void report(WorkerChannel channel, Heartbeat heartbeat) {
         outsiders.heard(
                 new Outsider(channel.peer(), heartbeat.incarnation().uuid(), channel.address(), heartbeat.resources()));
     }
@@ -422,7 +427,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         if (to.equals(self)) {
             return handler.apply(request.from(), request.body().array());
         }
-        RpcChannel direct =
+        WorkerChannel direct =
                 channels.get(new Holder(to, membership.view().members().get(to)));
         if (direct != null && direct.isOpen()) {
             return direct.ask(WorkerProtocol.ROUTED, request.encode(), request.timeout());
@@ -471,7 +476,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
         listener.close();
         feed.close();
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +32,7 @@ import org.systole.core.transport.TimeLimit;
 import org.systole.support.DaemonThreads;
 
 /** Accepts and authenticates the connections of workers, on this voter's address in each cluster network. */
-final class WorkerListener implements AutoCloseable {
+final class WorkerListener implements WorkerPlatform.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerListener.class);
 
     /** Each has a thread. The oldest is closed for a new one, so that idle connections cannot lock a worker out. */
@@ -47,7 +47,7 @@ final class WorkerListener implements AutoCloseable {
     private final Queue<RpcChannel> restricted = new ConcurrentLinkedQueue<>();
     private final NodeSettings settings;
     private final Supplier<KeyRing> keys;
-    private final Consumer<RpcChannel> server;
+    private final Function<WorkerChannel, WorkerChannel.Handler> server;
     private final Map<String, ServerSocket> listening = new ConcurrentHashMap<>();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
@@ -56,15 +56,14 @@ final class WorkerListener implements AutoCloseable {
             new RefusedConnections(message -> LOG.warn("SY-1134 {}", message), System::nanoTime);
     private volatile boolean closed;
 
-    /** The server is called on a thread for each connection, and returns when that has ended. */
-    WorkerListener(NodeSettings settings, Supplier<KeyRing> keys, Consumer<RpcChannel> server) {
+    WorkerListener(NodeSettings settings, Supplier<KeyRing> keys, Function<WorkerChannel, WorkerChannel.Handler> server) {
         this.settings = settings;
         this.keys = keys;
         this.server = server;
     }
 
-    /** Listens on the networks that have become available. */
-    synchronized void bind() {
+    @Override
+    public synchronized void bind() {
         if (closed || listening.size() >= settings.allNetworks().size()) {
             return;
         }
@@ -86,14 +85,8 @@ final class WorkerListener implements AutoCloseable {
         }
     }
 
-    List<String> addresses() {
-        return addressOfEachNetwork().stream()
-                .filter(address -> !address.isEmpty())
-                .toList();
-    }
-
-    /** Empty text for a network in which this node has no address. */
-    List<String> addressOfEachNetwork() {
+    @Override
+    public List<String> addressOfEachNetwork() {
         return settings.allNetworks().stream()
                 .map(network -> localAddress(network).orElse(""))
                 .toList();
@@ -113,7 +106,8 @@ final class WorkerListener implements AutoCloseable {
                                 .findFirst();
     }
 
-    List<String> problems() {
+    @Override
+    public List<String> problems() {
         return List.copyOf(failures.values());
     }
 
@@ -166,14 +160,14 @@ final class WorkerListener implements AutoCloseable {
             }
         }
         try {
-            server.accept(channel);
+            channel.serve(server.apply(channel));
         } finally {
             restricted.remove(channel);
         }
     }
 
-    /** Ends the connections whose workers' key was derived from a cluster key that has been removed. */
-    void closeRevoked() {
+    @Override
+    public void closeRevoked() {
         Collection<String> valid = keys.get().fingerprints().values();
         restricted.stream()
                 .filter(channel -> !valid.contains(channel.access().fingerprint()))

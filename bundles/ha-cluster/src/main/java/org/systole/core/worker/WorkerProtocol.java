@@ -195,7 +195,7 @@ final class WorkerProtocol {
                 socket,
                 secret,
                 self,
-                new RpcChannel.Access(
+                new WorkerChannel.Access(
                         true, ring.isForWorkers(), ring.fingerprints().get(number)));
     }
 
@@ -217,12 +217,12 @@ final class WorkerProtocol {
                 socket,
                 secret,
                 self,
-                new RpcChannel.Access(
+                new WorkerChannel.Access(
                         false, first != number, ring.fingerprints().get(number)));
     }
 
     /** Both sides send their names. The worker goes first, so a voter encrypts nothing for a stranger. */
-    private static RpcChannel handshake(Socket socket, byte[] key, NodeId self, RpcChannel.Access access)
+    private static RpcChannel handshake(Socket socket, byte[] key, NodeId self, WorkerChannel.Access access)
             throws IOException {
         boolean worker = access.onWorker();
         socket.setTcpNoDelay(true);

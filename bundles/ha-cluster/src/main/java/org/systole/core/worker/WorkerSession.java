@@ -62,8 +62,8 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
     private final VoterNetworks networks;
     private final Map<String, VoterConnection> connections = new ConcurrentSkipListMap<>();
     private final List<Consumer<View>> viewListeners = new CopyOnWriteArrayList<>();
-    private final ScheduledExecutorService thread =
-            new PeriodicExecutor(EssentialThread.factory("systole-session"), new ThreadPoolExecutor.DiscardPolicy());
+    private final WorkerPlatform platform;
+    private final WorkerPlatform.TaskQueue thread;
     private volatile NodeSettings settings;
     private volatile Incarnation incarnation;
     private volatile boolean suspended;
@@ -76,6 +76,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
     private volatile Supplier<List<ResourceId>> activeResources = List::of;
     private List<Object> viewInputs = List.of();
     private long warnAtNanos;
+ private boolean closed;
 
     /** The last argument is called if the voters' log no longer continues what this worker has applied. */
     public WorkerSession(
@@ -84,13 +85,19 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
             MachineToken token,
             Supplier<KeyRing> keys,
             Runnable diverged) {
-        this.token = token;
+ this(settings, incarnation, token, keys, diverged, new SystemPlatform());
+ }
+
+ public WorkerSession(NodeSettings settings, Incarnation incarnation, MachineToken token, Supplier<KeyRing> keys, Runnable diverged, WorkerPlatform platform) {
+ this.platform = platform;
+ this.thread = platform.newQueue(EssentialThread.factory("systole-session"));
+ this.token = token;
         this.settings = settings;
         this.incarnation = incarnation;
         this.keys = keys;
         this.configured = ((NodeSettings.Transport.Unicast) settings.transport()).peers();
         this.networks = new VoterNetworks(settings.self(), configured);
-        this.follower = new LogFollower(() -> state.clusterId(), diverged);
+        this.follower = new LogFollower(platform, () -> state.clusterId(), diverged);
         this.view = new View(0, new TreeMap<>(Map.of(settings.self(), incarnation)));
     }
 
@@ -149,19 +156,19 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
     @Override
     public void start(ReplicatedLog.StateMachine machine, ReplicatedLog.Listener logListener) {
         listener = logListener;
-        warnAtNanos = System.nanoTime() + settings.deadtime().toNanos();
+        warnAtNanos = platform.nanoTime() + settings.deadtime().toNanos();
         follower.start(machine);
         configured.forEach(this::connect);
         long tickMillis = Math.min(1000, settings.keepalive().toMillis());
-        var unused = thread.scheduleWithFixedDelay(this::update, tickMillis, tickMillis, TimeUnit.MILLISECONDS);
+        thread.repeat(tickMillis, tickMillis, this::update);
     }
 
     private synchronized void connect(String address) {
-        if (!connections.containsKey(address) && !thread.isShutdown()) {
+        if (!connections.containsKey(address) && !closed) {
             VoterConnection connection =
-                    new VoterConnection(new InetSocketAddress(address, port()), new ConnectionOwner());
+                    new VoterConnection(platform, platform.newConnector(address, port()), new ConnectionOwner());
             connections.put(address, connection);
-            connection.start();
+            connection.sendHeartbeatNow();
         }
     }
 
@@ -189,9 +196,9 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
                 lease.map(Lease::networks).orElseGet(TreeMap::new),
                 workingAddresses(),
                 settings.deadtime(),
-                System.nanoTime());
-        if (lease.isEmpty() && System.nanoTime() - warnAtNanos >= 0) {
-            warnAtNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+                platform.nanoTime());
+        if (lease.isEmpty() && platform.nanoTime() - warnAtNanos >= 0) {
+            warnAtNanos = platform.nanoTime() + TimeUnit.MINUTES.toNanos(1);
             LOG.warn("SY-1123 This worker {}", unreachable());
         }
     }
@@ -390,7 +397,8 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
 
     @Override
     public synchronized void close() {
-        thread.shutdownNow();
+        closed = true;
+ thread.close();
         follower.close();
         connections.values().forEach(VoterConnection::close);
     }

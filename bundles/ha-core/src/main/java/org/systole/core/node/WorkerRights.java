@@ -38,7 +38,7 @@ import org.systole.core.worker.RequestFilter;
  * All that a worker with the workers' key may request. Any kind of message, entry or verb that is not listed here is
  * refused. See decision 0053. Thread-safe.
  */
-final class WorkerRights implements RequestFilter {
+public final class WorkerRights implements RequestFilter {
     /** Each change of a permanent attribute validates the configuration and reaches all nodes. */
     static final int CHANGES_PER_SECOND = 2;
 
@@ -49,7 +49,7 @@ final class WorkerRights implements RequestFilter {
     private final LongSupplier nanoTime;
     private final Map<NodeId, RateLimit> changes = new ConcurrentHashMap<>();
 
-    WorkerRights(LongSupplier clusterTime, LongSupplier nanoTime) {
+    public WorkerRights(LongSupplier clusterTime, LongSupplier nanoTime) {
         this.clusterTime = clusterTime;
         this.nanoTime = nanoTime;
     }
