@@ -1,5 +1,6 @@
 package org.systole.simulator;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -50,7 +51,7 @@ public final class SimulatedLog {
     }
 
     /** A committed entry. */
-    private record Slot(Position position, Entry entry, ClusterState state) {}
+    private record Slot(Position position, Entry entry, ByteBuffer encoded, ClusterState state) {}
 
     /** Proposed, perhaps on a majority's disks, its leader lost: the next leader's log may have it. */
     private record Limbo(long term, byte[] entry) {}
@@ -126,6 +127,8 @@ public final class SimulatedLog {
         /** Only a replica that began from a snapshot can compute another state than the leader. */
         private boolean restored;
 
+        private Optional<byte[]> lastEntry = Optional.empty();
+
         Replica(
                 NodeId node,
                 BiConsumer<Position, ClusterState> onState,
@@ -147,7 +150,13 @@ public final class SimulatedLog {
             }
         }
 
+        /** What has produced the latest state; empty for a snapshot. */
+        public Optional<byte[]> lastEntry() {
+            return lastEntry;
+        }
+
         public Leadership leadership() {
+
             return leadership;
         }
 
@@ -166,8 +175,10 @@ public final class SimulatedLog {
                 state = StateCodec.decode(StateCodec.encode(committed));
                 applied = slots.size();
                 restored = true;
+                lastEntry = Optional.empty();
             } else {
                 Slot slot = slots.get(applied++);
+                lastEntry = Optional.of(slot.encoded.array());
                 state = restored ? rules.apply(state, slot.position, slot.entry).state() : slot.state;
             }
             onState.accept(slots.get(applied - 1).position, state);
@@ -288,7 +299,7 @@ public final class SimulatedLog {
             voters = list.voters();
         }
         Applied applied = rules.apply(committed, position, decoded);
-        slots.add(new Slot(position, decoded, applied.state()));
+        slots.add(new Slot(position, decoded, ByteBuffer.wrap(entry), applied.state()));
         boolean stale =
                 Planted.termOf(decoded).filter(t -> t != position.term()).isPresent();
         if (stale && applied.verdict().accepted()) {
@@ -317,6 +328,11 @@ public final class SimulatedLog {
         limbo.clear();
         append(++term, EntryCodec.encode(entry));
         connectivityChanged();
+    }
+
+    /** The voters begin again with empty disks. */
+    public void erase(Collection<NodeId> founders) {
+        truncate(0, founders);
     }
 
     /** Drops all but the first entries. Replicas that have applied more follow the log no further. */

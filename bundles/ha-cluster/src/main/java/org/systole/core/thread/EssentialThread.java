@@ -60,6 +60,8 @@ public final class EssentialThread extends Thread {
     }
 
     private static void report(Thread thread, String what, Throwable cause) {
-        thread.getUncaughtExceptionHandler().uncaughtException(thread, new InternalError("thread " + thread.getName() + " " + what + ": " + cause, cause));
+        thread.getUncaughtExceptionHandler()
+                .uncaughtException(
+                        thread, new InternalError("thread " + thread.getName() + " " + what + ": " + cause, cause));
     }
 }

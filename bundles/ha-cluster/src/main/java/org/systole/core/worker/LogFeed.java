@@ -16,10 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.systole.api.model.NodeId;
@@ -27,7 +23,6 @@ import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.StateCodec;
 import org.systole.support.DaemonThreads;
-import org.systole.support.PeriodicExecutor;
 
 /**
  * Serves the committed Raft log to workers, which poll for the entries after their position. It keeps only the latest
@@ -80,13 +75,13 @@ final class LogFeed implements AutoCloseable {
     private record Snapshot(Position position, AtomicLong usedNanos, CompletableFuture<byte[]> compressed) {}
 
     LogFeed(WorkerPlatform platform) {
- this.platform = platform;
- this.thread = platform.newQueue(DaemonThreads.factory("systole-log-feed"));
- this.snapshotThread = platform.newQueue(DaemonThreads.factory("systole-log-snapshot"));
- this.views = new ViewFeed(snapshotThread, platform::nanoTime);
- }
+        this.platform = platform;
+        this.thread = platform.newQueue(DaemonThreads.factory("systole-log-feed"));
+        this.snapshotThread = platform.newQueue(DaemonThreads.factory("systole-log-snapshot"));
+        this.views = new ViewFeed(snapshotThread, platform::nanoTime);
+    }
 
- /** Takes the state after an entry, or without one after a restored snapshot. */
+    /** Takes the state after an entry, or without one after a restored snapshot. */
     void applied(Position position, Optional<byte[]> entry, ClusterState next) {
         thread.execute(() -> {
             if (entry.isEmpty() || head.index() == 0) {

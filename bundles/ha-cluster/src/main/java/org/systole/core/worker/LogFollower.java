@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +23,7 @@ final class LogFollower implements AutoCloseable {
     private final Supplier<String> clusterId;
     private final Runnable diverged;
     private final WorkerPlatform.TaskQueue thread;
- private StateMachine machine;
+    private StateMachine machine;
     private Optional<WorkerChannel> source = Optional.empty();
     private CompletableFuture<byte[]> pending = new CompletableFuture<>();
     private Position applied = Position.NONE;
@@ -33,12 +31,12 @@ final class LogFollower implements AutoCloseable {
     private boolean viewRejected;
 
     /** Processes a response on the follower's thread. */
- private interface Step {
- void accept(byte[] response) throws IOException;
- }
+    private interface Step {
+        void accept(byte[] response) throws IOException;
+    }
 
- LogFollower(WorkerPlatform platform, Supplier<String> clusterId, Runnable diverged) {
- this.thread = platform.newQueue(EssentialThread.factory("systole-log-follower"));
+    LogFollower(WorkerPlatform platform, Supplier<String> clusterId, Runnable diverged) {
+        this.thread = platform.newQueue(EssentialThread.factory("systole-log-follower"));
         this.clusterId = clusterId;
         this.diverged = diverged;
     }

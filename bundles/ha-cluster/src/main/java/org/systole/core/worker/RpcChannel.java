@@ -175,11 +175,11 @@ final class RpcChannel implements WorkerChannel {
             LOG.debug("The connection to {} has ended: {}", peer, e.toString());
             noteEnd(e);
         } finally {
- close();
- }
- if (closedByPeer) {
- handler.closedByPeer();
- }
+            close();
+        }
+        if (closedByPeer) {
+            handler.closedByPeer();
+        }
     }
 
     private void noteEnd(Exception cause) {

@@ -24,7 +24,7 @@ final class ViewFeed {
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Executor background;
- private final LongSupplier nanoTime;
+    private final LongSupplier nanoTime;
     private final NavigableMap<Long, ClusterState> recent = new TreeMap<>();
     private final Map<NodeId, Sent> sent = new HashMap<>();
     private ClusterState state = ClusterState.empty();
@@ -34,7 +34,7 @@ final class ViewFeed {
 
     /** @param background encodes complete states */
     ViewFeed(Executor background, LongSupplier nanoTime) {
- this.nanoTime = nanoTime;
+        this.nanoTime = nanoTime;
         this.background = background;
     }
 

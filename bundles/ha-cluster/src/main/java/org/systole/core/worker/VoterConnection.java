@@ -2,14 +2,10 @@ package org.systole.core.worker;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -23,7 +19,6 @@ import org.systole.core.thread.EssentialThread;
 import org.systole.core.worker.WorkerProtocol.Condition;
 import org.systole.core.worker.WorkerProtocol.Heartbeat;
 import org.systole.core.worker.WorkerProtocol.Lease;
-import org.systole.support.DaemonThreads;
 
 /** A worker's connection to one address of a voter. It sends the heartbeats and reconnects. Thread-safe. */
 final class VoterConnection implements AutoCloseable {
@@ -31,7 +26,7 @@ final class VoterConnection implements AutoCloseable {
     private static final int CLOSE_AFTER_UNANSWERED = 200;
 
     private final WorkerPlatform platform;
- private final WorkerPlatform.Connector connector;
+    private final WorkerPlatform.Connector connector;
     private final Owner owner;
     private final WorkerPlatform.TaskQueue thread;
 

@@ -13,11 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -45,7 +41,6 @@ import org.systole.core.worker.WorkerLeases.Holder;
 import org.systole.core.worker.WorkerProtocol.Heartbeat;
 import org.systole.core.worker.WorkerProtocol.Lease;
 import org.systole.core.worker.WorkerProtocol.Routed;
-import org.systole.support.PeriodicExecutor;
 
 /**
  * A voter's side of the workers. It adds them to the view, routes their requests, and serves them the Raft log. It has
@@ -98,15 +93,22 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             Supplier<Leadership> leadership,
             Supplier<KeyRing> keys,
             OutsiderWatch outsiders) {
- this(settings, members, messenger, leadership, keys, outsiders, new SystemPlatform());
- }
+        this(settings, members, messenger, leadership, keys, outsiders, new SystemPlatform());
+    }
 
- public WorkerGateway(NodeSettings settings, Membership members, Messenger messenger, Supplier<Leadership> leadership, Supplier<KeyRing> keys, OutsiderWatch outsiders, WorkerPlatform platform) {
- this.platform = platform;
- this.timer = platform.newQueue(EssentialThread.factory("systole-workers"));
- this.feed = new LogFeed(platform);
- this.reboots = new RebootClaims(platform::nanoTime);
- this.outsiders = outsiders;
+    public WorkerGateway(
+            NodeSettings settings,
+            Membership members,
+            Messenger messenger,
+            Supplier<Leadership> leadership,
+            Supplier<KeyRing> keys,
+            OutsiderWatch outsiders,
+            WorkerPlatform platform) {
+        this.platform = platform;
+        this.timer = platform.newQueue(EssentialThread.factory("systole-workers"));
+        this.feed = new LogFeed(platform);
+        this.reboots = new RebootClaims(platform::nanoTime);
+        this.outsiders = outsiders;
         this.self = settings.self();
         this.deadtime = settings.deadtime();
         this.members = members;
@@ -271,7 +273,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         private final RequestBudget heartbeats;
 
         private Optional<Heartbeat> accepted = Optional.empty();
- private byte[] sentLease;
+        private byte[] sentLease;
 
         Connection(WorkerChannel channel) {
             this.channel = channel;
@@ -285,14 +287,14 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         }
 
         @Override
- public void closedByPeer() {
- if (channels.containsValue(channel)) {
- membership.workerExited(worker);
- }
- }
+        public void closedByPeer() {
+            if (channels.containsValue(channel)) {
+                membership.workerExited(worker);
+            }
+        }
 
- @Override
- public CompletableFuture<byte[]> handle(byte kind, byte[] body) throws IOException {
+        @Override
+        public CompletableFuture<byte[]> handle(byte kind, byte[] body) throws IOException {
             if (kind == WorkerProtocol.HEARTBEAT) {
                 return heartbeats.handle(kind, body, (same, bytes) -> heartbeat(Heartbeat.decode(bytes)));
             }
@@ -335,8 +337,8 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             byte[] granted = renew(channel, heartbeat);
             accepted = Optional.of(heartbeat);
             boolean unchanged = Arrays.equals(sentLease, granted);
- sentLease = granted;
- return CompletableFuture.completedFuture(unchanged ? new byte[0] : granted);
+            sentLease = granted;
+            return CompletableFuture.completedFuture(unchanged ? new byte[0] : granted);
         }
 
         private CompletableFuture<byte[]> request(byte kind, byte[] body) throws IOException {

@@ -56,7 +56,8 @@ final class WorkerListener implements WorkerPlatform.Listener {
             new RefusedConnections(message -> LOG.warn("SY-1134 {}", message), System::nanoTime);
     private volatile boolean closed;
 
-    WorkerListener(NodeSettings settings, Supplier<KeyRing> keys, Function<WorkerChannel, WorkerChannel.Handler> server) {
+    WorkerListener(
+            NodeSettings settings, Supplier<KeyRing> keys, Function<WorkerChannel, WorkerChannel.Handler> server) {
         this.settings = settings;
         this.keys = keys;
         this.server = server;

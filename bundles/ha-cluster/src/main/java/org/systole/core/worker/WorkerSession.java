@@ -1,7 +1,6 @@
 package org.systole.core.worker;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,8 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -46,7 +43,6 @@ import org.systole.core.worker.VoterConnection.Grant;
 import org.systole.core.worker.WorkerProtocol.Condition;
 import org.systole.core.worker.WorkerProtocol.Lease;
 import org.systole.core.worker.WorkerProtocol.Routed;
-import org.systole.support.PeriodicExecutor;
 
 /**
  * A worker's view, messenger and Raft log, all borrowed from the voters. While no voter renews its lease, the worker is
@@ -76,7 +72,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
     private volatile Supplier<List<ResourceId>> activeResources = List::of;
     private List<Object> viewInputs = List.of();
     private long warnAtNanos;
- private boolean closed;
+    private boolean closed;
 
     /** The last argument is called if the voters' log no longer continues what this worker has applied. */
     public WorkerSession(
@@ -85,13 +81,19 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
             MachineToken token,
             Supplier<KeyRing> keys,
             Runnable diverged) {
- this(settings, incarnation, token, keys, diverged, new SystemPlatform());
- }
+        this(settings, incarnation, token, keys, diverged, new SystemPlatform());
+    }
 
- public WorkerSession(NodeSettings settings, Incarnation incarnation, MachineToken token, Supplier<KeyRing> keys, Runnable diverged, WorkerPlatform platform) {
- this.platform = platform;
- this.thread = platform.newQueue(EssentialThread.factory("systole-session"));
- this.token = token;
+    public WorkerSession(
+            NodeSettings settings,
+            Incarnation incarnation,
+            MachineToken token,
+            Supplier<KeyRing> keys,
+            Runnable diverged,
+            WorkerPlatform platform) {
+        this.platform = platform;
+        this.thread = platform.newQueue(EssentialThread.factory("systole-session"));
+        this.token = token;
         this.settings = settings;
         this.incarnation = incarnation;
         this.keys = keys;
@@ -398,7 +400,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
     @Override
     public synchronized void close() {
         closed = true;
- thread.close();
+        thread.close();
         follower.close();
         connections.values().forEach(VoterConnection::close);
     }

@@ -82,7 +82,7 @@ public final class WorkerRights implements RequestFilter {
     }
 
     /** For a dry run on the worker: the answer of a voter that would not forward the request. */
-    static Optional<Answer> refusal(NodeId worker, ClusterState state, Verb verb) {
+    public static Optional<Answer> refusal(NodeId worker, ClusterState state, Verb verb) {
         byte[] response = new WorkerRights(state::time, () -> 0)
                 .request(worker, state, verb, permitted -> answer(new Answer.Done("")))
                 .join();

@@ -128,6 +128,18 @@ public final class Facts {
                 .toList();
     }
 
+    /** Whether it is a managed, single resource whose start depends on no other resource, attribute or ticket. */
+    boolean isIndependent(Resource primitive) {
+        return !primitive.isCloned()
+                && !primitive.mayBeUnmanaged()
+                && !configured().countsCapacity()
+                && configured().related(primitive).stream()
+                        .allMatch(other -> other.id().equals(primitive.id()))
+                && configured().constraintsOn(primitive, "rsc_location").allMatch(location -> location.child("rule")
+                        .isEmpty())
+                && configured().constraintsOn(primitive, "rsc_ticket").findAny().isEmpty();
+    }
+
     /** Whether the cluster may be unable, or forbidden, to act on the resource or on one that is related to it. */
     boolean isHeld(Resource resource) {
         return configured().is("maintenance-mode")

@@ -1,8 +1,11 @@
 package org.systole.simulator.check;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
+import org.systole.core.state.DuplicateMachines;
+import org.systole.core.state.Roll;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Violation;
 
@@ -27,16 +30,42 @@ public final class MembershipCheck implements Check {
         hasLostQuorum &= facts.members().size() < facts.cluster.nodes().size();
     }
 
-    /** The nodes that hear more than half of all nodes. */
+    /** The nodes that hear more than half of the voters. A node that was added has no vote before its first start. */
     private List<NodeId> majority() {
-        List<NodeId> nodes = facts.cluster.nodes();
-        return nodes.stream()
-                .filter(node -> 2
-                                * nodes.stream()
-                                        .filter(other -> facts.cluster.network.reaches(node, other))
-                                        .count()
-                        > nodes.size())
+        Roll roll = facts.cluster.log.committed().roll();
+        List<NodeId> started = facts.cluster.voters().stream()
+                .filter(node -> !facts.cluster.log.committed().node(node).isAwaited()
+                        || facts.cluster.process(node).isPresent())
                 .toList();
+        return facts.cluster.nodes().stream()
+                .filter(node -> hearsMost(node, started) && (!roll.called() || hearsMost(node, roll.voters())))
+                .toList();
+    }
+
+    private boolean hearsMost(NodeId node, Collection<NodeId> voters) {
+        return 2
+                        * voters.stream()
+                                .filter(other -> facts.cluster.network.reaches(node, other))
+                                .count()
+                > voters.size();
+    }
+
+    /** The exceptions of docs/how-to/workers.md. */
+    private boolean mayStayUnfenced(NodeId worker) {
+        List<NodeId> lost = facts.cluster.nodes().stream()
+                .filter(node -> facts.cluster.isWorker(node) && !facts.isMember(node))
+                .toList();
+        boolean canFailOver = facts.cluster.machine(worker).services.keySet().stream()
+                .flatMap(id -> facts.configured().resource(id).stream())
+                .anyMatch(primitive -> facts.isIndependent(primitive)
+                        && facts.failures.of(primitive).findAny().isEmpty()
+                        && facts.members().stream()
+                                .anyMatch(node ->
+                                        !facts.cluster.machine(node).faults.canFail()
+                                                && new Permission(facts, primitive, node, false).isGiven()));
+        return lost.size() > 3
+                || DuplicateMachines.isUnresolved(facts.cluster.log.committed(), worker)
+                || (facts.cluster.machine(worker).power && !canFailOver);
     }
 
     @Override
@@ -69,6 +98,7 @@ public final class MembershipCheck implements Check {
         return !facts.cluster.devices.canFence(node)
                 || !facts.configured().hasFencing()
                 || mayHaveTripped
+                || (facts.cluster.isWorker(node) && mayStayUnfenced(node))
                 || facts.configured().is("maintenance-mode")
                 || facts.isSet(node, "maintenance")
                 || facts.members().stream().allMatch(facts.cluster::isWitness);

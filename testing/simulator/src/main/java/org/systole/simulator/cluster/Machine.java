@@ -1,5 +1,6 @@
 package org.systole.simulator.cluster;
 
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -7,6 +8,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.state.ActiveResource;
 
 /** What is really the case on one machine. The cluster sees it only through agents and fence devices. */
@@ -28,6 +30,21 @@ public final class Machine {
 
     /** Pending while a check of this failover target hangs. */
     public CompletableFuture<?> hangingCheck = CompletableFuture.completedFuture(null);
+
+    /** The timings that Systole has written to {@code ha.cf}. */
+    Optional<Pace> pace = Optional.empty();
+
+    /** Counts the machines that have had this name. */
+    int hardware;
+
+    /** The highest counter of an incarnation that the node's directory knows. */
+    long counter;
+
+    /** Whether its files make it a worker. */
+    boolean worker;
+
+    /** Whether its files make it a witness. */
+    boolean witness;
 
     public boolean power;
 
@@ -61,6 +78,21 @@ public final class Machine {
 
     Machine(NodeId node) {
         this.node = node;
+    }
+
+    public String uuid() {
+        return "uuid" + hardware + "-" + node;
+    }
+
+    /** Whether both have power and a path between them. */
+    public boolean isLinkedTo(Machine other) {
+        return power && other.power && partition == other.partition;
+    }
+
+    /** As on a machine without a disk, when it boots. */
+    public void emptyDirectory() {
+        counter = 0;
+        pace = Optional.empty();
     }
 
     public String bootId() {

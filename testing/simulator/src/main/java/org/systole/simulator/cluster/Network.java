@@ -1,5 +1,6 @@
 package org.systole.simulator.cluster;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -8,8 +9,8 @@ import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 
 /**
- * Partitions, and the views that the membership protocol derives from them. A member whose connections close leaves
- * the views at once, and one that falls silent after {@code deadtime}.
+ * Partitions, and the voters' views that the membership protocol derives from them. A member whose connections close
+ * leaves the views at once, and one that falls silent after {@code deadtime}.
  */
 public final class Network {
     private final SimulatedCluster cluster;
@@ -23,9 +24,7 @@ public final class Network {
 
     /** Whether both machines have power and a path between them. */
     public boolean isLinked(NodeId a, NodeId b) {
-        Machine one = cluster.machine(a);
-        Machine other = cluster.machine(b);
-        return one.power && other.power && one.partition == other.partition;
+        return cluster.machine(a).isLinkedTo(cluster.machine(b));
     }
 
     /** Whether both processes respond, and hear each other. */
@@ -49,9 +48,9 @@ public final class Network {
 
     void processEnded(NodeProcess ended) {
         silentSince.remove(ended.node());
-        for (NodeProcess other : cluster.processes()) {
+        for (NodeProcess other : voters()) {
             if (isLinked(ended.node(), other.node())) {
-                silence(other).put(ended.node(), cluster.agenda.now() - cluster.setup.deadtimeMillis());
+                silence(other).put(ended.node(), cluster.agenda.now() - other.deadtimeMillis());
             }
         }
         changed();
@@ -63,19 +62,46 @@ public final class Network {
 
     /** Call it when a process has started, ended, paused or resumed, or a link has changed. */
     public void changed() {
-        long deadtime = cluster.setup.deadtimeMillis();
-        for (NodeProcess process : cluster.processes()) {
+        awaitLeases();
+        for (NodeProcess process : voters()) {
+            long deadtime = process.deadtimeMillis();
             noteSilence(process);
             cluster.busyWithin(30, 600, () -> updateView(process));
             if (!silence(process).isEmpty()) {
-                cluster.busyWithin(deadtime, deadtime + 200, () -> updateView(process));
+                cluster.busyWithin(deadtime, deadtime + 200, () -> awaitSilence(process));
             }
+        }
+    }
+
+    /** The timeout may have grown since the silence began. */
+    private void awaitSilence(NodeProcess process) {
+        updateView(process);
+        if (process.isAlive() && !process.isPaused() && !silence(process).isEmpty()) {
+            cluster.busyWithin(500, 700, () -> awaitSilence(process));
+        }
+    }
+
+    private List<NodeProcess> voters() {
+        return cluster.processes().stream()
+                .filter(process -> process.voter().isPresent())
+                .toList();
+    }
+
+    /** The cluster is not at rest while a worker's lease runs out. */
+    private void awaitLeases() {
+        if (cluster.nodes().stream().filter(cluster::isWorker).anyMatch(worker -> cluster.voters().stream()
+                .anyMatch(voter -> !reaches(worker, voter)))) {
+            long deadtime = cluster.processes().stream()
+                    .mapToLong(NodeProcess::deadtimeMillis)
+                    .max()
+                    .orElse(0);
+            cluster.busyWithin(deadtime, deadtime, () -> {});
         }
     }
 
     private void noteSilence(NodeProcess process) {
         SortedMap<NodeId, Long> silent = silence(process);
-        Set<NodeId> members = process.controller().view().members().keySet();
+        Set<NodeId> members = process.voter().orElseThrow().view().members().keySet();
         silent.keySet().removeIf(member -> !members.contains(member) || reaches(process.node(), member));
         members.stream()
                 .filter(member -> !reaches(process.node(), member))
@@ -88,17 +114,18 @@ public final class Network {
         }
         noteSilence(process);
         SortedMap<NodeId, Long> silent = silence(process);
-        SortedMap<NodeId, Incarnation> old = process.controller().view().members();
-        silent.values().removeIf(since -> cluster.agenda.now() - since >= cluster.setup.deadtimeMillis());
+        SortedMap<NodeId, Incarnation> old =
+                process.voter().orElseThrow().view().members();
+        silent.values().removeIf(since -> cluster.agenda.now() - since >= process.deadtimeMillis());
         TreeMap<NodeId, Incarnation> members = new TreeMap<>(old);
         members.keySet().retainAll(silent.keySet());
-        cluster.processes().stream()
+        voters().stream()
                 .filter(other ->
                         reaches(process.node(), other.node()) && cluster.nodes().contains(other.node()))
                 .forEach(other -> members.put(other.node(), other.incarnation()));
         boolean differs = !members.equals(old);
         if (differs) {
-            process.viewChanged(members);
+            process.voter().orElseThrow().votersChanged(members);
         }
         if (differs || silentSince.values().stream().allMatch(Map::isEmpty)) {
             cluster.log.connectivityChanged();

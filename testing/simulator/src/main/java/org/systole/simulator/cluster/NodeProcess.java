@@ -4,14 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.systole.api.model.NodeId;
-import org.systole.cib.Element;
-import org.systole.cib.Xml;
 import org.systole.cib.change.NodesChange.Pace;
-import org.systole.cib.load.InitialOptions;
 import org.systole.core.controller.ControllerSettings;
 import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
@@ -19,19 +14,19 @@ import org.systole.core.controller.NodeController;
 import org.systole.core.controller.PlanMaker;
 import org.systole.core.controller.PolicyBrain;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Position;
 import org.systole.core.model.View;
+import org.systole.core.node.sync.Tempo;
 import org.systole.core.state.Capabilities;
-import org.systole.core.state.EntryCodec;
-import org.systole.simulator.SimulatedLog;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodesChanges;
 
 /** One process of Systole: the product's controller, with its effects executed on a simulated machine. */
 public final class NodeProcess implements Effect.Visitor<Void> {
     private static final long TICK_MILLIS = 500;
     private static final int MOST_PLANS = 100;
     private static final long CLOCK_ROUND_MILLIS = 5000;
-    private static final String EMPTY_CIB =
-            "<cib admin_epoch='0' epoch='1' num_updates='0' validate-with='pacemaker-3.9'>"
-                    + "<configuration><crm_config/><nodes/><resources/><constraints/></configuration><status/></cib>";
+    private static final long SETTINGS_MILLIS = 1000;
 
     private final SimulatedCluster cluster;
     private final Machine machine;
@@ -41,20 +36,24 @@ public final class NodeProcess implements Effect.Visitor<Void> {
     private final OperationExecutor operations;
     private final SimulatedAccess access;
     private final List<Runnable> held = new ArrayList<>();
-    private SimulatedLog.Replica replica;
+    private final NodeLink link;
+    private final Tempo tempo;
     private Incarnation incarnation;
     private boolean alive = true;
     private boolean paused;
-    private long views;
+
     private int plansSinceChange;
     private long lastChange;
+    private List<Object> timings = List.of();
 
     NodeProcess(SimulatedCluster cluster, Machine machine) {
         this.cluster = cluster;
         this.machine = machine;
         this.incarnation = cluster.nextIncarnation(machine);
+        this.link = machine.worker ? new WorkerLink(cluster, this) : new VoterLink(cluster, this);
+        this.tempo = new Tempo(link.settings, link::setTimings);
         this.controller = new NodeController(
-                ControllerSettings.of(machine.node, cluster.nodes(), cluster.setup.initdead()),
+                ControllerSettings.of(machine.node, link.settings.nodes(), cluster.setup.initdead()),
                 new PolicyBrain(),
                 incarnation);
         this.fencing = new ProcessFencing(cluster, this);
@@ -63,15 +62,9 @@ public final class NodeProcess implements Effect.Visitor<Void> {
     }
 
     void start() {
-        replica = cluster.log.open(
-                machine.node,
-                (position, state) -> run(() -> {
-                    access.applied(state);
-                    tell(new Event.StateAdvanced(position, state));
-                }),
-                leadership -> tell(new Event.LeadershipChanged(leadership)));
         tell(new Event.ActivityRestored(List.copyOf(machine.records.values())));
         publishCapabilities();
+        link.start();
         tick();
         readClocks();
     }
@@ -79,7 +72,35 @@ public final class NodeProcess implements Effect.Visitor<Void> {
     void end() {
         alive = false;
         held.clear();
-        cluster.log.closeUnnoticed(machine.node);
+        link.end();
+    }
+
+    void applied(Position position, ClusterState state) {
+        state.node(node()).incarnation().ifPresent(own -> machine.counter = Math.max(machine.counter, own.counter()));
+        access.applied(state);
+        tell(new Event.StateAdvanced(position, state));
+        state.roll().pace().ifPresent(pace -> followTimings(pace, NodesChanges.inStep(state)));
+    }
+
+    /** Only timings that have lasted for a moment count, so that a replay of the Raft log changes nothing. */
+    private void followTimings(Pace pace, boolean agreed) {
+        List<Object> wanted = List.of(pace, agreed);
+        if (!wanted.equals(timings)) {
+            timings = wanted;
+            after(SETTINGS_MILLIS, () -> {
+                if (wanted.equals(timings)) {
+                    machine.pace = Optional.of(pace);
+                    if (tempo.take(pace, agreed)) {
+                        publishCapabilities();
+                    }
+                }
+            });
+        }
+    }
+
+    /** The heartbeat timeout that this process uses now. */
+    public long deadtimeMillis() {
+        return tempo.deadtime().toMillis();
     }
 
     public NodeId node() {
@@ -110,8 +131,12 @@ public final class NodeProcess implements Effect.Visitor<Void> {
         return paused;
     }
 
-    boolean isCurrent() {
-        return replica.isCurrent();
+    NodeLink link() {
+        return link;
+    }
+
+    Optional<VoterLink> voter() {
+        return link instanceof VoterLink voter ? Optional.of(voter) : Optional.empty();
     }
 
     /** What this machine's wall clock shows. */
@@ -161,15 +186,15 @@ public final class NodeProcess implements Effect.Visitor<Void> {
             offered.addAll(fencing.capabilities());
             offered.addAll(machine.faults.undeployed ? List.of() : SimulatedAgent.TYPES);
         }
-        long deadtime = cluster.setup.deadtimeMillis();
-        offered.add(Capabilities.word(controller.state().roll().pace().orElse(new Pace(deadtime / 6, deadtime))));
+        offered.add(tempo.word());
+        offered.addAll(link.capabilities());
         tell(new Event.AgentsChanged(offered));
     }
 
-    void viewChanged(TreeMap<NodeId, Incarnation> members) {
-        cluster.trace(() -> node() + " has the view " + members.keySet());
+    void viewChanged(View view) {
+        cluster.trace(() -> node() + " has the view " + view.members().keySet());
         tell(new Event.ServiceNetwork(machine.carrier));
-        tell(new Event.ViewChanged(new View(++views, members)));
+        tell(new Event.ViewChanged(view));
     }
 
     /** The process freezes, as in a long garbage collection. Its services keep running. */
@@ -182,7 +207,7 @@ public final class NodeProcess implements Effect.Visitor<Void> {
         cluster.network.changed();
         cluster.busyWithin(millis, millis, () -> {
             paused = false;
-            if (millis > cluster.setup.deadtimeMillis()) {
+            if (millis > deadtimeMillis()) {
                 tell(new Event.Paused(millis));
             }
             List<Runnable> waiting = List.copyOf(held);
@@ -200,27 +225,8 @@ public final class NodeProcess implements Effect.Visitor<Void> {
 
     @Override
     public Void submit(Effect.Submit effect) {
-        byte[] entry = EntryCodec.encode(effect.entry());
-        Consumer<Event.Submission> then = result -> tell(new Event.Submitted(effect.ticket(), result));
-        Optional<NodeId> leader = replica.leadership().leader();
-        if (replica.leadership().self()) {
-            cluster.log.propose(
-                    node(),
-                    entry,
-                    result -> after(0, () -> {
-                        if (result.how() != Event.Submission.How.UNKNOWN
-                                && cluster.log.leader().equals(leader)) {
-                            replica.applyAll();
-                        }
-                        then.accept(result);
-                    }));
-        } else if (leader.isPresent() && cluster.network.reaches(node(), leader.get())) {
-            cluster.agenda.within(1, 10, () -> cluster.log.propose(leader.get(), entry, then));
-        } else {
-            after(
-                    300,
-                    () -> then.accept(new Event.Submission(Event.Submission.How.UNKNOWN, "no answer from the leader")));
-        }
+        link.submit(effect.entry(), result -> tell(new Event.Submitted(effect.ticket(), result)));
+
         return null;
     }
 
@@ -282,14 +288,8 @@ public final class NodeProcess implements Effect.Visitor<Void> {
 
     @Override
     public Void findSeed(Effect.FindSeed effect) {
-        try {
-            Element cib = InitialOptions.apply(
-                    Xml.parse("cib.xml", EMPTY_CIB), cluster.setup.founders().size());
-            after(5, () -> tell(new Event.SeedFound(cib, "00000000-0000-0000-0000-000000000000")));
-            return null;
-        } catch (Xml.Malformed e) {
-            throw new IllegalStateException(e);
-        }
+        after(5, () -> tell(cluster.provisioning.seed()));
+        return null;
     }
 
     @Override
@@ -303,7 +303,7 @@ public final class NodeProcess implements Effect.Visitor<Void> {
         after(1, () -> {
             incarnation = cluster.nextIncarnation(machine);
             tell(new Event.LifeBegan(incarnation));
-            cluster.network.changed();
+            link.rejoin(incarnation);
         });
         return null;
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.settings.HaCf;
 
@@ -16,6 +17,10 @@ import org.systole.core.settings.HaCf;
  * @param seed decides the delays of messages, elections and agents
  */
 public record Setup(long seed, SortedMap<String, String> settings) {
+    // The names stay the same when a story is shrunk.
+    private static final int FIRST_WORKER = 6;
+    private static final int FIRST_SPARE = 10;
+
     public Setup {
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
     }
@@ -49,11 +54,23 @@ public record Setup(long seed, SortedMap<String, String> settings) {
                 .toList();
     }
 
-    /** The founders, and then the machines that can be added. */
-    public List<NodeId> machines() {
-        return IntStream.rangeClosed(1, founders().size() + (int) number("spares", 0))
-                .mapToObj(Setup::node)
+    /** They are registered and started before the configuration is made. */
+    public List<NodeId> workers() {
+        return IntStream.range(0, (int) number("workers", 0))
+                .mapToObj(index -> node(FIRST_WORKER + index))
                 .toList();
+    }
+
+    /** The founders and the workers. */
+    public List<NodeId> members() {
+        return Stream.concat(founders().stream(), workers().stream()).toList();
+    }
+
+    /** The members, and then the machines that can be added. */
+    public List<NodeId> machines() {
+        Stream<NodeId> spares =
+                IntStream.range(0, (int) number("spares", 0)).mapToObj(index -> node(FIRST_SPARE + index));
+        return Stream.concat(members().stream(), spares).toList();
     }
 
     public boolean isWitness(NodeId node) {

@@ -14,12 +14,14 @@ import org.systole.core.command.AuditTrail;
 import org.systole.core.command.AuditTrail.Change;
 import org.systole.core.command.AuditTrail.Kept;
 import org.systole.core.command.ClusterAccess;
+import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Session;
 import org.systole.core.controller.Event;
 import org.systole.core.model.Problem;
 import org.systole.core.node.RequestPath;
+import org.systole.core.node.WorkerRights;
 import org.systole.core.node.membership.RebootTurnMonitor;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.rpc.OwnChanges;
@@ -44,7 +46,7 @@ public final class SimulatedAccess implements ClusterAccess {
     private final SimulatedCluster cluster;
     private final NodeProcess process;
     private final SnapshotCache snapshots;
-    private final SimulatedMessenger messenger;
+
     private final NodeServices services;
     private final OwnChanges own;
     private final RequestPath requests;
@@ -59,11 +61,11 @@ public final class SimulatedAccess implements ClusterAccess {
         this.cluster = cluster;
         this.process = process;
         this.snapshots = new SnapshotCache(this::reportedProblems, timer::nanoTime);
-        this.messenger = new SimulatedMessenger(cluster, process);
+
         this.services = new NodeServices(self, timer);
         this.own = new OwnChanges(OwnChanges.PATIENCE, timer);
         // NodeProcess proposes the entries, so the dispatcher needs no Raft log.
-        Dispatch dispatch = new Dispatch(self, null, messenger);
+        Dispatch dispatch = new Dispatch(self, null, process.link().messenger(services::answer));
         LocalCheck agents = services.add(new LocalCheck(
                         self,
                         new AgentValidation(cluster, process),
@@ -78,7 +80,7 @@ public final class SimulatedAccess implements ClusterAccess {
         services.add(new RebootTurnMonitor(
                 this::now, process::incarnation, requests.leader()::submit, process.machine().clients::contains));
         services.onState(process.machine().versions::applied);
-        messenger.answerWith(services::answer);
+
         // None of these services follows the membership.
         services.start(null);
     }
@@ -95,10 +97,6 @@ public final class SimulatedAccess implements ClusterAccess {
             now = NodeSnapshot.of(process.node(), process.controller());
         }
         return now;
-    }
-
-    SimulatedMessenger messenger() {
-        return messenger;
     }
 
     void applied(ClusterState state) {
@@ -176,7 +174,11 @@ public final class SimulatedAccess implements ClusterAccess {
 
     @Override
     public CompletableFuture<Answer> dryRun(Verb verb) {
-        return await(requests.dryRun(verb), DRY_RUN_LIMIT);
+        return Optional.of(process.node())
+                .filter(cluster::hasWorkersKey)
+                .flatMap(worker -> WorkerRights.refusal(worker, now().state(), verb))
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> await(requests.dryRun(verb), DRY_RUN_LIMIT));
     }
 
     @Override

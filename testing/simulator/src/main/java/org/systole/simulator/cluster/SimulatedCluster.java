@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.systole.api.model.NodeId;
+import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
 import org.systole.simulator.Agenda;
@@ -26,6 +27,7 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
     public final SimulatedLog log;
     public final Network network;
     public final FenceDevices devices;
+    public final Provisioning provisioning;
 
     /** The requests that commands have submitted, in order. */
     public final List<Verb> requests = new ArrayList<>();
@@ -37,7 +39,7 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
     private final List<Consumer<Observation>> observers = new ArrayList<>();
     private final Consumer<Violation> violations;
     private final Optional<Consumer<String>> trace;
-    private long incarnations;
+
     private int pendingTasks;
     private long lastActivity;
     private boolean halted;
@@ -50,6 +52,8 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         this.agenda = new Agenda(new SplittableRandom(setup.seed()).nextLong());
         setup.machines().forEach(node -> machines.put(node, new Machine(node)));
         this.log = new SimulatedLog(agenda, this, setup.founders());
+        setup.founders().forEach(node -> machine(node).witness = setup.isWitness(node));
+        this.provisioning = new Provisioning(this);
         this.network = new Network(this);
         this.devices = new FenceDevices(this);
         log.listen((before, entry, after) -> {
@@ -60,7 +64,9 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
     }
 
     private void replicate() {
-        if (processes.values().stream().anyMatch(process -> !process.isCurrent())) {
+        if (processes.values().stream()
+                .anyMatch(process ->
+                        process.voter().filter(voter -> !voter.isCurrent()).isPresent())) {
             log.trickle();
         }
         agenda.after(50, this::replicate);
@@ -140,13 +146,32 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
 
     /** The nodes that belong to the cluster now. */
     public List<NodeId> nodes() {
-        return log.committed().roll().called()
-                ? List.copyOf(log.committed().nodes().keySet())
-                : setup.founders();
+        return provisioning.nodes();
+    }
+
+    /** The nodes that are no workers, whether or not they have a vote now. */
+    public List<NodeId> voters() {
+        return nodes().stream().filter(node -> !isWorker(node)).toList();
+    }
+
+    public boolean isWorker(NodeId node) {
+        return machine(node).worker;
+    }
+
+    public boolean hasWorkersKey(NodeId node) {
+        return isWorker(node) && setup.has("workers-key");
     }
 
     public boolean isWitness(NodeId node) {
-        return setup.isWitness(node) || log.committed().roll().witnesses().contains(node);
+        return machine(node).witness || log.committed().roll().witnesses().contains(node);
+    }
+
+    /** The timings that were set last. */
+    public Pace pace() {
+        return log.committed()
+                .roll()
+                .pace()
+                .orElseGet(() -> new Pace(setup.deadtimeMillis() / 6, setup.deadtimeMillis()));
     }
 
     /** Does nothing unless the machine is off, works and gets power. */
@@ -244,7 +269,9 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
     }
 
     Incarnation nextIncarnation(Machine machine) {
-        return new Incarnation("uuid-" + machine.node, machine.bootId(), ++incarnations);
+        long lowest = machine.worker ? wallMillis() / 1000 + machine.clockOffsetSeconds : 0;
+        machine.counter = Math.max(machine.counter, lowest) + 1;
+        return new Incarnation(machine.uuid(), machine.bootId(), machine.counter);
     }
 
     // ---- what is still to happen

@@ -9,7 +9,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.transport.Messenger;
 
-/** Requests between processes. A message is repeated until it arrives, or its addressee leaves the view. */
+/** Requests between voters. A message is repeated until it arrives, or its addressee leaves the view. */
 final class SimulatedMessenger implements Messenger {
     private static final long REPEAT_MILLIS = 200;
 
@@ -40,7 +40,7 @@ final class SimulatedMessenger implements Messenger {
     }
 
     private Incarnation member(NodeId node) {
-        return process.controller().view().members().get(node);
+        return process.voter().orElseThrow().view().members().get(node);
     }
 
     private final class Exchange {
@@ -78,7 +78,8 @@ final class SimulatedMessenger implements Messenger {
                 return;
             }
             if (response == null) {
-                response = other.get().access().messenger().answerer.apply(process.node(), question);
+                response =
+                        other.get().voter().orElseThrow().amongVoters.answerer.apply(process.node(), question);
                 var unused = response.whenComplete((bytes, failure) -> process.after(1, this::transmit));
             } else if (response.isDone()) {
                 var unused = response.handle((bytes, failure) -> failure == null

@@ -62,6 +62,7 @@ final class ConfigurationGenerator {
                 relate(top, dice.pick(tops));
             }
             place(top);
+            lines.addAll(MembershipEvents.scope(setup, dice, top.id()));
             tops.add(top);
         }
         if (features.contains(Feature.CAPACITY)) {
@@ -184,7 +185,7 @@ final class ConfigurationGenerator {
     private void place(Top top) {
         String location = "constraint location " + top.id();
         if (uses(Feature.LOCATIONS, 0.5)) {
-            lines.add(location + " prefers " + dice.pick(setup.founders()) + "="
+            lines.add(location + " prefers " + dice.pick(setup.members()) + "="
                     + dice.oneOf("50", "500", "500", "INFINITY", "-INFINITY"));
         }
         if (uses(Feature.CONNECTIVITY, 0.6)) {
@@ -203,7 +204,7 @@ final class ConfigurationGenerator {
         primitives.stream()
                 .filter(any -> dice.chance(0.7))
                 .forEach(id -> lines.add("crm_resource -r " + id + " --utilization -p cpu -v " + dice.between(1, 2)));
-        setup.founders().forEach(node -> lines.add("crm_attribute -N " + node + " -z -n cpu -v " + dice.between(2, 6)));
+        setup.members().forEach(node -> lines.add("crm_attribute -N " + node + " -z -n cpu -v " + dice.between(2, 6)));
         lines.add("systole property set placement-strategy=" + dice.oneOf("utilization", "balanced", "minimal"));
     }
 }

@@ -97,7 +97,10 @@ final class Moment {
     }
 
     String command(String user, String line) {
-        return user + "@" + node(node -> cluster.process(node).isPresent()).orElseGet(this::node) + "$ " + line;
+        return user + "@"
+                + node(node -> cluster.process(node).isPresent() && (!cluster.hasWorkersKey(node) || dice.chance(0.2)))
+                        .orElseGet(this::node)
+                + "$ " + line;
     }
 
     /** The same for a change, sometimes with one of the common options. */

@@ -16,6 +16,16 @@ final class SetupGenerator {
         if (voters == 3 && dice.chance(0.2)) {
             settings.put("witness", "node3");
         }
+        if (voters != 2 && dice.chance(0.3)) {
+            settings.put("workers", dice.oneOf("1", "1", "2", "2", "2", "3", "4"));
+            if (dice.chance(0.6)) {
+                settings.put("scopes", "true");
+            }
+        }
+        if (dice.chance(0.5)) {
+            settings.put("workers-key", "true");
+        }
+        settings.put("spares", dice.oneOf("1", "1", "2"));
         if (dice.chance(0.4)) {
             settings.put("deadtime-ms", dice.oneOf("1000", "7000", "10000", "20000"));
         }

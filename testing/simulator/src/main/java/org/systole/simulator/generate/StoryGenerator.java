@@ -17,11 +17,12 @@ public final class StoryGenerator implements Script {
     private static final int STEPS = 30;
 
     /** Nothing is pending after these. */
-    private static final String ARMS_A_FAULT = "(fail|slow|wait) .*|.*--dry-run";
+    private static final String ARMS_A_FAULT = "(fail|slow|wait|copy) .*|.*--dry-run";
 
     private static final List<List<EventKind>> FAMILIES = List.of(
             FaultEvents.ofNodes(),
             FaultEvents.ofAgents(),
+            MembershipEvents.ofNodes(),
             ResourceEvents.repairs(),
             ResourceEvents.moves(),
             ResourceEvents.holds(),
@@ -46,6 +47,9 @@ public final class StoryGenerator implements Script {
         configuration.addAll(new ConfigurationGenerator(setup, root.split()).draw());
         this.dice = root.split();
         this.idleShare = dice.pick(List.of(0.05, 0.05, 0.2, 0.75));
+        MembershipEvents.ofWorkers().stream()
+                .filter(kind -> !setup.workers().isEmpty() && dice.chance(0.5))
+                .forEach(kind -> kinds.addAll(Collections.nCopies(kind.weight(), kind)));
         for (int families = dice.between(2, 4); families > 0; families--) {
             List<EventKind> family = dice.pick(FAMILIES).stream()
                     .flatMap(kind -> Collections.nCopies(kind.weight(), kind).stream())

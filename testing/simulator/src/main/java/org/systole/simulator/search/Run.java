@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
 import org.systole.simulator.check.Check;
 import org.systole.simulator.check.DisturbanceCheck;
@@ -16,12 +17,14 @@ import org.systole.simulator.check.ExclusionCheck;
 import org.systole.simulator.check.Facts;
 import org.systole.simulator.check.ForecastCheck;
 import org.systole.simulator.check.MembershipCheck;
+import org.systole.simulator.check.NodeChangeCheck;
 import org.systole.simulator.check.OrderCheck;
 import org.systole.simulator.check.OutcomeCheck;
 import org.systole.simulator.check.PlacementCheck;
 import org.systole.simulator.check.PreviewCheck;
 import org.systole.simulator.check.RecoveryCheck;
 import org.systole.simulator.check.ServiceCheck;
+import org.systole.simulator.check.WorkerCheck;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Setup;
 import org.systole.simulator.cluster.Shell;
@@ -92,6 +95,8 @@ public final class Run {
                 new ExclusionCheck(facts),
                 new OrderCheck(facts),
                 new MembershipCheck(facts),
+                new WorkerCheck(facts),
+                new NodeChangeCheck(facts),
                 new PlacementCheck(facts),
                 new ServiceCheck(facts),
                 new DisturbanceCheck(facts),
@@ -152,12 +157,23 @@ public final class Run {
         cluster.setup.founders().forEach(cluster::boot);
         cluster.advanceUntil(
                 LIMIT_MILLIS, () -> facts.members().containsAll(cluster.setup.founders()) && isQuiet(1000));
+        startWorkers();
         List<String> batch =
                 configuration.stream().filter(BATCH_LINE.asMatchPredicate()).toList();
         if (!batch.isEmpty()) {
             configure("systole batch --force <<< " + String.join(" ;; ", batch));
         }
         configuration.stream().filter(BATCH_LINE.asMatchPredicate().negate()).forEach(this::configure);
+    }
+
+    private void startWorkers() {
+        for (NodeId worker : cluster.setup.workers()) {
+            while (!cluster.nodes().contains(worker) && !cluster.isHalted()) {
+                configure("systole worker add " + worker + " --new");
+            }
+            cluster.boot(worker);
+        }
+        cluster.advanceUntil(LIMIT_MILLIS, () -> facts.members().containsAll(cluster.setup.members()) && isQuiet(1000));
     }
 
     private void configure(String line) {

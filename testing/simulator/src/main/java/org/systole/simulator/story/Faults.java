@@ -38,6 +38,7 @@ public final class Faults {
 
     static {
         nodeFaults();
+        membershipFaults();
         agentFaults();
         fencingFaults();
     }
@@ -69,6 +70,21 @@ public final class Faults {
                 "set-clock NODE SECONDS",
                 (cluster, given) -> cluster.machine(given.node()).clockOffsetSeconds = given.number(1));
         add("repair NODE...", (cluster, given) -> given.nodes().forEach(cluster::repair));
+    }
+
+    private static void membershipFaults() {
+        add("join NODE ROLE", (cluster, given) -> cluster.provisioning.join(given.node(), given.text(1)));
+        add("reset-diskless NODE CLOCK-SECONDS", (cluster, given) -> {
+            cluster.reset(given.node(), "fault");
+            cluster.machine(given.node()).emptyDirectory();
+            cluster.machine(given.node()).clockOffsetSeconds = given.number(1);
+        });
+        add(
+                "copy NODE same|other",
+                (cluster, given) -> cluster.provisioning.startCopy(
+                        given.node(), given.text(1).equals("same")));
+        add("switch-off-copies NODE", (cluster, given) -> cluster.provisioning.switchOffCopies(given.node()));
+        add("restore-voters", (cluster, given) -> cluster.provisioning.restoreVoters());
     }
 
     private static void isolate(SimulatedCluster cluster, List<NodeId> nodes, boolean carrier) {

@@ -1,0 +1,169 @@
+package org.systole.simulator.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.systole.api.model.NodeId;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Life;
+import org.systole.core.state.NodeRecord;
+import org.systole.simulator.cluster.NodeProcess;
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.SimulatedCluster;
+import org.systole.simulator.cluster.WorkerCopy;
+import org.systole.simulator.story.Step;
+
+/** The promises of docs/how-to/workers.md: about the loss of voters, about reboots, and about copies. */
+public final class WorkerCheck implements Check {
+    private static final long SAMPLE_MILLIS = 500;
+
+    private final Facts facts;
+    private final SimulatedCluster cluster;
+    private final List<Watched> copies = new ArrayList<>();
+
+    /** A copy, and whether the voters have had the chance to recognize it. */
+    private static final class Watched {
+        final WorkerCopy copy;
+        final int restores;
+        List<NodeProcess> witnesses = List.of();
+        long togetherMillis;
+        boolean recognizable;
+        boolean workerWasDown;
+
+        Watched(WorkerCopy copy, int restores) {
+            this.copy = copy;
+            this.restores = restores;
+        }
+    }
+
+    public WorkerCheck(Facts facts) {
+        this.facts = facts;
+        this.cluster = facts.cluster;
+        cluster.log.listen((before, entry, after) ->
+                List.copyOf(cluster.provisioning.copies).forEach(copy -> committed(watch(copy), after)));
+    }
+
+    @Override
+    public void beforeStep(Step step) {
+        if (step.startsWith("copy")) {
+            cluster.agenda.after(0, () -> cluster.provisioning.copies.forEach(this::watch));
+        }
+    }
+
+    private Watched watch(WorkerCopy copy) {
+        return copies.stream()
+                .filter(known -> known.copy.equals(copy))
+                .findFirst()
+                .orElseGet(() -> {
+                    Watched watched = new Watched(copy, cluster.provisioning.restores());
+                    copies.add(watched);
+                    sample(watched);
+                    return watched;
+                });
+    }
+
+    private void sample(Watched watched) {
+        NodeId name = watched.copy.name;
+        List<NodeProcess> heard = cluster.processes().stream()
+                .filter(process -> facts.isMember(process.node()) && watched.copy.isLinkedTo(process.machine()))
+                .toList();
+        boolean together = heard.equals(watched.witnesses)
+                && heard.stream().anyMatch(process -> process.node().equals(name))
+                && heard.stream().anyMatch(process -> cluster.log.leader().equals(Optional.of(process.node())));
+        watched.witnesses = heard;
+        watched.togetherMillis = together ? watched.togetherMillis + SAMPLE_MILLIS : 0;
+        long deadtime =
+                heard.stream().mapToLong(NodeProcess::deadtimeMillis).max().orElse(0);
+        watched.recognizable =
+                watched.togetherMillis >= 2500 + (watched.copy.sameIdentifiers ? deadtime / 2 : 3 * deadtime);
+        if (!watched.recognizable && watched.copy.isRunning()) {
+            cluster.agenda.after(SAMPLE_MILLIS, () -> sample(watched));
+        }
+    }
+
+    /** The run ends when a copy joins, because the manual then promises nothing. */
+    private void committed(Watched watched, ClusterState state) {
+        WorkerCopy copy = watched.copy;
+        NodeRecord record = state.node(copy.name);
+        if (record.incarnation().filter(copy.incarnation::sameBoot).isEmpty()) {
+            watched.workerWasDown |= watched.recognizable
+                    && (record.life() == Life.DOWN
+                            || watched.witnesses.stream()
+                                    .filter(process -> process.node().equals(copy.name))
+                                    .noneMatch(process -> record.incarnation()
+                                            .filter(process.incarnation()::sameBoot)
+                                            .isPresent()));
+            return;
+        }
+        boolean forgotten = copy.sameIdentifiers
+                && watched.workerWasDown
+                && cluster.processes().stream()
+                        .anyMatch(process -> !cluster.isWorker(process.node()) && !watched.witnesses.contains(process));
+        if (watched.recognizable && !forgotten && watched.restores == cluster.provisioning.restores()) {
+            cluster.report("copy-joined", "a copy that had run beside " + copy.name + " has taken its place");
+        }
+        cluster.halt();
+    }
+
+    @Override
+    public void settled() {
+        Episode episode = facts.episode();
+        episode.onlyCause()
+                .filter(step -> step.startsWith("reset-diskless")
+                        || (step.startsWith("reset") && step.words().size() == 2))
+                .map(step -> new NodeId(step.words().get(1)))
+                .filter(node -> cluster.isWorker(node) && hasRebootedInTime(node))
+                .ifPresent(worker -> forbidFencing(worker, "rebooted-worker-fenced"));
+        if (episode.beganCalm
+                && !episode.steps.isEmpty()
+                && episode.steps.stream().allMatch(this::concernsOnlyVoters)) {
+            cluster.nodes().stream()
+                    .filter(cluster::isWorker)
+                    .forEach(worker -> forbidFencing(worker, "worker-fenced-for-voters"));
+            episode.seen(Observation.Kind.STOPPED)
+                    .filter(this::isInterruption)
+                    .findFirst()
+                    .ifPresent(stop -> cluster.report("worker-interrupted", stop + ", although only voters failed"));
+        }
+    }
+
+    private boolean hasRebootedInTime(NodeId worker) {
+        List<Observation> seen = facts.episode()
+                .seen(Observation.Kind.POWER_LOST, Observation.Kind.PROCESS_STARTED)
+                .filter(one -> one.node().equals(worker))
+                .toList();
+        return seen.size() > 1
+                && seen.get(0).kind() == Observation.Kind.POWER_LOST
+                && seen.get(1).at() - seen.get(0).at()
+                        < cluster.pace().deadtimeMillis() - cluster.pace().keepaliveMillis() - 300;
+    }
+
+    private void forbidFencing(NodeId worker, String kind) {
+        if (facts.episode()
+                .seen(Observation.Kind.FENCE_COMMAND)
+                .anyMatch(seen -> seen.node().equals(worker) && seen.detail().equals("off"))) {
+            cluster.report(kind, worker + " was fenced without a reason");
+        }
+    }
+
+    private boolean concernsOnlyVoters(Step step) {
+        return step.startsWith("wait|power-cut|reset|kill|pause|repair")
+                && cluster.nodes().stream().filter(cluster::isWorker).noneMatch(worker -> step.words()
+                        .contains(worker.value()));
+    }
+
+    /** A move is none: the placement may change when a voter's services need room. */
+    private boolean isInterruption(Observation stop) {
+        return cluster.isWorker(stop.node())
+                && facts.configured().constraints("rsc_ticket").findAny().isEmpty()
+                && facts.configured()
+                        .resource(stop.resource())
+                        .filter(facts::isIndependent)
+                        .isPresent()
+                && facts.episode()
+                        .seen(Observation.Kind.CALLED)
+                        .noneMatch(call -> call.resource().equals(stop.resource())
+                                && !call.node().equals(stop.node())
+                                && call.detail().matches("start|migrate_from"));
+    }
+}

@@ -1,0 +1,118 @@
+package org.systole.simulator.generate;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.simulator.cluster.Setup;
+import org.systole.simulator.cluster.WorkerCopy;
+
+/** Nodes that are added, removed and replaced, and the faults that concern workers. */
+final class MembershipEvents {
+    private MembershipEvents() {}
+
+    /** In a cluster with workers, confines some resources to two nodes. */
+    static List<String> scope(Setup setup, Dice dice, String resource) {
+        if (setup.workers().isEmpty() || !dice.chance(setup.has("scopes") ? 0.7 : 0)) {
+            return List.of();
+        }
+        return Stream.of(dice.pick(setup.workers()), dice.pick(dice.chance(0.7) ? setup.workers() : setup.members()))
+                .distinct()
+                .map(node -> "constraint location " + resource + " prefers " + node + "=" + dice.oneOf("0", "100")
+                        + " resource-discovery=exclusive")
+                .toList();
+    }
+
+    static List<EventKind> ofNodes() {
+        return List.of(
+                EventKind.ifPossible(moment -> spare(moment)
+                                .map(node -> "join " + node + " "
+                                        + moment.dice.oneOf("voter", "voter", "witness", "worker")))
+                        .times(2),
+                EventKind.ifPossible(moment -> spare(moment)
+                        .map(node -> moment.change("systole worker add " + node + moment.dice.maybe(0.7, " --new")))),
+                onceDown((moment, node) -> Optional.of(moment.change(
+                        moment.dice.chance(0.3)
+                                ? "crm_node --force -R " + node
+                                : "systole remove " + node + moment.dice.oneOf("", " --clean", " --keep")))),
+                onceDown((moment, node) -> Optional.of(moment.change("systole witness " + node
+                        + moment.dice.maybe(moment.cluster.isWitness(node) ? 0.9 : 0.1, " off")))),
+                onceDown((moment, node) -> moment.dice.chance(0.6)
+                        ? spare(moment).map(next -> "join " + next + " " + node)
+                        : moment.node(next -> !next.equals(node))
+                                .map(next -> moment.change("systole replace " + node + " " + next))),
+                EventKind.of(moment -> moment.change("systole timings "
+                        + moment.dice.oneOf(
+                                "keepalive=250ms deadtime=1500ms",
+                                "keepalive=500ms deadtime=3s",
+                                "keepalive=1500ms deadtime=9s",
+                                "keepalive=4s deadtime=20s",
+                                "deadtime=12s"))));
+    }
+
+    private static Optional<NodeId> spare(Moment moment) {
+        return moment.dice.any(moment.cluster.setup.machines().stream()
+                .filter(node -> !moment.cluster.nodes().contains(node))
+                .toList());
+    }
+
+    /** For a change that needs a node that is down. Without one, it mostly shuts one down. */
+    private static EventKind onceDown(BiFunction<Moment, NodeId, Optional<String>> draw) {
+        return EventKind.ifPossible(moment -> moment.node(
+                                node -> moment.cluster.process(node).isEmpty())
+                        .or(() -> Optional.of(moment.node()).filter(any -> moment.dice.chance(0.2)))
+                        .map(node -> draw.apply(moment, node))
+                        .orElseGet(() -> Optional.of("shut-down " + moment.node())))
+                .times(2);
+    }
+
+    /** A cluster with workers uses about half of these, however few of the other kinds it uses. */
+    static List<EventKind> ofWorkers() {
+        return List.of(
+                onWorker((moment, worker) -> "reset " + worker),
+                onWorker((moment, worker) -> "reset-diskless " + worker + " " + moment.dice.oneOf("0", "0", "-3600")),
+                onWorker((moment, worker) -> moment.dice.oneOf("isolate ", "isolate ", "kill ", "power-cut ") + worker)
+                        .times(2),
+                onWorker(MembershipEvents::copy).times(2),
+                onWorker((moment, worker) -> moment.dice.chance(0.7) && moment.configured.hasFencing()
+                                ? "kill " + moment.dice.pick(moment.cluster.voters())
+                                : moment.dice.oneOf("reset ", "reset ", "power-cut ") + voters(moment))
+                        .times(2),
+                onWorker((moment, worker) -> "restore-voters"));
+    }
+
+    private static EventKind onWorker(BiFunction<Moment, NodeId, String> draw) {
+        return EventKind.ifPossible(moment -> {
+            Optional<NodeId> copied =
+                    moment.dice.any(moment.cluster.provisioning.copies).map(copy -> copy.name);
+            return copied.filter(worker ->
+                            moment.dice.chance(0.7) && moment.cluster.nodes().contains(worker))
+                    .or(() -> moment.node(moment.cluster::isWorker))
+                    .map(worker -> draw.apply(moment, worker));
+        });
+    }
+
+    /** One, or all. */
+    private static String voters(Moment moment) {
+        return moment.dice.chance(0.5)
+                ? moment.dice.pick(moment.cluster.voters()).value()
+                : moment.cluster.voters().stream().map(NodeId::value).collect(Collectors.joining(" "));
+    }
+
+    /** Starts a copy, or takes a step of the manual's remedy. */
+    private static String copy(Moment moment, NodeId worker) {
+        List<WorkerCopy> copies = moment.cluster.provisioning.copies.stream()
+                .filter(copy -> copy.name.equals(worker))
+                .toList();
+        if (copies.stream().anyMatch(copy -> !copy.sameIdentifiers) && moment.dice.chance(0.5)) {
+            return moment.change("systole identify " + worker + " "
+                    + moment.cluster.machine(worker).uuid());
+        }
+        if (copies.stream().anyMatch(WorkerCopy::isRunning)) {
+            return moment.dice.chance(0.3) ? "switch-off-copies " + worker : "wait 10";
+        }
+        return "copy " + worker + " " + moment.dice.oneOf("same", "same", "other");
+    }
+}
