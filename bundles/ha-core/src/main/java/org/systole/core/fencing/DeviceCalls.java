@@ -4,14 +4,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +24,8 @@ import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.Request;
 import org.systole.api.fencing.MailboxDriver;
 import org.systole.api.fencing.RebootingDriver;
-import org.systole.api.process.Deadline;
 import org.systole.api.process.Ticker;
+import org.systole.core.command.LocalAgents.Call;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingParameters;
 import org.systole.core.fencing.config.FencingParameters.Problem;
@@ -38,10 +41,9 @@ import org.systole.core.thread.EssentialThread;
  * Calls drivers: for each device no more than it takes at a time, each call no longer than it may last and no longer
  * than it is wanted. Looks at a device give way to fencing with it.
  */
-final class DeviceCalls implements AutoCloseable {
+final class DeviceCalls implements DeviceAccess {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration METADATA = Duration.ofSeconds(30);
-    private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
     private static final String STATUS_TIMEOUT = "pcmk_status_timeout";
 
     private static final Logger log = LoggerFactory.getLogger(DeviceCalls.class);
@@ -50,13 +52,34 @@ final class DeviceCalls implements AutoCloseable {
     private final Map<String, Turns> turns = new ConcurrentHashMap<>();
     private final Map<String, PluginCall<Outcome>> looks = new ConcurrentHashMap<>();
     private final Set<PluginCall<Outcome>> inProgress = ConcurrentHashMap.newKeySet();
+    private final ExecutorService threads = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            1,
+            TimeUnit.MINUTES,
+            new SynchronousQueue<>(),
+            EssentialThread.factory("systole-fencing"),
+            new ThreadPoolExecutor.DiscardPolicy());
 
     DeviceCalls(Offers<FencingDriver> drivers) {
         this.drivers = drivers;
     }
 
-    static Thread daemon(Runnable task, String name) {
-        return EssentialThread.factory(name).newThread(task);
+    @Override
+    public long nanoTime() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public void after(Duration delay, Runnable task) {
+        threads.execute(() -> {
+            try {
+                Ticker.system().pause(delay);
+                task.run();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     private interface Action {
@@ -64,25 +87,6 @@ final class DeviceCalls implements AutoCloseable {
     }
 
     private record Turns(int limit, Semaphore free) {}
-
-    /**
-     * One call.
-     *
-     * @param about what the cluster knows of the node concerned, told to the driver beside the device's parameters
-     * @param ownReboot whether the request goes to {@link RebootingDriver#reboot}
-     */
-    record Call(
-            Device device,
-            Kind kind,
-            List<String> plugs,
-            Duration timeout,
-            Map<String, String> about,
-            boolean ownReboot) {
-        /** One that concerns no node. */
-        Call(Device device, Kind kind, List<String> plugs, Duration timeout) {
-            this(device, kind, plugs, timeout, Map.of(), false);
-        }
-    }
 
     private Semaphore turns(Device device) {
         int limit = device.options().limit();
@@ -94,12 +98,11 @@ final class DeviceCalls implements AutoCloseable {
                 .free();
     }
 
-    /**
-     * Waits for the device to be free, and calls its driver.
-     *
-     * @param wanted asked before the device is told anything, and all the while: an order dies with its request
-     * @param unwanted what is said where it was no longer wanted before it began
-     */
+    @Override
+    public void command(Call call, BooleanSupplier wanted, String unwanted, Consumer<Outcome> then) {
+        threads.execute(() -> then.accept(command(call, wanted, unwanted)));
+    }
+
     Outcome command(Call call, BooleanSupplier wanted, String unwanted) {
         Optional.ofNullable(looks.get(call.device().id())).ifPresent(PluginCall::cancel);
         Semaphore free = turns(call.device());
@@ -120,13 +123,8 @@ final class DeviceCalls implements AutoCloseable {
         }
     }
 
-    /**
-     * Asks a device something that changes nothing.
-     *
-     * @return empty if a node is fenced with it meanwhile, which tells more than a look would, or if its checks are
-     *     suspended: a failure could prevent fencing with it
-     */
-    Optional<Outcome> look(Call call) {
+    @Override
+    public Optional<Outcome> look(Call call) {
         Semaphore free = turns(call.device());
         try {
             if (!free.tryAcquire(call.timeout().toMillis(), TimeUnit.MILLISECONDS)) {
@@ -147,12 +145,13 @@ final class DeviceCalls implements AutoCloseable {
         }
     }
 
-    boolean hasMailboxes(String type) {
+    @Override
+    public boolean hasMailboxes(String type) {
         return drivers.provides(type, MailboxDriver.class);
     }
 
-    /** Without a driver to ask, nothing shows that the device cuts power. */
-    RebootMethod rebootMethod(Device device, boolean onlyPlug) {
+    @Override
+    public RebootMethod rebootMethod(Device device, boolean onlyPlug) {
         return drivers.call(
                         device.type(),
                         "metadata",
@@ -166,13 +165,13 @@ final class DeviceCalls implements AutoCloseable {
                 .orElse(RebootMethod.OFF_ONLY);
     }
 
-    /** Empty if the driver is missing or fails. Each call to its devices then fails, and says why. */
-    Optional<FencingDriver.Metadata> metadata(String type) {
+    @Override
+    public Optional<FencingDriver.Metadata> metadata(String type) {
         return drivers.call(type, "metadata", METADATA, FencingDriver::metadata).flatMap(CallResult::value);
     }
 
-    /** For decisions in which unknown traits must not count as none. */
-    Set<FencingDriver.Trait> traits(Device device) throws DriverUnavailableException {
+    @Override
+    public Set<FencingDriver.Trait> traits(Device device) throws DriverUnavailableException {
         CallResult<FencingDriver.Metadata> result = drivers.call(
                         device.type(), "metadata", METADATA, FencingDriver::metadata)
                 .orElseThrow(
@@ -271,47 +270,19 @@ final class DeviceCalls implements AutoCloseable {
         return new Outcome.Failed("no driver for " + device + " is deployed on this node", List.of());
     }
 
-    /**
-     * All tries share the request's timeout, and none begins in its last third. A retry that fails does not replace an
-     * earlier outcome, which may say that the command could have worked.
-     */
     private static Outcome withRetries(Action action, Request request, int tries, BooleanSupplier wanted)
             throws InterruptedException {
         // The driver's metadata may have taken any time, and a late "on" could undo a later fencing.
         if (!wanted.getAsBoolean()) {
             return new Outcome.Failed("not started: no longer needed, or this node has lost quorum", List.of());
         }
-        Deadline deadline = Deadline.in(request.timeout(), Ticker.system());
-        Duration least = request.timeout().dividedBy(3).plus(RETRY_PAUSE);
-        Outcome outcome = checked(action.run(request), request);
-        for (int tried = 1; tried < tries; tried++) {
-            if (outcome instanceof Outcome.Confirmed || deadline.left().compareTo(least) < 0) {
-                break;
-            }
-            Ticker.system().pause(RETRY_PAUSE);
-            Duration left = deadline.left();
-            if (left.isZero() || !wanted.getAsBoolean()) {
-                break;
-            }
-            Outcome next = checked(
-                    action.run(new Request(request.kind(), request.plugs(), request.parameters(), left)), request);
-            outcome = next instanceof Outcome.Failed ? outcome : next;
+        DeviceRetries retries = new DeviceRetries(request, tries, System::nanoTime);
+        Optional<Request> next = Optional.of(request);
+        while (next.isPresent() && retries.isDueAfter(action.run(next.get()))) {
+            Ticker.system().pause(DeviceRetries.PAUSE);
+            next = retries.next().filter(any -> wanted.getAsBoolean());
         }
-        return outcome;
-    }
-
-    /** Counts the plugs, because a driver may spell their names differently. */
-    private static Outcome checked(Outcome outcome, Request request) {
-        Objects.requireNonNull(outcome, "the driver returned no outcome");
-        boolean incomplete = request.kind() == Kind.OFF
-                && outcome instanceof Outcome.Confirmed
-                && outcome.observed().size() < Set.copyOf(request.plugs()).size();
-        return incomplete
-                ? new Outcome.Unknown(
-                        "of the plugs " + request.plugs() + ", the driver reported only " + outcome.observed(),
-                        outcome.steps(),
-                        outcome.observed())
-                : outcome;
+        return retries.outcome();
     }
 
     private static String explain(CallResult<?> result) {
@@ -335,6 +306,7 @@ final class DeviceCalls implements AutoCloseable {
 
     @Override
     public void close() {
+        threads.shutdownNow();
         inProgress.forEach(PluginCall::cancel);
     }
 }

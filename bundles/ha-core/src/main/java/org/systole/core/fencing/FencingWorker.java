@@ -2,26 +2,15 @@ package org.systole.core.fencing;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.fencing.FencingDriver.Outcome;
@@ -39,24 +28,16 @@ import org.systole.core.state.Fencing;
  * switches on only devices that are known to cut power; {@link RebootMethod} has the rule.
  */
 public final class FencingWorker implements AutoCloseable {
-    /**
-     * How long a rebooted node stays without power if the device does not set {@code dwell}: what supplies can buffer.
-     */
-    static final Duration DWELL = Duration.ofSeconds(5);
-
-    private static final int SWITCH_ON_ATTEMPTS = 3;
-    private static final Duration POLL = Duration.ofMillis(100);
-
-    private static final Logger log = LoggerFactory.getLogger(FencingWorker.class);
-
-    private final DeviceCalls calls;
-    private final ExecutorService attempts =
-            Executors.newCachedThreadPool(r -> DeviceCalls.daemon(r, "systole-fencing"));
+    private final DeviceAccess calls;
 
     private volatile boolean disabled;
 
     public FencingWorker(Offers<FencingDriver> drivers) {
-        this.calls = new DeviceCalls(drivers);
+        this(new DeviceCalls(drivers));
+    }
+
+    public FencingWorker(DeviceAccess calls) {
+        this.calls = calls;
     }
 
     /**
@@ -92,11 +73,11 @@ public final class FencingWorker implements AutoCloseable {
             devices = List.copyOf(devices);
         }
 
-        private Duration timeout() {
+        Duration timeout() {
             return Duration.ofMillis(attempt.order().timeoutMillis());
         }
 
-        private DeviceCalls.Call call(Device configured, Kind kind, boolean ownReboot) {
+        DeviceAccess.Call call(Device configured, Kind kind, boolean ownReboot) {
             Device device = attempt.how().equals("reboot") ? configured.forReboot() : configured;
             Map<String, String> about = about(device, attempt.target());
             about.put(MailboxDriver.ARMED, String.join(" ", watched));
@@ -104,10 +85,10 @@ public final class FencingWorker implements AutoCloseable {
                     attempt.how().equals("reboot") && !configured.options().staysOff();
             about.put(MailboxDriver.REBOOT, String.valueOf(reboot));
             Duration limit = device.options().timeout(kind).orElse(timeout());
-            return new DeviceCalls.Call(device, kind, device.plugsOf(attempt.target()), limit, about, ownReboot);
+            return new DeviceAccess.Call(device, kind, device.plugsOf(attempt.target()), limit, about, ownReboot);
         }
 
-        private String unwanted() {
+        String unwanted() {
             return orders.overtaken()
                     ? "not started: superseded by a later attempt"
                     : "not started: no longer needed, or this node has lost quorum";
@@ -129,26 +110,7 @@ public final class FencingWorker implements AutoCloseable {
      * @param finished called after the last command, which for a reboot is later than the outcome
      */
     public void fence(Job job, boolean alreadyOff, BiConsumer<Fencing.Outcome, String> then, Runnable finished) {
-        attempts.execute(() -> {
-            try {
-                execute(job, alreadyOff, then);
-            } finally {
-                finished.run();
-            }
-        });
-    }
-
-    private void execute(Job job, boolean alreadyOff, BiConsumer<Fencing.Outcome, String> then) {
-        if (alreadyOff) {
-            then.accept(Fencing.Outcome.CONFIRMED, "confirmed during the two-node takeover");
-        }
-        awaitOrElse(job.delay(), () -> !job.orders().mayCut());
-        if (!job.attempt().cuts()) {
-            all(job, Kind.ON, PowerState.ON, then);
-        } else if ((alreadyOff || all(job, Kind.OFF, PowerState.OFF, then))
-                && job.attempt().how().equals("reboot")) {
-            switchOn(job);
-        }
+        new FencingSteps(calls, job, () -> disabled, then, finished).fence(alreadyOff);
     }
 
     /** Ends all fencing by this node, whose own reset is pending: it could take the surviving node with it. */
@@ -158,7 +120,7 @@ public final class FencingWorker implements AutoCloseable {
 
     /** Only the first half of {@link #fence}, without a delay: the target stays off even if the job is a reboot. */
     public void powerOff(Job job, BiConsumer<Fencing.Outcome, String> then) {
-        attempts.execute(() -> all(job, Kind.OFF, PowerState.OFF, then));
+        new FencingSteps(calls, job, () -> disabled, then, () -> {}).powerOff();
     }
 
     /**
@@ -166,18 +128,13 @@ public final class FencingWorker implements AutoCloseable {
      * Whether this node could have heard of the target all the while is asked again at the end.
      */
     public void awaitWatchdog(Fencing attempt, Orders orders, BiConsumer<Fencing.Outcome, String> then) {
-        attempts.execute(() -> {
-            Duration time = Duration.ofMillis(attempt.order().timeoutMillis());
-            // A majority that was lost and is back again does not make up for the time.
-            if (awaitOrElse(time, () -> !orders.mayCut()) && orders.mayCut()) {
-                then.accept(
-                        Fencing.Outcome.CONFIRMED,
-                        "reset by its watchdog: " + time.toSeconds()
-                                + " s have passed without contact with the cluster");
-            } else {
-                then.accept(Fencing.Outcome.FAILED, "the wait for the watchdog was aborted: this node lost quorum");
-            }
-        });
+        Job job = new Job(attempt, List.of(), new TreeSet<>(), Duration.ZERO, orders);
+        new FencingSteps(calls, job, () -> disabled, then, () -> {}).awaitWatchdog();
+    }
+
+    /** Runs a task that may block, on a thread of the worker. */
+    public void execute(Runnable task) {
+        calls.after(Duration.ZERO, task);
     }
 
     /** The parameters that tell a driver which node is meant. */
@@ -189,88 +146,6 @@ public final class FencingWorker implements AutoCloseable {
         return about;
     }
 
-    /** What came of it at one device. */
-    private record At(Device device, Fencing.Outcome outcome, String said) {}
-
-    /** @return whether every device confirms */
-    private boolean all(Job job, Kind kind, PowerState wanted, BiConsumer<Fencing.Outcome, String> then) {
-        Optional<String> conflict = conflictWithTraits(job);
-        if (conflict.isPresent()) {
-            then.accept(Fencing.Outcome.FAILED, "not started: " + conflict.get());
-            return false;
-        }
-        for (Device device : job.devices()) {
-            if (device.isHeuristic() && kind == Kind.OFF) {
-                Outcome condition = command(job, device, kind);
-                if (judge(condition, wanted) != Fencing.Outcome.CONFIRMED) {
-                    then.accept(Fencing.Outcome.FAILED, "not started: " + device.id() + ": " + describe(condition));
-                    return false;
-                }
-            }
-        }
-        List<CompletableFuture<At>> under = job.devices().stream()
-                .filter(device -> !device.isHeuristic())
-                .map(device -> CompletableFuture.supplyAsync(
-                        () -> {
-                            Outcome o = command(job, device, kind);
-                            return new At(device, judge(o, wanted), describe(o));
-                        },
-                        attempts))
-                .toList();
-        List<At> ended = under.stream().map(CompletableFuture::join).toList();
-        Fencing.Outcome outcome = together(ended.stream().map(At::outcome).toList());
-        then.accept(
-                outcome,
-                ended.size() == 1
-                        ? ended.get(0).said()
-                        : ended.stream()
-                                .map(a -> a.device().id() + ": " + a.said())
-                                .collect(Collectors.joining("; ")));
-        return outcome == Fencing.Outcome.CONFIRMED;
-    }
-
-    /** The order may have been decided before any node had published the traits of these drivers. */
-    private Optional<String> conflictWithTraits(Job job) {
-        Fencing attempt = job.attempt();
-        boolean cutsPower = false;
-        boolean unfencesOnTarget = false;
-        try {
-            for (Device device : job.devices()) {
-                Set<FencingDriver.Trait> traits = calls.traits(device);
-                cutsPower |= !device.leavesPowerOn(traits);
-                unfencesOnTarget |= traits.contains(FencingDriver.Trait.ON_TARGET);
-            }
-        } catch (DriverUnavailableException e) {
-            return Optional.of(e.getMessage());
-        }
-        if (attempt.order().effect().excludesFabricOnly() && !cutsPower) {
-            return Optional.of("this attempt must cut the power, which " + job.devices() + " cannot do");
-        }
-        // fence_scsi would give this node the target's key, and fencing this node would then leave its access intact.
-        if (!attempt.cuts() && !attempt.executor().equals(attempt.target()) && unfencesOnTarget) {
-            return Optional.of("with " + job.devices() + ", " + attempt.target() + " must unfence itself");
-        }
-        return Optional.empty();
-    }
-
-    /** This node may resolve the device differently than the coordinator did, or from a newer configuration. */
-    private Outcome command(Job job, Device device, Kind kind) {
-        NodeId target = job.attempt().target();
-        boolean ownReboot = job.attempt().how().equals("reboot") && method(job, device) == RebootMethod.OWN_REBOOT;
-        return device.anyNode() || device.names(target)
-                ? calls.command(
-                        job.call(device, kind, ownReboot),
-                        () -> !disabled && job.orders().mayCut(),
-                        job.unwanted())
-                : new Outcome.Failed("not started: " + device + " has no plug for " + target, List.of());
-    }
-
-    /** Half done is neither done nor certainly not done. */
-    static Fencing.Outcome together(List<Fencing.Outcome> outcomes) {
-        boolean alike = outcomes.stream().distinct().count() == 1;
-        return alike ? outcomes.get(0) : Fencing.Outcome.UNKNOWN;
-    }
-
     /**
      * Whether the device answers: what a fencing resource's start and monitor ask. Gives way to fencing with it, which
      * then tells more than a look would.
@@ -279,7 +154,7 @@ public final class FencingWorker implements AutoCloseable {
      */
     public Optional<String> reach(Device device, Duration timeout) {
         Duration limit = device.options().timeout(Kind.MONITOR).orElse(timeout);
-        return calls.look(new DeviceCalls.Call(device, Kind.MONITOR, List.of(), limit))
+        return calls.look(new DeviceAccess.Call(device, Kind.MONITOR, List.of(), limit))
                 .filter(o -> !(o instanceof Outcome.Confirmed))
                 .map(FencingWorker::describe);
     }
@@ -297,7 +172,7 @@ public final class FencingWorker implements AutoCloseable {
                         .distinct()
                         .toList()
                 : List.of();
-        return calls.look(new DeviceCalls.Call(
+        return calls.look(new DeviceAccess.Call(
                 device, kind, plugs, device.options().timeout(kind).orElse(timeout)));
     }
 
@@ -318,13 +193,13 @@ public final class FencingWorker implements AutoCloseable {
 
     /** The same, on a thread of the worker. */
     public void prove(Device device, Collection<NodeId> cluster, Consumer<Optional<DeviceProof>> then) {
-        attempts.execute(() -> then.accept(prove(device, cluster)));
+        execute(() -> then.accept(prove(device, cluster)));
     }
 
     /** Reports once, on a thread of the worker, which of the nodes a device shows as off. Switches nothing. */
     public void readPower(
             Supplier<Optional<Device>> device, Collection<NodeId> nodes, Consumer<SortedSet<NodeId>> then) {
-        attempts.execute(() -> {
+        execute(() -> {
             SortedSet<NodeId> off = new TreeSet<>();
             try {
                 device.get().ifPresent(found -> off.addAll(PowerStatus.offNodes(calls, found, nodes)));
@@ -337,105 +212,6 @@ public final class FencingWorker implements AutoCloseable {
     /** What a driver says of itself; empty if there is none of this type. */
     public Optional<FencingDriver.Metadata> metadata(String type) {
         return calls.metadata(type);
-    }
-
-    private RebootMethod method(Job job, Device device) {
-        long plugs = job.devices().stream()
-                .filter(other -> !other.isHeuristic())
-                .mapToLong(other -> other.plugsOf(job.attempt().target()).size())
-                .sum();
-        return calls.rebootMethod(device, plugs == 1);
-    }
-
-    /** The second half of a reboot. */
-    private void switchOn(Job job) {
-        long confirmed = System.nanoTime();
-        Map<Device, RebootMethod> back = new LinkedHashMap<>();
-        for (Device device : job.devices()) {
-            RebootMethod method = method(job, device);
-            if (method.hasSecondCommand()) {
-                back.put(device, method);
-            } else if (method == RebootMethod.OFF_ONLY && !device.isHeuristic()) {
-                log.info(
-                        "{} stays switched off at {} until it is unfenced.",
-                        job.attempt().target(),
-                        List.of(device));
-            }
-        }
-        awaitOrElse(longest(List.copyOf(back.keySet()), FencingWorker::dwell), () -> false);
-        // After a long pause of this node, an operator may have switched the target on, and a majority may exist.
-        long until = confirmed
-                + longest(job.devices(), FencingWorker::dwell)
-                        .plus(job.timeout().multipliedBy(back.size()))
-                        .toNanos();
-        BooleanSupplier allowed = () -> job.orders().maySwitchOn()
-                || (System.nanoTime() - until < 0 && job.orders().targetIsNeededForQuorum());
-        back.forEach((device, method) -> switchOn(job, device, method == RebootMethod.OFF_THEN_OWN_REBOOT, allowed));
-    }
-
-    /** Asked again at each device: waiting for it may have taken longer than others need to decide anew. */
-    private void switchOn(Job job, Device device, boolean ownReboot, BooleanSupplier allowed) {
-        Orders orders = job.orders();
-        Outcome on = new Outcome.Failed("not started", List.of());
-        // A reboot command must not be repeated.
-        int remaining = ownReboot ? 1 : SWITCH_ON_ATTEMPTS;
-        while (remaining > 0 && !orders.overtaken() && !Thread.currentThread().isInterrupted()) {
-            awaitOrElse(null, () -> orders.overtaken() || allowed.getAsBoolean());
-            on = calls.command(
-                    job.call(device, Kind.ON, ownReboot),
-                    () -> !orders.overtaken() && allowed.getAsBoolean(),
-                    "not started: this node has lost quorum");
-            if (on instanceof Outcome.Confirmed) {
-                remaining = 0;
-            } else if (allowed.getAsBoolean() && --remaining > 0) {
-                awaitOrElse(dwell(device), orders::overtaken);
-            }
-        }
-        if (orders.overtaken()) {
-            log.info(
-                    "This node does not switch {} on again: a later attempt supersedes this one.",
-                    job.attempt().target());
-        } else if (judge(on, PowerState.ON) != Fencing.Outcome.CONFIRMED) {
-            log.warn(
-                    "SY-1503 {} was fenced, but could not be switched on again with {}: {}. {}",
-                    job.attempt().target(),
-                    device,
-                    describe(on),
-                    ownReboot
-                            ? "The device is not known to cut power, so switch it on only if the machine is off."
-                            : "Switch it on manually.");
-        }
-    }
-
-    private static Duration longest(List<Device> devices, Function<Device, Duration> time) {
-        return devices.stream().map(time).reduce(Duration.ZERO, (a, b) -> a.compareTo(b) > 0 ? a : b);
-    }
-
-    /**
-     * Waits that long, for ever if no time is given, or until the condition holds or the worker is closed.
-     *
-     * @return whether the whole time is over
-     */
-    private static boolean awaitOrElse(Duration time, BooleanSupplier condition) {
-        long until = time == null ? Long.MAX_VALUE : System.nanoTime() + time.toNanos();
-        try {
-            while (time == null || until - System.nanoTime() > 0) {
-                if (condition.getAsBoolean()) {
-                    return false;
-                }
-                long left = time == null ? Long.MAX_VALUE : until - System.nanoTime();
-                TimeUnit.NANOSECONDS.sleep(Math.min(POLL.toNanos(), left));
-            }
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private static Duration dwell(Device device) {
-        String text = device.parameters().getOrDefault("dwell", "");
-        return text.matches("[0-9]+(\\.[0-9]+)?") ? Duration.ofMillis((long) (Double.parseDouble(text) * 1000)) : DWELL;
     }
 
     /** Only exactly the wanted state of every plug confirms. */
@@ -473,7 +249,6 @@ public final class FencingWorker implements AutoCloseable {
 
     @Override
     public void close() {
-        attempts.shutdownNow();
         calls.close();
     }
 }

@@ -19,7 +19,7 @@ final class PowerStatus {
     private PowerStatus() {}
 
     /** Asks about one node after the other, so that a fencing with the same device waits for one call at most. */
-    static List<NodeId> offNodes(DeviceCalls calls, Device device, Collection<NodeId> nodes) {
+    static List<NodeId> offNodes(DeviceAccess calls, Device device, Collection<NodeId> nodes) {
         boolean readable = !calls.hasMailboxes(device.type())
                 && calls.metadata(device.type())
                         .filter(metadata -> !metadata.traits().contains(FencingDriver.Trait.CANNOT_BE_READ))
@@ -29,10 +29,10 @@ final class PowerStatus {
                 .toList();
     }
 
-    private static boolean isOff(DeviceCalls calls, Device device, NodeId node) {
+    private static boolean isOff(DeviceAccess calls, Device device, NodeId node) {
         List<String> plugs = device.plugsOf(node);
         Duration timeout = device.options().timeout(Kind.STATUS).orElse(TIMEOUT);
-        return calls.look(new DeviceCalls.Call(
+        return calls.look(new DeviceAccess.Call(
                         device, Kind.STATUS, plugs, timeout, FencingWorker.about(device, node), false))
                 .filter(outcome -> outcome instanceof Outcome.Confirmed confirmed && confirmed.verified())
                 .filter(outcome ->

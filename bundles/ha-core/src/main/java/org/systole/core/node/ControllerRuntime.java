@@ -3,10 +3,12 @@ package org.systole.core.node;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -16,6 +18,7 @@ import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
 import org.systole.core.controller.NodeController;
 import org.systole.core.controller.PolicyBrain;
+import org.systole.core.controller.TakeoverStep;
 import org.systole.core.executor.ActivityFiles;
 import org.systole.core.executor.SignsOfLife;
 import org.systole.core.fencing.MachineReset;
@@ -40,6 +43,7 @@ import org.systole.core.node.sync.Tempo;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.settings.NodeSettings;
+import org.systole.core.state.EntryCodec;
 import org.systole.core.thread.EssentialThread;
 import org.systole.support.PeriodicExecutor;
 
@@ -119,8 +123,12 @@ final class ControllerRuntime {
                 dispatch,
                 plugIns.operations(settings.self(), signs, () -> now.state(), dispatch, links),
                 activity,
-                plugIns.fencing(),
-                new TakeoverExecutor(plugIns.fencing(), link, this::now),
+                new FencingEffects(
+                        plugIns.fencing(),
+                        new Pair(link),
+                        this::now,
+                        this::tell,
+                        (least, bound) -> ThreadLocalRandom.current().nextLong(least, bound)),
                 MachineReset.local(),
                 fencing,
                 plugIns.alerts(),
@@ -130,6 +138,18 @@ final class ControllerRuntime {
                 () -> inBackground(this::newIncarnation),
                 () -> inBackground(seedSearch::begin),
                 exit::leave);
+    }
+
+    private record Pair(ClusterLink link) implements FencingEffects.PairLink {
+        @Override
+        public boolean hasLeft() {
+            return link.membership().hasLeft();
+        }
+
+        @Override
+        public Optional<String> becomeSoleVoter(TakeoverStep.BecomeSoleVoter step) {
+            return link.takeOver(EntryCodec.encode(step.entry()), step.view(), step.giveUpPeerLog());
+        }
     }
 
     private EntryStamper stamper(Dispatch dispatch) {

@@ -4,15 +4,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -24,27 +21,20 @@ import org.systole.cib.view.Operation;
 import org.systole.core.alert.AlertWorker;
 import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
-import org.systole.core.controller.SwitchOnPermission;
 import org.systole.core.executor.ActivityFiles;
 import org.systole.core.executor.MonitorSchedule;
 import org.systole.core.executor.RecurringMonitors;
 import org.systole.core.executor.Timers;
-import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.MachineReset;
 import org.systole.core.fencing.Watchdog;
-import org.systole.core.fencing.config.FencingDelay;
-import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.node.operation.LocalOperations;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.snapshot.ClusterTime;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Fencing;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.SecretReferences;
-import org.systole.core.state.TwoNodeMode;
 import org.systole.core.thread.EssentialThread;
 
 /** Carries the controller's effects out. Called on the controller's thread; whatever takes time goes elsewhere. */
@@ -56,8 +46,7 @@ final class NodeEdge implements Effect.Visitor<Void> {
             Dispatch dispatch,
             LocalOperations operations,
             ActivityFiles activity,
-            FencingWorker fencing,
-            TakeoverExecutor takeover,
+            FencingEffects fencing,
             MachineReset reset,
             LocalFencing localFencing,
             AlertWorker alerts,
@@ -87,11 +76,6 @@ final class NodeEdge implements Effect.Visitor<Void> {
 
     private ClusterState state() {
         return parts.now().get().state();
-    }
-
-    private FencingDevices devices(List<String> ids) {
-        NodeSnapshot now = parts.now().get();
-        return FencingDevices.on(now.self(), now.state(), ids);
     }
 
     /** What runs is watched as it was started. */
@@ -193,107 +177,25 @@ final class NodeEdge implements Effect.Visitor<Void> {
 
     @Override
     public Void fence(Effect.Fence effect) {
-        Fencing attempt = effect.attempt();
-        if (attempt.devices().equals(List.of(NodeRecord.WATCHDOG_DEVICE))) {
-            parts.fencing().awaitWatchdog(attempt, orders(attempt), told(attempt));
-            return null;
-        }
-        FencingDevices all = devices(attempt.devices());
-        List<FencingDevices.Device> devices =
-                attempt.devices().stream().flatMap(d -> all.device(d).stream()).toList();
-        BiConsumer<Fencing.Outcome, String> then = told(attempt);
-        Runnable finished = () -> parts.tell().accept(new Event.FencingFinished(attempt.id()));
-        if (devices.size() < attempt.devices().size()) {
-            then.accept(
-                    Fencing.Outcome.FAILED,
-                    "of " + attempt.devices() + " the configuration has only " + devices
-                            + ", or the others are disabled");
-            finished.run();
-        } else {
-            var watched = parts.now().get().state().node(attempt.target()).armedMailboxes();
-            Duration delay = delay(attempt, devices);
-            FencingWorker.Job job = new FencingWorker.Job(attempt, devices, watched, delay, orders(attempt));
-            parts.fencing().fence(job, effect.alreadyOff(), then, finished);
-        }
+        parts.fencing().fence(effect);
         return null;
     }
 
     @Override
     public Void takeOver(Effect.TakeOver effect) {
-        parts.takeover().execute(effect.step()).thenAccept(s -> parts.tell()
-                .accept(new Event.Submitted(effect.ticket(), s)));
+        parts.fencing().takeOver(effect);
         return null;
-    }
-
-    private BiConsumer<Fencing.Outcome, String> told(Fencing attempt) {
-        return (outcome, said) -> parts.tell().accept(new Event.FencingEnded(attempt, outcome, said));
-    }
-
-    private Duration delay(Fencing attempt, List<FencingDevices.Device> devices) {
-        var demand = parts.now().get().state().fencing().demand(attempt.target());
-        // The devices' delays decide a fence race. The only voter of two has already won it.
-        boolean won = TwoNodeMode.isActive(state()) && TwoNodeMode.isSoleVoter(state(), attempt.executor());
-        return FencingDelay.of(attempt, demand, won ? List.of() : devices, ThreadLocalRandom.current()::nextLong);
-    }
-
-    /** Read off the newest state each time. */
-    private FencingWorker.Orders orders(Fencing attempt) {
-        return new FencingWorker.Orders() {
-            @Override
-            public boolean mayCut() {
-                NodeSnapshot now = parts.now().get();
-                Fencing pending = now.state().fencings().get(attempt.target());
-                return now.quorate()
-                        && pending != null
-                        && pending.id().equals(attempt.id())
-                        && now.state().node(attempt.target()).incarnation().equals(attempt.incarnation());
-            }
-
-            @Override
-            public boolean maySwitchOn() {
-                return parts.now().get().quorate();
-            }
-
-            @Override
-            public boolean targetIsNeededForQuorum() {
-                NodeSnapshot now = parts.now().get();
-                return SwitchOnPermission.withoutQuorum(now.state(), now.view(), attempt);
-            }
-
-            @Override
-            public boolean overtaken() {
-                ClusterState state = parts.now().get().state();
-                Fencing pending = state.fencings().get(attempt.target());
-                return pending != null && !pending.id().equals(attempt.id())
-                        || state.fencingHistory().stream()
-                                .anyMatch(
-                                        f -> f.target().equals(attempt.target()) && f.id().compareTo(attempt.id()) > 0);
-            }
-        };
     }
 
     @Override
     public Void proveDevice(Effect.ProveDevice effect) {
-        Event.DeviceProved nothing =
-                new Event.DeviceProved(effect.device(), false, false, new TreeSet<>(), "not checked");
-        devices(List.of(effect.device()))
-                .device(effect.device())
-                .ifPresentOrElse(
-                        d -> parts.fencing().prove(d, effect.nodes(), proof -> parts.tell()
-                                .accept(proof.map(
-                                                p -> new Event.DeviceProved(d.id(), true, p.ok(), p.nodes(), p.said()))
-                                        .orElse(nothing))),
-                        () -> parts.tell().accept(nothing));
+        parts.fencing().proveDevice(effect);
         return null;
     }
 
     @Override
     public Void readPower(Effect.ReadPower effect) {
-        parts.fencing()
-                .readPower(
-                        () -> devices(List.of(effect.device())).device(effect.device()),
-                        effect.nodes(),
-                        off -> parts.tell().accept(new Event.PowerRead(effect.device(), off)));
+        parts.fencing().readPower(effect);
         return null;
     }
 

@@ -3,9 +3,8 @@ package org.systole.core.node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
@@ -13,54 +12,47 @@ import org.systole.core.controller.TakeoverStep;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
-import org.systole.core.node.rpc.ClusterLink;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DiagnosticText;
-import org.systole.core.state.EntryCodec;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.IntentId;
-import org.systole.support.DaemonThreads;
 
 /** Executes the steps of a two-node takeover beside the controller. Called on the controller's thread. */
 final class TakeoverExecutor {
-    private static final Executor THREADS =
-            task -> DaemonThreads.factory("systole-takeover").newThread(task).start();
-
     private final FencingWorker fencing;
-    private final ClusterLink link;
+    private final FencingEffects.PairLink link;
     private final Supplier<NodeSnapshot> now;
     private AtomicBoolean wanted = new AtomicBoolean();
 
-    TakeoverExecutor(FencingWorker fencing, ClusterLink link, Supplier<NodeSnapshot> now) {
+    TakeoverExecutor(FencingWorker fencing, FencingEffects.PairLink link, Supplier<NodeSnapshot> now) {
         this.fencing = fencing;
         this.link = link;
         this.now = now;
     }
 
-    CompletableFuture<Submission> execute(TakeoverStep step) {
-        return start(step)
-                .exceptionally(failure -> Optional.of(failure.toString()))
-                .thenApply(failure -> new Submission(
-                        failure.isEmpty() ? How.ACCEPTED : How.REFUSED, DiagnosticText.sanitize(failure.orElse(""))));
+    void execute(TakeoverStep step, Consumer<Submission> then) {
+        Consumer<Optional<String>> ended = failure -> then.accept(new Submission(
+                failure.isEmpty() ? How.ACCEPTED : How.REFUSED, DiagnosticText.sanitize(failure.orElse(""))));
+        if (step instanceof TakeoverStep.PowerOff off) {
+            powerOff(off.order(), ended);
+        } else if (step instanceof TakeoverStep.CheckDevices check) {
+            fencing.execute(() -> ended.accept(failureOf(() -> check(check.order()))));
+        } else if (step instanceof TakeoverStep.BecomeSoleVoter sole) {
+            fencing.execute(() -> ended.accept(failureOf(() -> link.becomeSoleVoter(sole))));
+        } else {
+            wanted.set(false);
+            ended.accept(Optional.empty());
+        }
     }
 
-    /** Completes with the reason if the step fails. */
-    private CompletableFuture<Optional<String>> start(TakeoverStep step) {
-        if (step instanceof TakeoverStep.PowerOff off) {
-            return powerOff(off.order());
+    private static Optional<String> failureOf(Supplier<Optional<String>> step) {
+        try {
+            return step.get();
+        } catch (RuntimeException e) {
+            return Optional.of(e.toString());
         }
-        if (step instanceof TakeoverStep.CheckDevices check) {
-            return CompletableFuture.supplyAsync(() -> check(check.order()), THREADS);
-        }
-        if (step instanceof TakeoverStep.BecomeSoleVoter sole) {
-            byte[] entry = EntryCodec.encode(sole.entry());
-            return CompletableFuture.supplyAsync(
-                    () -> link.takeOver(entry, sole.view(), sole.giveUpPeerLog()), THREADS);
-        }
-        wanted.set(false);
-        return CompletableFuture.completedFuture(Optional.empty());
     }
 
     private Optional<String> check(FencingOrder order) {
@@ -70,17 +62,17 @@ final class TakeoverExecutor {
                 .findFirst();
     }
 
-    private CompletableFuture<Optional<String>> powerOff(FencingOrder order) {
+    private void powerOff(FencingOrder order, Consumer<Optional<String>> ended) {
         // The controller sees the new view before it learns why this node has left.
-        if (link.membership().hasLeft()) {
-            return CompletableFuture.completedFuture(
-                    Optional.of("this node has left the cluster because of its own fault"));
+        if (link.hasLeft()) {
+            ended.accept(Optional.of("this node has left the cluster because of its own fault"));
+            return;
         }
         ClusterState state = now.get().state();
         List<Device> devices = devices(order, state);
         if (devices.size() < order.devices().size()) {
-            return CompletableFuture.completedFuture(
-                    Optional.of("of " + order.devices() + ", only " + devices + " are enabled on this node"));
+            ended.accept(Optional.of("of " + order.devices() + ", only " + devices + " are enabled on this node"));
+            return;
         }
         wanted = new AtomicBoolean(true);
         FencingWorker.Job job = new FencingWorker.Job(
@@ -89,12 +81,10 @@ final class TakeoverExecutor {
                 state.node(order.target()).armedMailboxes(),
                 Duration.ZERO,
                 new OffOnly(wanted));
-        CompletableFuture<Optional<String>> failure = new CompletableFuture<>();
         fencing.powerOff(
                 job,
                 (outcome, text) ->
-                        failure.complete(outcome == Fencing.Outcome.CONFIRMED ? Optional.empty() : Optional.of(text)));
-        return failure;
+                        ended.accept(outcome == Fencing.Outcome.CONFIRMED ? Optional.empty() : Optional.of(text)));
     }
 
     private static List<Device> devices(FencingOrder order, ClusterState state) {

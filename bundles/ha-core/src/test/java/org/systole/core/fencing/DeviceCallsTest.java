@@ -41,7 +41,7 @@ class DeviceCallsTest {
         Device device = new Device("pdu", "slow", new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
 
         try (DeviceCalls calls = new DeviceCalls(drivers)) {
-            var call = new DeviceCalls.Call(device, kind, List.of("2"), Duration.ofMinutes(1));
+            var call = new DeviceAccess.Call(device, kind, List.of("2"), Duration.ofMinutes(1));
             FencingDriver.Outcome outcome = calls.command(call, wanted::get, "not started");
 
             assertThat(sent).isFalse();
