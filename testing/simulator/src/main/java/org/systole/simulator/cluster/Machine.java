@@ -30,6 +30,8 @@ public final class Machine {
 
     /** Pending while a check of this failover target hangs. */
     public CompletableFuture<?> hangingCheck = CompletableFuture.completedFuture(null);
+    /** When the watchdog resets the machine, if it was opened in this boot. */
+    long watchdogDue;
 
     /** The timings that Systole has written to {@code ha.cf}. */
     Optional<Pace> pace = Optional.empty();

@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange.Pace;
+import org.systole.core.command.FencingTools;
 import org.systole.core.controller.ControllerSettings;
 import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
@@ -117,6 +118,10 @@ public final class NodeProcess implements Effect.Visitor<Void> {
 
     public SimulatedAccess access() {
         return access;
+    }
+
+    FencingTools fencing() {
+        return fencing;
     }
 
     public Incarnation incarnation() {
@@ -258,25 +263,25 @@ public final class NodeProcess implements Effect.Visitor<Void> {
 
     @Override
     public Void fence(Effect.Fence effect) {
-        fencing.fence(effect);
+        fencing.effects.fence(effect);
         return null;
     }
 
     @Override
     public Void takeOver(Effect.TakeOver effect) {
-        fencing.takeOver(effect);
+        fencing.effects.takeOver(effect);
         return null;
     }
 
     @Override
     public Void proveDevice(Effect.ProveDevice effect) {
-        fencing.prove(effect);
+        fencing.effects.proveDevice(effect);
         return null;
     }
 
     @Override
     public Void readPower(Effect.ReadPower effect) {
-        fencing.readPower(effect);
+        fencing.effects.readPower(effect);
         return null;
     }
 

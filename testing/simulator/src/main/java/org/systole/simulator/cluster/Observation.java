@@ -26,9 +26,11 @@ public record Observation(long at, Kind kind, NodeId node, String resource, Stri
         MIGRATED,
         /** The service has ended without a stop: why. */
         DIED,
-        /** A fence device has received a command for this machine: {@code off} or {@code on}. */
+        /** A fence device has accepted a command: {@code off}, {@code on}, {@code disconnect} or {@code connect}. */
         FENCE_COMMAND,
-        /** The machine has lost its power: {@code fault}, {@code fencing}, {@code watchdog} or {@code reset}. */
+        /** A fabric device has switched: {@code connected} or {@code disconnected}. */
+        STORAGE,
+        /** The cause: {@code fault}, {@code fencing}, {@code operator}, {@code watchdog} or {@code reset}. */
         POWER_LOST,
         BOOTED,
         PROCESS_STARTED,

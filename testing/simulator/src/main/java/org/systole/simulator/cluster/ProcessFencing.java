@@ -1,117 +1,177 @@
 package org.systole.simulator.cluster;
 
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.systole.api.model.NodeId;
-import org.systole.core.controller.Effect;
-import org.systole.core.controller.Event;
+import java.util.function.Supplier;
+import org.systole.api.fencing.FencingDriver;
+import org.systole.cib.change.NodesChange;
+import org.systole.core.command.FencingTools;
 import org.systole.core.controller.NodeController;
-import org.systole.core.controller.SwitchOnPermission;
 import org.systole.core.controller.TakeoverStep;
-import org.systole.core.state.Fencing;
+import org.systole.core.fencing.FencingWorker;
+import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.model.Votes;
+import org.systole.core.node.FencingEffects;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.settings.WatchdogSettings;
+import org.systole.core.state.Capabilities;
+import org.systole.core.state.DeviceReports;
 
-/** Executes the fencing effects of one process. */
-final class ProcessFencing {
-    private static final long DWELL_MILLIS = 5000;
+/** The product's fencing worker in one simulated process, and that process's use of the watchdog. */
+final class ProcessFencing implements FencingEffects.PairLink, FencingTools {
+    private static final Duration MONITOR_TIMEOUT = Duration.ofSeconds(20);
+
+    final FencingEffects effects;
 
     private final SimulatedCluster cluster;
     private final NodeProcess process;
+    private final SimulatedDrivers drivers;
+    private final FencingWorker worker;
+    private final Duration watchdogTimeout;
+    private boolean watchdogOpen;
 
     ProcessFencing(SimulatedCluster cluster, NodeProcess process) {
         this.cluster = cluster;
         this.process = process;
+        this.drivers = new SimulatedDrivers(cluster, process);
+        this.worker = new FencingWorker(drivers);
+        this.watchdogTimeout = Duration.ofSeconds(cluster.setup.number("watchdog-s", 0));
+        this.effects = new FencingEffects(
+                worker,
+                this,
+                this::snapshot,
+                event -> process.after(drivers.takeBlockedMillis(), () -> process.tell(event)),
+                (least, bound) -> least + cluster.agenda.pick((int) (bound - least)));
+    }
+
+    /** Only what fencing reads, because it polls. */
+    private NodeSnapshot snapshot() {
+        NodeController controller = process.controller();
+        return new NodeSnapshot(
+                process.node(),
+                controller.state(),
+                controller.view(),
+                controller.leadership(),
+                controller.quorate(),
+                Optional.empty(),
+                List.of(),
+                controller.time(),
+                new Votes(0, 0));
     }
 
     /** What the node publishes about its drivers and its watchdog. */
     List<String> capabilities() {
-        return List.of("stonith:simulated");
+        List<String> words = new ArrayList<>();
+        SimulatedDrivers.TYPES.forEach((type, metadata) -> {
+            words.add("stonith:" + type);
+            metadata.traits().forEach(trait -> words.add(Capabilities.word(trait, type)));
+        });
+        if (watchdogOpen) {
+            long deadtime = process.controller()
+                    .state()
+                    .roll()
+                    .pace()
+                    .map(NodesChange.Pace::deadtimeMillis)
+                    .orElse(cluster.setup.deadtimeMillis());
+            Duration needed = new WatchdogSettings(Path.of("watchdog"), watchdogTimeout, false)
+                    .certainlyOff(Duration.ofMillis(deadtime));
+            words.add(Capabilities.WATCHDOG + needed.toMillis());
+            words.add(Capabilities.WATCHDOG_BOOT + process.machine().bootId());
+        }
+        return words;
     }
 
     /** Whether a start or a monitor of the device succeeds. */
-    boolean reaches(String device) {
-        return !cluster.devices.down;
+    boolean reaches(String id) {
+        return atOnce(() -> device(id)
+                .filter(device -> worker.reach(device, MONITOR_TIMEOUT).isEmpty())
+                .isPresent());
     }
 
-    void fence(Effect.Fence effect) {
-        Fencing attempt = effect.attempt();
-        Consumer<Boolean> ended = done -> {
-            process.tell(
-                    new Event.FencingEnded(attempt, done ? Fencing.Outcome.CONFIRMED : Fencing.Outcome.FAILED, ""));
-            if (done && attempt.how().equals("reboot")) {
-                cluster.busyWithin(DWELL_MILLIS, DWELL_MILLIS, () -> process.run(() -> switchOn(attempt)));
-            } else {
-                process.tell(new Event.FencingFinished(attempt.id()));
-            }
-        };
-        if (effect.alreadyOff()) {
-            process.after(1, () -> ended.accept(true));
-        } else {
-            cluster.devices.set(attempt.devices(), attempt.target(), !attempt.cuts(), ended);
+    private Optional<FencingDevices.Device> device(String id) {
+        return FencingDevices.deviceOn(process.node(), process.controller().state(), id);
+    }
+
+    private <T> T atOnce(Supplier<T> call) {
+        T result = call.get();
+        drivers.takeBlockedMillis();
+        return result;
+    }
+
+    // ---- takeovers
+
+    @Override
+    public boolean hasLeft() {
+        return false;
+    }
+
+    @Override
+    public Optional<String> becomeSoleVoter(TakeoverStep.BecomeSoleVoter step) {
+        if (process.controller().view().number() != step.view()) {
+            return Optional.of("the view has changed");
         }
+        cluster.log.takeOver(step.entry());
+        return Optional.empty();
     }
 
-    private void switchOn(Fencing attempt) {
-        NodeController controller = process.controller();
-        boolean superseded = Stream.concat(
-                        controller.state().fencings().values().stream(), controller.state().fencingHistory().stream())
-                .anyMatch(other ->
-                        other.target().equals(attempt.target()) && other.id().compareTo(attempt.id()) > 0);
-        if (superseded) {
-            process.tell(new Event.FencingFinished(attempt.id()));
-        } else if (controller.quorate()
-                || SwitchOnPermission.withoutQuorum(controller.state(), controller.view(), attempt)) {
-            cluster.devices.set(
-                    attempt.devices(),
-                    attempt.target(),
-                    true,
-                    done -> process.tell(new Event.FencingFinished(attempt.id())));
-        } else {
-            process.after(500, () -> switchOn(attempt));
-        }
+    // ---- commands
+
+    @Override
+    public DeviceReports reports() {
+        return process.controller().state().fencing().reports();
     }
 
-    void takeOver(Effect.TakeOver effect) {
-        Consumer<Boolean> then = done -> process.tell(new Event.Submitted(
-                effect.ticket(),
-                new Event.Submission(done ? Event.Submission.How.ACCEPTED : Event.Submission.How.REFUSED, "")));
-        if (effect.step() instanceof TakeoverStep.PowerOff off) {
-            cluster.devices.set(off.order().devices(), off.order().target(), false, then);
-        } else if (effect.step() instanceof TakeoverStep.BecomeSoleVoter sole) {
-            process.after(20, () -> {
-                boolean alone = process.controller().view().number() == sole.view();
-                if (alone) {
-                    cluster.log.takeOver(sole.entry());
-                }
-                then.accept(alone);
-            });
-        } else {
-            process.after(20, () -> then.accept(!cluster.devices.down));
-        }
+    @Override
+    public SortedSet<String> types() {
+        return new TreeSet<>(SimulatedDrivers.TYPES.keySet());
     }
 
-    void prove(Effect.ProveDevice effect) {
-        boolean ok = !cluster.devices.down;
-        process.after(
-                50,
-                () -> process.tell(new Event.DeviceProved(
-                        effect.device(), true, ok, new TreeSet<>(ok ? effect.nodes() : Set.of()), "")));
+    @Override
+    public Optional<FencingDriver.Metadata> metadata(String type) {
+        return worker.metadata(type);
     }
 
-    void readPower(Effect.ReadPower effect) {
-        TreeSet<NodeId> off = new TreeSet<>(effect.nodes());
-        off.removeIf(node -> cluster.devices.down || cluster.machine(node).power);
-        process.after(50, () -> process.tell(new Event.PowerRead(effect.device(), off)));
+    @Override
+    public Optional<FencingDriver.Outcome> look(String id, FencingDriver.Kind kind, Duration timeout) {
+        return atOnce(() -> device(id).flatMap(device -> worker.look(device, kind, timeout)));
     }
+
+    // ---- the watchdog
 
     void feedWatchdog() {
-        cluster.trace(() -> process.node() + " has no watchdog to feed");
+        if (watchdogTimeout.isZero()) {
+            return;
+        }
+        process.machine().watchdogDue = cluster.agenda.now() + watchdogTimeout.toMillis();
+        if (!watchdogOpen) {
+            watchdogOpen = true;
+            expire(process.machine().boot);
+            process.after(1, process::publishCapabilities);
+        }
+    }
+
+    /** The watchdog outlives a process that is killed. */
+    private void expire(int boot) {
+        Machine machine = process.machine();
+        if (machine.power && machine.boot == boot && machine.watchdogDue != Long.MAX_VALUE) {
+            long left = machine.watchdogDue - cluster.agenda.now();
+            if (left > 0) {
+                cluster.agenda.after(left, () -> expire(boot));
+            } else {
+                cluster.reset(machine.node, "watchdog");
+            }
+        }
     }
 
     /** The process is about to exit cleanly. */
     void leave() {
-        cluster.trace(() -> process.node() + " has no watchdog to stop");
+        if (watchdogOpen) {
+            process.machine().watchdogDue = Long.MAX_VALUE;
+        }
     }
 }

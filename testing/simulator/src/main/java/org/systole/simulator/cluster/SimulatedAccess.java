@@ -17,6 +17,7 @@ import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.FencingTools;
 import org.systole.core.command.session.Session;
 import org.systole.core.controller.Event;
 import org.systole.core.model.Problem;
@@ -189,6 +190,11 @@ public final class SimulatedAccess implements ClusterAccess {
     @Override
     public SortedMap<NodeId, SortedMap<String, String>> attributes() {
         return requests.attributes();
+    }
+
+    @Override
+    public FencingTools fencing() {
+        return process.fencing();
     }
 
     @Override

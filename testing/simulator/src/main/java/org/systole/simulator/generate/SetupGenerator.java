@@ -42,6 +42,7 @@ final class SetupGenerator {
                             + dice.oneOf(
                                     "probe", "probe", "stop", "start", "promote demote", "migrate_to migrate_from"));
         }
+        FencingGenerator.hardware(settings, dice.split());
         return new Setup(seed, settings);
     }
 }

@@ -107,6 +107,9 @@ public final class StoryGenerator implements Script {
                 dice.chance(cluster.log.leader().isEmpty() ? 0.6 : previous.matches(ARMS_A_FAULT) ? 0 : 0.3)
                         ? FaultEvents.repair(moment)
                         : Optional.empty();
+        if (event.isEmpty() && dice.chance(cluster.log.leader().isEmpty() ? 0.6 : 0.25)) {
+            event = FencingGenerator.repair(moment);
+        }
         if (event.isEmpty() && dice.chance(0.3)) {
             event = ResourceEvents.release(moment);
         }

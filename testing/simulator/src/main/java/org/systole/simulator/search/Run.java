@@ -15,6 +15,8 @@ import org.systole.simulator.check.Check;
 import org.systole.simulator.check.DisturbanceCheck;
 import org.systole.simulator.check.ExclusionCheck;
 import org.systole.simulator.check.Facts;
+import org.systole.simulator.check.FenceResultCheck;
+import org.systole.simulator.check.FencingCheck;
 import org.systole.simulator.check.ForecastCheck;
 import org.systole.simulator.check.MembershipCheck;
 import org.systole.simulator.check.NodeChangeCheck;
@@ -22,6 +24,7 @@ import org.systole.simulator.check.OrderCheck;
 import org.systole.simulator.check.OutcomeCheck;
 import org.systole.simulator.check.PlacementCheck;
 import org.systole.simulator.check.PreviewCheck;
+import org.systole.simulator.check.QuorumLossCheck;
 import org.systole.simulator.check.RecoveryCheck;
 import org.systole.simulator.check.ServiceCheck;
 import org.systole.simulator.check.WorkerCheck;
@@ -97,6 +100,9 @@ public final class Run {
                 new MembershipCheck(facts),
                 new WorkerCheck(facts),
                 new NodeChangeCheck(facts),
+                new FencingCheck(facts),
+                new FenceResultCheck(facts),
+                new QuorumLossCheck(facts),
                 new PlacementCheck(facts),
                 new ServiceCheck(facts),
                 new DisturbanceCheck(facts),
@@ -270,7 +276,7 @@ public final class Run {
         Optional<Violation> unmet = Optional.empty();
         for (long pause = 500; !cluster.isHalted(); cluster.advance(pause)) {
             long waited = cluster.agenda.now() - begun;
-            boolean complete = facts.isMembershipSettled();
+            boolean complete = facts.isMembershipSettled() && !cluster.devices.keepsFailing();
             // A fencing that keeps failing fills the log, so that the cluster never becomes quiet.
             boolean rests = complete ? isAtRest() : waited >= QUIET_WITHOUT_MEMBERS_MILLIS && machinesRest();
             if (rests) {

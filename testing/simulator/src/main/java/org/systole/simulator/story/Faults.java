@@ -1,12 +1,14 @@
 package org.systole.simulator.story;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.Event;
 import org.systole.simulator.cluster.AgentFaults;
+import org.systole.simulator.cluster.FenceDevices;
 import org.systole.simulator.cluster.NodeProcess;
 import org.systole.simulator.cluster.SimulatedCluster;
 
@@ -121,8 +123,17 @@ public final class Faults {
     }
 
     private static void fencingFaults() {
-        add("break-devices", (cluster, given) -> cluster.devices.down = true);
-        add("repair-devices", (cluster, given) -> cluster.devices.down = false);
+        add("break-devices", (cluster, given) -> cluster.devices.breakAll());
+        add(
+                "break-device NAME FAULT",
+                (cluster, given) -> cluster.devices.breakOne(
+                        given.text(0), FenceDevices.Fault.valueOf(given.text(1).toUpperCase(Locale.ROOT))));
+        add("slow-devices MILLISECONDS", (cluster, given) -> cluster.devices.slowDown(given.number(0)));
+        add("switch-on NODE", (cluster, given) -> {
+            cluster.machine(given.node()).outletsOff.clear();
+            cluster.boot(given.node());
+        });
+        add("repair-devices", (cluster, given) -> cluster.devices.repair());
     }
 
     /** @throws IllegalArgumentException if there is no such fault, or the number of arguments is wrong */

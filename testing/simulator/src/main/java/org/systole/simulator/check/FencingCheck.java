@@ -1,0 +1,163 @@
+package org.systole.simulator.check;
+
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.core.model.Incarnation;
+import org.systole.simulator.cluster.Machine;
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.SimulatedCluster;
+import org.systole.simulator.story.Step;
+
+/** No node is fenced or reset without a cause, or by an attempt that is out of date. */
+public final class FencingCheck implements Check {
+    static final String ORDER = "(systole fence( reboot| off)?|stonith_admin --(reboot|fence))";
+
+    private final Facts facts;
+    private final SimulatedCluster cluster;
+
+    /** The nodes that have had a fault, or were named in a request, since they last were members of a quiet cluster. */
+    private final Set<NodeId> suspects = new TreeSet<>();
+
+    /** The incarnation in which each node was a member when a switch last accepted an {@code off} for it. */
+    private final SortedMap<NodeId, Optional<Incarnation>> targets = new TreeMap<>();
+
+    /** The boot in which each machine lost its storage while it ran services. */
+    private final SortedMap<NodeId, Integer> cutOff = new TreeMap<>();
+
+    public FencingCheck(Facts facts) {
+        this.facts = facts;
+        this.cluster = facts.cluster;
+        suspects.addAll(cluster.setup.machines());
+    }
+
+    /** The node that a fence command names, if the step is such a command. */
+    static Optional<NodeId> target(Step step, String commands) {
+        return firstNode(step)
+                .filter(node ->
+                        step.startsWith(commands + " " + node) && !step.words().contains("--dry-run"));
+    }
+
+    private static Optional<NodeId> firstNode(Step step) {
+        return step.words().stream()
+                .filter(word -> word.matches("node\\d+"))
+                .findFirst()
+                .map(NodeId::new);
+    }
+
+    @Override
+    public void beforeStep(Step step) {
+        target(step, ORDER).ifPresent(suspects::add);
+    }
+
+    @Override
+    public void observed(Observation seen) {
+        NodeId node = seen.node();
+        switch (seen.kind()) {
+            case FENCE_COMMAND -> {
+                if (seen.detail().matches("off|disconnect")) {
+                    targets.put(node, living(node));
+                    requireCause(seen);
+                }
+            }
+            case POWER_LOST -> powerLost(seen);
+            case PROCESS_ENDED, UNREACHABLE -> {
+                suspects.add(node);
+                suspectMinorities(node);
+            }
+            case STORAGE -> storageChanged(seen);
+            case STARTED, MIGRATED -> {
+                if (!cluster.machine(node).storage && facts.isMember(node) && isOutdated(node)) {
+                    cluster.report("starts-before-unfencing", seen + " without its storage");
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private void powerLost(Observation seen) {
+        NodeId node = seen.node();
+        if (seen.detail().matches("watchdog|reset")) {
+            requireCause(seen);
+        } else if (seen.detail().equals("fencing")
+                && isOutdated(node)
+                && facts.isMember(node)
+                && !cluster.machine(node).services.isEmpty()) {
+            cluster.report(
+                    "fenced-after-join",
+                    node + " has joined and runs "
+                            + cluster.machine(node).services.keySet() + ", and an earlier command switches it off");
+        }
+        suspects.add(node);
+        suspectMinorities(node);
+    }
+
+    private Optional<Incarnation> living(NodeId node) {
+        return Optional.ofNullable(cluster.log.committed().nodes().get(node))
+                .flatMap(record -> record.incarnation().filter(record::isLiving));
+    }
+
+    /** Whether the node has joined since the last command for it. */
+    private boolean isOutdated(NodeId node) {
+        return living(node).isPresent() && !living(node).equals(targets.get(node));
+    }
+
+    /** A node that is cut off from a majority may be reset, or fenced by the majority that forms next. */
+    private void suspectMinorities(NodeId failed) {
+        Collection<NodeId> voters = cluster.log.committed().voters();
+        boolean gone = cluster.process(failed).isEmpty() || !cluster.machine(failed).power;
+        for (NodeId node : cluster.nodes()) {
+            long reached = voters.stream()
+                    .filter(voter -> cluster.network.reaches(node, voter) && !(gone && voter.equals(failed)))
+                    .count();
+            if (2 * reached <= voters.size() || cluster.machine(node).partition != 0) {
+                suspects.add(node);
+            }
+        }
+    }
+
+    private void requireCause(Observation seen) {
+        NodeId node = seen.node();
+        boolean failed = facts.failures.all().anyMatch(failure -> failure.node().equals(node) && mayFence(failure));
+        boolean ticket = facts.episode().configurations.stream()
+                .flatMap(configured -> configured.constraints("rsc_ticket"))
+                .anyMatch(constraint -> constraint.attribute("loss-policy", "").equals("fence"));
+        if (failed || ticket) {
+            suspects.add(node);
+        } else if (!suspects.contains(node)) {
+            cluster.report("fenced-without-cause", seen + ", although it has had no fault");
+        }
+    }
+
+    private boolean mayFence(Observation failure) {
+        return failure.detail().equals("stop")
+                || facts.episode().configurations.stream()
+                        .flatMap(configured -> configured.resource(failure.resource()).stream())
+                        .anyMatch(resource ->
+                                facts.failures.answeredWith(resource, "fence").anyMatch(failure::equals));
+    }
+
+    private void storageChanged(Observation seen) {
+        Machine machine = cluster.machine(seen.node());
+        if (!machine.storage && !machine.services.isEmpty()) {
+            cutOff.put(machine.node, machine.boot);
+        } else if (machine.storage && cutOff.remove(machine.node, machine.boot) && !machine.services.isEmpty()) {
+            cluster.report(
+                    "unfenced-before-reboot",
+                    machine.node + " gets its storage back while it runs " + machine.services.keySet());
+        }
+    }
+
+    @Override
+    public void settled() {
+        if (facts.isMembershipSettled()) {
+            suspects.removeIf(node -> facts.isMember(node)
+                    && cluster.log.committed().fencing().demand(node).isEmpty());
+            facts.failures.all().filter(this::mayFence).forEach(failure -> suspects.add(failure.node()));
+        }
+    }
+}

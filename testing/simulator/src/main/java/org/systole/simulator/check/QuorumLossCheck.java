@@ -1,0 +1,113 @@
+package org.systole.simulator.check;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.systole.api.model.NodeId;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Life;
+import org.systole.simulator.cluster.Machine;
+import org.systole.simulator.cluster.NodeProcess;
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.SimulatedCluster;
+import org.systole.simulator.cluster.Violation;
+import org.systole.simulator.story.Step;
+
+/** The survivor of a healthy pair takes over, and other nodes without quorum follow {@code no-quorum-policy}. */
+public final class QuorumLossCheck implements Check {
+    private final Facts facts;
+    private final SimulatedCluster cluster;
+
+    /** When the episode began, if it began with a pair that can take over. */
+    private OptionalLong healthyPairSince = OptionalLong.empty();
+
+    public QuorumLossCheck(Facts facts) {
+        this.facts = facts;
+        this.cluster = facts.cluster;
+    }
+
+    @Override
+    public void beforeStep(Step step) {
+        if (facts.episode().steps.isEmpty()) {
+            boolean healthy = cluster.nodes().size() == 2
+                    && facts.members().size() == 2
+                    && cluster.log.committed().voters().size() == 2
+                    && cluster.nodes().stream().allMatch(cluster.devices::canCutPower);
+            healthyPairSince = healthy ? OptionalLong.of(cluster.agenda.now()) : OptionalLong.empty();
+        }
+    }
+
+    @Override
+    public Optional<Violation> unmet() {
+        return noTakeover().or(() -> cluster.processes().stream()
+                .filter(this::followsPolicy)
+                .flatMap(process -> breach(process).stream())
+                .findFirst());
+    }
+
+    /** The exceptions are those of docs/how-to/two-nodes.md. */
+    private Optional<Violation> noTakeover() {
+        if (healthyPairSince.isEmpty()
+                || !facts.members().isEmpty()
+                || cluster.devices.hasFailedSince(healthyPairSince.getAsLong())
+                || !cluster.nodes().stream().allMatch(cluster.devices::canCutPower)
+                || !facts.episode().configurations.stream()
+                        .allMatch(configured -> configured.is("two-node")
+                                && configured.hasFencing()
+                                && !configured.is("maintenance-mode"))) {
+            return Optional.empty();
+        }
+        List<NodeId> unharmed = cluster.nodes().stream()
+                .filter(node -> facts.episode()
+                        .seen(Observation.Kind.PROCESS_ENDED, Observation.Kind.UNREACHABLE)
+                        .noneMatch(seen -> seen.node().equals(node)))
+                .filter(node -> cluster.log.committed().node(node).life() == Life.ONLINE
+                        && !cluster.log.committed().node(node).draining())
+                .toList();
+        boolean onlyTheLinkBroke = facts.episode()
+                .onlyCause()
+                .filter(step -> step.startsWith("isolate|unplug") && cluster.devices.switchMillis() < 5000)
+                .isPresent();
+        return Optional.of(new Violation("no-takeover", "neither node of a healthy pair has continued"))
+                .filter(any -> !unharmed.isEmpty() || onlyTheLinkBroke);
+    }
+
+    /** One of two nodes and a worker keep their resources. */
+    private boolean followsPolicy(NodeProcess process) {
+        ClusterState state = process.controller().state();
+        return !process.isPaused()
+                && !process.controller().quorate()
+                && state.nodes().size() > 2
+                && !state.isWorker(process.node());
+    }
+
+    private Optional<Violation> breach(NodeProcess process) {
+        Configured configured = new Configured(process.controller().state().configuration());
+        String policy = configured.option("no-quorum-policy", "stop");
+        Machine machine = process.machine();
+        if (policy.matches("freeze|ignore")
+                || configured.is("maintenance-mode")
+                || machine.faults.undeployed
+                || !configured.xml().equals(facts.configured().xml())) {
+            return Optional.empty();
+        }
+        return machine.services.keySet().stream()
+                .flatMap(id -> configured.resource(id).stream())
+                .filter(resource ->
+                        !(policy.equals("demote") && resource.isPromotable()) || machine.isPromoted(resource.id()))
+                .filter(resource -> configured.related(resource).stream().noneMatch(other -> mayStay(other, machine)))
+                .findFirst()
+                .map(resource -> new Violation(
+                        "ignores-no-quorum-policy",
+                        machine.node + " has no quorum, and runs " + resource.id() + " despite the policy " + policy));
+    }
+
+    private boolean mayStay(Resource primitive, Machine machine) {
+        return primitive.mayBeUnmanaged()
+                || primitive.meta("requires", "").equals("nothing")
+                || facts.isSet(machine.node, "maintenance")
+                || facts.failures.answeredWith(primitive, "block").findAny().isPresent()
+                || facts.failures.of(primitive).anyMatch(failure -> failure.detail()
+                        .matches("stop|probe"));
+    }
+}
