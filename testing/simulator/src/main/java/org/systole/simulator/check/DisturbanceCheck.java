@@ -34,7 +34,7 @@ public final class DisturbanceCheck implements Check {
         } else if (episode.beganCalm
                 && reasons.size() == 1
                 && !episode.hasNodeFault()
-                && !reasons.get(0).startsWith("systole (drill|apply|config|batch)|cibadmin")) {
+                && !reasons.get(0).startsWith("systole (drill|reboot|apply|config|batch)|cibadmin")) {
             episode.seen(Observation.Kind.STOPPED)
                     .filter(stop -> isNeedless(stop, reasons.get(0)))
                     .findFirst()

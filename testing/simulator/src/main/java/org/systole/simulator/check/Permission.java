@@ -46,6 +46,9 @@ final class Permission {
         doubtful |= roles.stream().anyMatch(role -> !role.equalsIgnoreCase("Started"));
         forbidIf(facts.configured().is("stop-all-resources"), "all resources are to stop");
         forbidIf(facts.isSet(node, "standby"), "the node is in standby");
+        doubtful |=
+                SecretCheck.rejection(facts.cluster.log.committed(), primitive).isPresent();
+        forbidIf(facts.attributes(node).containsKey("systole-reboot"), "the node has the turn to reboot");
         forbidIf(facts.cluster.isWitness(node), "the node is a witness");
         doubtful |= facts.isSet(node, "maintenance")
                 || facts.attributes(node).keySet().stream().anyMatch(name -> name.startsWith("#health"));

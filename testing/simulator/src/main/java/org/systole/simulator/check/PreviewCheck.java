@@ -38,6 +38,8 @@ public final class PreviewCheck implements Check {
             preview = step.command()
                     .filter(command -> facts.episode().beganCalm
                             && CommandKinds.hasDryRun(command.arguments())
+                            && !command.arguments().contains("--")
+                            && !command.arguments().contains(">")
                             && !command.arguments().contains("--dry-run"))
                     .map(command -> command.with("--dry-run").run(facts.cluster));
             requireUnchanged(step, requests);
@@ -88,7 +90,10 @@ public final class PreviewCheck implements Check {
                         ExitCode.NOT_ALLOWED,
                         ExitCode.EXISTS)
                 .contains(actual.code());
-        if (predicted.succeeded() ? refused && !changed : actual.succeeded()) {
+        // ACLs that hide a part of the configuration forbid plans.
+        boolean hidden = predicted.code() == ExitCode.NOT_ALLOWED
+                && facts.episode().configurations.get(0).is("enable-acl");
+        if (predicted.succeeded() ? refused && !changed : actual.succeeded() && !hidden) {
             facts.cluster.report(
                     "dry-run-exit-code",
                     "the dry run exits with " + predicted.code().number() + ", and the command with "

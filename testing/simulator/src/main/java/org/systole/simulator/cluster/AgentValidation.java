@@ -38,8 +38,12 @@ public final class AgentValidation implements LocalCheck.Runner {
         CompletableFuture<OperationRunner.Outcome> call = new CompletableFuture<>();
         Machine machine = process.machine();
         boolean hangs = machine.faults.checksHang;
-        machine.hangingCheck = hangs ? call : CompletableFuture.completedFuture(null);
+
         process.after(hangs ? request.timeout().toMillis() : 5, () -> {
+            machine.timedOutChecks.remove(request.resource().value());
+            if (hangs && !call.isDone()) {
+                machine.timedOutChecks.add(request.resource().value());
+            }
             cluster.trace(() -> process.node() + " has checked " + request.resource() + (hangs ? " in vain" : ""));
             call.complete(
                     hangs

@@ -13,6 +13,9 @@ public final class CommandRecords {
     /** The operator has them on every node. */
     public final SortedMap<String, String> files = new TreeMap<>();
 
+    /** The version of the configuration with which the story began. */
+    public long configuredEpoch;
+
     final List<AuditTrail.Kept> audit = new ArrayList<>();
     final List<Listener> listeners = new ArrayList<>();
 

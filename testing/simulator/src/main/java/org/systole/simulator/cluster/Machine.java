@@ -5,7 +5,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.change.NodesChange.Pace;
@@ -28,10 +27,10 @@ public final class Machine {
     /** The running processes of {@code systole reboot}. They end with the boot. */
     public final SortedSet<String> clients = new TreeSet<>();
 
-    /** Pending while a check of this failover target hangs. */
-    public CompletableFuture<?> hangingCheck = CompletableFuture.completedFuture(null);
     /** When the watchdog resets the machine, if it was opened in this boot. */
     long watchdogDue;
+    /** The resources whose last check on this failover target has timed out. */
+    public final SortedSet<String> timedOutChecks = new TreeSet<>();
 
     /** The timings that Systole has written to {@code ha.cf}. */
     Optional<Pace> pace = Optional.empty();

@@ -80,6 +80,7 @@ final class FaultEvents {
         return machine.broken
                 || machine.partition != 0
                 || machine.faults.canFail()
+                || machine.faults.checksHang
                 || (cluster.process(node).isEmpty() && cluster.devices.suppliesPower(machine));
     }
 }

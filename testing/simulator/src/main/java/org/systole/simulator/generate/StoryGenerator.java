@@ -27,10 +27,13 @@ public final class StoryGenerator implements Script {
             ResourceEvents.moves(),
             ResourceEvents.holds(),
             ResourceEvents.edits(),
+            EditEvents.events(),
+            SecretEvents.events(),
+            ProcedureEvents.events(),
+            AccessEvents.events(),
             FencingGenerator.events());
 
-    private static final List<EventKind> ALL =
-            FAMILIES.stream().flatMap(List::stream).toList();
+    static final List<EventKind> ALL = FAMILIES.stream().flatMap(List::stream).toList();
 
     private final Setup setup;
     private final List<String> configuration = new ArrayList<>();

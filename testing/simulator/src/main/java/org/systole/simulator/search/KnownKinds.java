@@ -9,7 +9,8 @@ import org.systole.simulator.cluster.Violation;
  */
 final class KnownKinds {
     private static final String PREVIEW = "preview/";
-    private static final List<String> PREFIXES = List.of(PREVIEW, "runs-twice/agent-cannot-tell");
+    private static final List<String> PREFIXES =
+            List.of(PREVIEW, "runs-twice/agent-cannot-tell", "unfit-target/timed-out");
 
     private KnownKinds() {}
 

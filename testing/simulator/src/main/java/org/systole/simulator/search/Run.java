@@ -13,6 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
 import org.systole.simulator.check.Check;
 import org.systole.simulator.check.DisturbanceCheck;
+import org.systole.simulator.check.EditCheck;
 import org.systole.simulator.check.ExclusionCheck;
 import org.systole.simulator.check.Facts;
 import org.systole.simulator.check.FenceResultCheck;
@@ -24,8 +25,11 @@ import org.systole.simulator.check.OrderCheck;
 import org.systole.simulator.check.OutcomeCheck;
 import org.systole.simulator.check.PlacementCheck;
 import org.systole.simulator.check.PreviewCheck;
+import org.systole.simulator.check.ProcedureCheck;
 import org.systole.simulator.check.QuorumLossCheck;
 import org.systole.simulator.check.RecoveryCheck;
+import org.systole.simulator.check.RightsCheck;
+import org.systole.simulator.check.SecretCheck;
 import org.systole.simulator.check.ServiceCheck;
 import org.systole.simulator.check.WorkerCheck;
 import org.systole.simulator.cluster.Observation;
@@ -108,6 +112,10 @@ public final class Run {
                 new DisturbanceCheck(facts),
                 new RecoveryCheck(facts),
                 new OutcomeCheck(facts),
+                new EditCheck(facts),
+                new ProcedureCheck(facts),
+                new RightsCheck(facts),
+                new SecretCheck(facts),
                 new PreviewCheck(facts),
                 new ForecastCheck(facts));
         cluster.observe(this::observed);
@@ -170,6 +178,7 @@ public final class Run {
             configure("systole batch --force <<< " + String.join(" ;; ", batch));
         }
         configuration.stream().filter(BATCH_LINE.asMatchPredicate().negate()).forEach(this::configure);
+        cluster.records.configuredEpoch = cluster.log.committed().version().epoch();
     }
 
     private void startWorkers() {

@@ -1,0 +1,114 @@
+package org.systole.simulator.check;
+
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.systole.api.model.NodeId;
+import org.systole.simulator.cluster.CommandRecords;
+import org.systole.simulator.cluster.Machine;
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.Shell;
+import org.systole.simulator.story.Step;
+
+/** A drill that passes has moved its service and brought it back. It and a reboot move nothing to an unfit target. */
+public final class ProcedureCheck implements Check, CommandRecords.Listener {
+    private final Facts facts;
+    /** The observations that preceded each drill. */
+    private final Map<Step, Integer> earlier = new IdentityHashMap<>();
+
+    public ProcedureCheck(Facts facts) {
+        this.facts = facts;
+        facts.cluster.records.listen(this);
+    }
+
+    @Override
+    public void beforeStep(Step step) {
+        earlier.put(step, facts.episode().observations.size());
+    }
+
+    @Override
+    public void afterCommand(Step step, Shell.Result result) {
+        if (step.startsWith("systole drill")
+                && result.succeeded()
+                && !step.words().contains("--dry-run")) {
+            facts.episode()
+                    .inEveryVersion(step.words().get(2), (configured, service) -> Optional.of("the drill of "
+                                    + service.id() + " has passed without a way there and back:\n" + result.output())
+                            .filter(any -> !hasReturned(service, step)))
+                    .ifPresent(text -> facts.cluster.report("not-done/drill", text));
+        }
+    }
+
+    /** A primary that was fenced returns only if its agent scores it. */
+    private boolean hasReturned(Resource service, Step drill) {
+        List<Observation.Kind> arrivals = service.isPromotable()
+                ? List.of(Observation.Kind.PROMOTED)
+                : List.of(Observation.Kind.STARTED, Observation.Kind.MIGRATED);
+        return service.primitives().stream()
+                .anyMatch(primitive -> facts.episode().observations.stream()
+                                .skip(earlier.get(drill))
+                                .filter(seen -> arrivals.contains(seen.kind())
+                                        && seen.resource().equals(primitive.id()))
+                                .map(Observation::node)
+                                .distinct()
+                                .count()
+                        > 1);
+    }
+
+    @Override
+    public void observed(Observation seen) {
+        if (seen.kind() == Observation.Kind.CALLED
+                && seen.detail().matches("start|migrate_from")
+                && isMovedByProcedure(seen)) {
+            Machine target = facts.cluster.machine(seen.node());
+            String text = seen.resource() + " is moved to " + seen.node() + ", whose check ";
+            if (target.faults.withoutProgram.contains(seen.resource())
+                    && !facts.configured().option("acknowledged-problems", "").contains("failover-check")) {
+                facts.cluster.report(
+                        "unfit-target/" + (target.faults.checksHang ? "timed-out" : "failed"),
+                        text + "cannot have passed");
+            } else if (target.faults.checksHang) {
+                facts.cluster.report(
+                        "unfit-target/"
+                                + (target.timedOutChecks.contains(seen.resource()) ? "timed-out" : "unfinished"),
+                        text + "hangs");
+            }
+        }
+    }
+
+    /** Whether nothing else can have taken the service from the node on which it ran. */
+    private boolean isMovedByProcedure(Observation arrival) {
+        Episode episode = facts.episode();
+        List<Step> causes = episode.steps.stream()
+                .dropWhile(step -> step.startsWith("hang-checks|remove-program"))
+                .toList();
+        return causes.size() == 1
+                && causes.get(0).startsWith("systole (drill|reboot(?! release))")
+                && !episode.hasNodeFault()
+                && episode.seen(Observation.Kind.FAILED).findAny().isEmpty()
+                && episode.observations.stream()
+                        .noneMatch(seen -> seen.resource().equals(arrival.resource())
+                                && seen.node().equals(arrival.node())
+                                && seen.kind() == Observation.Kind.STOPPED)
+                && episode.seen(Observation.Kind.MIGRATED)
+                                .filter(seen -> seen.resource().equals(arrival.resource()))
+                                .count()
+                        < 2
+                && episode.seen(Observation.Kind.STOPPED, Observation.Kind.MIGRATED)
+                        .anyMatch(seen -> seen.resource().equals(arrival.resource()));
+    }
+
+    /** Unless it is alone, a node has handed over its services before it goes down. */
+    @Override
+    public void rebooting(NodeId node) {
+        if (facts.episode().steps.stream().allMatch(step -> step.startsWith("systole reboot(?! release)"))
+                && !facts.cluster.machine(node).services.isEmpty()
+                && facts.cluster.nodes().size() > 1) {
+            facts.cluster.report(
+                    "reboot-too-early",
+                    node + " reboots while it runs "
+                            + facts.cluster.machine(node).services.keySet());
+        }
+    }
+}
