@@ -39,6 +39,7 @@ final class Cibsecret implements Command {
                         "sync"),
                 List.of(
                         Option.flag('C', "no-cib", "do not change the configuration; not for stash and unstash"),
+                        Common.FORCE,
                         Common.TIMEOUT,
                         Common.REASON,
                         Common.DRY_RUN),
@@ -150,11 +151,19 @@ final class Cibsecret implements Command {
                                     .and(Element.of("nvpair", "id", pair, "name", name, "value", value))));
         }
 
-        /** First the nodes know it, then they need it. */
+        /** The value comes with a change of the configuration where it can, so that the agents validate it. */
         ExitCode set(String value, boolean bare) throws Refusal {
             if (value.isEmpty() || value.equals(Secrets.STARS) || value.equals(KeptSecrets.REFERENCE)) {
                 throw new Refusal(ExitCode.DATA, "A secret cannot be empty, *** or lrm://.");
             }
+            if (!bare
+                    && resource.name().equals("primitive")
+                    && session.secrets().add(session.cluster(), resource.id(), name, value, false)) {
+                configure(KeptSecrets.REFERENCE);
+                keep(Optional.of(value)); // so it outlives its resource
+                return ExitCode.OK;
+            }
+            // First the nodes know it, then they need it.
             keep(Optional.of(value));
             if (session.words().has("dry-run")) {
                 // The value was not stored, and the check of the reference would report that.

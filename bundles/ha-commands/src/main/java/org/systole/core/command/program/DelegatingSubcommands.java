@@ -33,7 +33,8 @@ final class DelegatingSubcommands {
                 change(
                         "secret set RESOURCE PARAMETER",
                         "store a value outside the configuration; prompts for it, or reads standard input",
-                        ADMINISTRATOR),
+                        ADMINISTRATOR,
+                        ObjectCommand.FORCE),
                 DelegatingSubcommands::setSecret);
         table.accept(
                 query("secret show RESOURCE PARAMETER", "print a stored value", ADMINISTRATOR),
