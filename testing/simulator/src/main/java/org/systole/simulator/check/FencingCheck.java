@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
+import org.systole.core.request.Verb;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.SimulatedCluster;
@@ -126,7 +127,12 @@ public final class FencingCheck implements Check {
         boolean ticket = facts.episode().configurations.stream()
                 .flatMap(configured -> configured.constraints("rsc_ticket"))
                 .anyMatch(constraint -> constraint.attribute("loss-policy", "").equals("fence"));
-        if (failed || ticket) {
+        boolean drilled = facts.episode().steps.stream().anyMatch(step -> step.startsWith("systole drill .*--fence"))
+                && facts.cluster.requests.stream()
+                        .map(verb -> verb instanceof Verb.OnBehalf other ? other.verb() : verb)
+                        .anyMatch(verb ->
+                                verb instanceof Verb.Fence fence && fence.node().equals(node));
+        if (failed || ticket || drilled) {
             suspects.add(node);
         } else if (!suspects.contains(node)) {
             cluster.report("fenced-without-cause", seen + ", although it has had no fault");

@@ -73,7 +73,8 @@ public final class OutcomeCheck implements Check {
                     || hasSeen(Observation.Kind.STOPPED, words.get(3));
         }
         if (step.startsWith("systole drain node\\d+")) {
-            return facts.episode()
+            return facts.cluster.process(new NodeId(words.get(2))).isEmpty()
+                    || facts.episode()
                             .seen(Observation.Kind.PROCESS_ENDED)
                             .anyMatch(ended -> ended.node().value().equals(words.get(2)))
                     || facts.configured().primitives().stream().anyMatch(facts::isHeld);
