@@ -210,9 +210,10 @@ public final class Run {
         } else {
             cluster.advanceUntil(LIMIT_MILLIS, () -> played.size() > before || (awaitedTriggers > 0 && isAtRest()));
             if (played.size() == before) {
-                // The trigger has not come, so the step meets an idle cluster.
-                upcoming = Optional.of(Timing.IDLE);
+                // The trigger has not come, so the step meets an idle cluster. It keeps its timing, for a replay.
                 awaitedTriggers = 0;
+                endEpisode();
+                step();
             }
         }
     }
