@@ -8,8 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.systole.api.fencing.FencingDriver;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Definition;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.AuditTrail.Change;
 import org.systole.core.command.AuditTrail.Kept;
@@ -33,6 +35,7 @@ import org.systole.core.node.snapshot.SnapshotCache;
 import org.systole.core.node.validation.ChangeCheck;
 import org.systole.core.node.validation.LocalCheck;
 import org.systole.core.node.validation.TargetChecker;
+import org.systole.core.registry.AgentDocument;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
@@ -71,7 +74,7 @@ public final class SimulatedAccess implements ClusterAccess {
                         self,
                         new AgentValidation(cluster, process),
                         type -> false,
-                        type -> Optional.empty(),
+                        SimulatedAccess::driver,
                         timer,
                         timer)
                 .revealing(() -> now().state().secrets()));
@@ -204,7 +207,14 @@ public final class SimulatedAccess implements ClusterAccess {
 
     @Override
     public Optional<String> describe(String agent) {
-        return SimulatedAgent.describe(agent);
+        String type = agent.substring(agent.indexOf(':') + 1);
+        return agent.startsWith(Definition.FENCING)
+                ? driver(type).map(metadata -> AgentDocument.of(type, metadata))
+                : SimulatedAgent.describe(agent);
+    }
+
+    private static Optional<FencingDriver.Metadata> driver(String type) {
+        return Optional.ofNullable(SimulatedDrivers.TYPES.get(type));
     }
 
     @Override

@@ -84,7 +84,11 @@ final class SecretEvents {
                     + owner.element().attribute("type", "")
                     + parameters.entrySet().stream()
                             .map(pair -> " \"" + pair + "\"")
-                            .collect(Collectors.joining()) + " --store-secrets";
+                            .collect(Collectors.joining()) + " meta "
+                    + Resource.pairs(owner.element(), "meta_attributes").entrySet().stream()
+                            .map(Object::toString)
+                            .collect(Collectors.joining(" "))
+                    + " priority=0 --store-secrets";
         }
         return moment.dice.chance(0.6) ? moment.change("systole " + delete + " --force") : EditEvents.rollback(moment);
     }

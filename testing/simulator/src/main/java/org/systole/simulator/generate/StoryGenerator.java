@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.systole.simulator.cluster.Setup;
 import org.systole.simulator.cluster.SimulatedCluster;
 import org.systole.simulator.story.Script;
@@ -33,7 +34,8 @@ public final class StoryGenerator implements Script {
             AccessEvents.events(),
             FencingGenerator.events());
 
-    static final List<EventKind> ALL = FAMILIES.stream().flatMap(List::stream).toList();
+    private static final List<EventKind> ALL =
+            FAMILIES.stream().flatMap(List::stream).toList();
 
     private final Setup setup;
     private final List<String> configuration = new ArrayList<>();
@@ -61,6 +63,18 @@ public final class StoryGenerator implements Script {
                 kinds.add(dice.pick(family));
             }
         }
+    }
+
+    /** Also those that are in no family. */
+    static List<EventKind> everyKind() {
+        return Stream.of(
+                        ALL,
+                        MembershipEvents.ofWorkers(),
+                        List.of(
+                                EventKind.ifPossible(ResourceEvents::release),
+                                EventKind.ifPossible(ResourceEvents::ticket)))
+                .flatMap(List::stream)
+                .toList();
     }
 
     public Setup setup() {
