@@ -31,7 +31,7 @@ final class NodeSteps {
     }
 
     /** Adds them. */
-    void add(Map<ResourceActions, Steps> byWork, Collection<Integer> fencings) {
+    void add(Map<ResourceActions, Steps> byWork, Collection<Integer> fencings, Probes probes) {
         byWork.values()
                 .forEach(s ->
                         s.stops.forEach(step -> stops.computeIfAbsent(node(draft.action(step)), n -> new ArrayList<>())
@@ -43,7 +43,7 @@ final class NodeSteps {
         if (counts && byWork.keySet().stream().anyMatch(NodeSteps::needs)) {
             health.nodes().stream()
                     .filter(n -> byWork.keySet().stream().anyMatch(w -> needs(w) && allowed(w, n)))
-                    .forEach(n -> freed(n, byWork));
+                    .forEach(n -> freed(n, byWork, probes));
         }
         Map<NodeStatus, Integer> shutdowns = new LinkedHashMap<>();
         health.nodes().stream()
@@ -77,7 +77,7 @@ final class NodeSteps {
         return action instanceof Action.ResourceAction o ? o.node() : new NodeId(((Action.Pseudo) action).node());
     }
 
-    private void freed(NodeStatus node, Map<ResourceActions, Steps> byWork) {
+    private void freed(NodeStatus node, Map<ResourceActions, Steps> byWork, Probes probes) {
         List<Integer> leave = new ArrayList<>();
         List<Integer> come = new ArrayList<>();
         byWork.forEach((work, steps) -> {
@@ -97,6 +97,14 @@ final class NodeSteps {
         int freed = draft.add(new Action.Pseudo("", name, ""));
         leave.forEach(s -> draft.orderMandatory(s, freed));
         come.forEach(s -> draft.orderOptional(freed, s));
+        if (snapshot.origin().stopsAfterProbes()) {
+            // What has not been probed counts as stopped, but may still use its room.
+            byWork.keySet().stream()
+                    .filter(work -> needs(work) && snapshot.offers(node.id(), work.instance.primitive()))
+                    .flatMap(work -> probes.of(work.instance).stream())
+                    .filter(probe -> node(draft.action(probe)).equals(node.id()))
+                    .forEach(probe -> draft.orderOptional(probe, freed));
+        }
     }
 
     private boolean sends(int step) {

@@ -66,7 +66,7 @@ public final class Sequence {
         byWork.forEach((work, steps) -> own.monitors(work, steps, notices));
         new StoppedMonitors(snapshot, health, draft).add(byWork, probes);
         new HistorySteps(snapshot, instances, health, draft, fences.all()).add(byWork);
-        new NodeSteps(snapshot, health, draft).add(byWork, fences.all().values());
+        new NodeSteps(snapshot, health, draft).add(byWork, fences.all().values(), probes);
         fences.guests(byWork);
         new RemoteOrder(health, draft, decisions, byWork).apply();
         if (snapshot.origin().stopsAfterProbes() && health.quorate()) {
