@@ -1,11 +1,13 @@
 package org.systole.simulator.check;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import org.systole.api.model.NodeId;
+import org.systole.core.state.Entry;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.Observation;
 
@@ -16,8 +18,19 @@ public final class OrderCheck implements Check {
     /** The primitives that have ended or failed without the cluster's decision, which it may not know yet. */
     private final Set<String> disturbed = new TreeSet<>();
 
+    /** The primitives that were cleaned up in this episode, each with the node. */
+    private final Set<List<String>> unprobed = new HashSet<>();
+
     public OrderCheck(Facts facts) {
         this.facts = facts;
+        facts.cluster.log.listen((before, entry, after) -> {
+            if (entry instanceof Entry.CleanUp cleanUp) {
+                cleanUp.node()
+                        .map(List::of)
+                        .orElse(facts.cluster.nodes())
+                        .forEach(node -> unprobed.add(List.of(cleanUp.resource().value(), node.value())));
+            }
+        });
     }
 
     @Override
@@ -45,7 +58,7 @@ public final class OrderCheck implements Check {
                     seen,
                     (configured, resource) -> activeDependent(configured, resource, seen.node(), promotion));
         }
-        if (!active && seen.detail().equals("start")) {
+        if (seen.detail().equals("start") && !active) {
             report("capacity/start", seen, (configured, resource) -> overload(configured, resource, machine));
         }
     }
@@ -59,6 +72,7 @@ public final class OrderCheck implements Check {
 
     @Override
     public void settled() {
+        unprobed.clear();
         if (facts.isMembershipSettled()) {
             disturbed.removeIf(
                     id -> facts.configured().resource(id).filter(facts::isHeld).isEmpty()
@@ -125,6 +139,10 @@ public final class OrderCheck implements Check {
                     if (isLocal(configured, order) && order.primary().isCloned()) {
                         return places.contains(node);
                     }
+                    // A required stop waits only for the probes on its own node; see docs/internals/policy.md.
+                    places = places.stream()
+                            .filter(place -> place.equals(node) || !isBeingProbed(order.dependent(), place))
+                            .toList();
                     return !places.isEmpty()
                             && !order.isInterleaved()
                             && facts.places(resource.id(), demotion).size() == 1
@@ -132,6 +150,11 @@ public final class OrderCheck implements Check {
                 })
                 .findFirst()
                 .map(order -> "breaks the order '" + order + "'");
+    }
+
+    private boolean isBeingProbed(Resource resource, NodeId node) {
+        return resource.primitives().stream()
+                .anyMatch(primitive -> unprobed.contains(List.of(primitive.id(), node.value())));
     }
 
     private Optional<String> overload(Configured configured, Resource resource, Machine machine) {

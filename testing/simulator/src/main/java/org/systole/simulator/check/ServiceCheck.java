@@ -118,9 +118,15 @@ public final class ServiceCheck implements Check {
                         .allMatch(need -> {
                             List<NodeId> places = facts.places(need.primary(), need.primaryPromoted());
                             return switch (need.kind()) {
-                                case ORDER, START_ORDER -> need.isInterleaved()
-                                        ? places.contains(node)
-                                        : !places.isEmpty();
+                                case ORDER, START_ORDER -> !need.isInterleaved()
+                                        ? !places.isEmpty()
+                                        // An order does not place, so fewer instances than nodes can be assigned to the
+                                        // wrong ones.
+                                        : places.contains(node)
+                                                && primitive
+                                                        .top()
+                                                        .metaValues("clone-max")
+                                                        .isEmpty();
                                 case TOGETHER -> places.contains(node);
                                 case APART -> isAway(need.primary(), node);
                                 case PREFERENCE -> true;

@@ -59,6 +59,10 @@ public final class Run {
     /** Within this time, the cluster answers a change with its next step. */
     private static final long PENDING_MILLIS = 50;
 
+    /** A story ends early at this length, as it would with a fencing that fails every two seconds. */
+    private static final int LONGEST_LOG = 1000;
+
+    private static final long TRIGGER_MILLIS = 40_000;
     private static final int MOST_ENTRIES = 600;
     private static final int MOST_OBSERVATIONS = 700;
     private static final Pattern BATCH_LINE =
@@ -73,6 +77,7 @@ public final class Run {
     private final List<Violation> violations = new ArrayList<>();
     private Optional<Timing> upcoming = Optional.empty();
     private int awaitedTriggers;
+    private int scheduled;
     private long stepBegan;
 
     private int whileBusy;
@@ -208,10 +213,13 @@ public final class Run {
             endEpisode();
             step();
         } else {
-            cluster.advanceUntil(LIMIT_MILLIS, () -> played.size() > before || (awaitedTriggers > 0 && isAtRest()));
+            cluster.advanceUntil(
+                    TRIGGER_MILLIS + upcoming.get().delayMillis(),
+                    () -> played.size() > before || (awaitedTriggers > 0 && isAtRest()));
             if (played.size() == before) {
                 // The trigger has not come, so the step meets an idle cluster. It keeps its timing, for a replay.
                 awaitedTriggers = 0;
+                scheduled++;
                 endEpisode();
                 step();
             }
@@ -232,7 +240,7 @@ public final class Run {
         checks.forEach(check -> check.beforeStep(step));
         facts.begin(step);
         stepBegan = cluster.agenda.now();
-        upcoming = script.nextTiming();
+        upcoming = cluster.log.size() < LONGEST_LOG ? script.nextTiming() : Optional.empty();
         upcoming.filter(timing -> !timing.isIdle()).ifPresent(timing -> {
             awaitedTriggers = timing.trigger() == Timing.Trigger.THEN ? 0 : timing.count();
             scheduleIfTriggered();
@@ -249,10 +257,10 @@ public final class Run {
     }
 
     private void scheduleIfTriggered() {
-        int before = played.size();
+        int number = ++scheduled;
         if (awaitedTriggers == 0) {
             cluster.agenda.after(upcoming.orElseThrow().delayMillis(), () -> {
-                if (played.size() == before) {
+                if (scheduled == number) {
                     step();
                 }
             });
