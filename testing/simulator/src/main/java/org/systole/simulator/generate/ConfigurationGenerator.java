@@ -88,7 +88,11 @@ final class ConfigurationGenerator {
         option(0.4, "no-quorum-policy", "freeze", "freeze", "demote", "suicide");
         option(0.3, "no-quorum-grace", "0");
         option(0.15, "failure-retry", "false");
-        option(0.15, "start-failure-is-fatal", "false");
+        if (dice.chance(0.15)) {
+            // Without a threshold, a start that always fails would be repeated without end.
+            lines.add("property set start-failure-is-fatal=false");
+            lines.add("resource defaults migration-threshold=4");
+        }
         option(0.1, "batch-limit", "1", "2");
         option(0.05, "migration-limit", "1");
         option(0.03, "shutdown-lock", "true");
