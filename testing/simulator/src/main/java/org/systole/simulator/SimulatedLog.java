@@ -335,6 +335,16 @@ public final class SimulatedLog {
         truncate(0, founders);
     }
 
+    public List<NodeId> voters() {
+        return List.copyOf(voters);
+    }
+
+    /** These voters continue without the others, with the entries that have reached one of them. */
+    public void continueWith(Collection<NodeId> left) {
+        truncate(
+                left.stream().mapToInt(node -> replicas.get(node).applied).max().orElseThrow(), left);
+    }
+
     /** Drops all but the first entries. Replicas that have applied more follow the log no further. */
     void truncate(int length, Collection<NodeId> remainingVoters) {
         slots.subList(length, slots.size()).clear();

@@ -63,9 +63,17 @@ public final class MembershipCheck implements Check {
                                 .anyMatch(node ->
                                         !facts.cluster.machine(node).faults.canFail()
                                                 && new Permission(facts, primitive, node, false).isGiven()));
+        boolean readsAsOff = !facts.cluster.machine(worker).power
+                && facts.cluster.devices.canCutPower(worker)
+                && facts.configured().devices().size() == 1
+                && facts.cluster
+                        .log
+                        .leader()
+                        .filter(leader -> !facts.cluster.isWitness(leader))
+                        .isPresent();
         return lost.size() > 3
                 || DuplicateMachines.isUnresolved(facts.cluster.log.committed(), worker)
-                || (facts.cluster.machine(worker).power && !canFailOver);
+                || !(canFailOver || readsAsOff);
     }
 
     @Override

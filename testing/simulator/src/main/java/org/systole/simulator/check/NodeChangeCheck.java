@@ -33,8 +33,13 @@ public final class NodeChangeCheck implements Check {
 
     @Override
     public Optional<Violation> unmet() {
+        List<Step> steps = facts.episode().steps;
+        // A cluster without quorum is not calm, so that there is no only cause.
         return facts.episode()
                 .onlyCause()
+                .or(() -> steps.stream()
+                        .filter(step -> steps.size() == 1 && step.startsWith("systole give-up"))
+                        .findFirst())
                 .filter(step -> facts.episode().succeeded(step) && !step.words().contains("--dry-run") && !isDone(step))
                 .map(step -> new Violation("not-done", "'" + step.text() + "' has exited with 0, and has no effect"));
     }
@@ -43,6 +48,10 @@ public final class NodeChangeCheck implements Check {
         List<String> words = step.words();
         if (step.startsWith("systole (remove|replace) node\\d+")) {
             return isGone(words.get(2));
+        }
+        if (step.startsWith("systole give-up")) {
+            return words.stream().filter(word -> word.startsWith("node")).allMatch(this::isGone)
+                    && !facts.members().isEmpty();
         }
         if (step.startsWith("crm_node --force -R node\\d+")) {
             return isGone(words.get(3));

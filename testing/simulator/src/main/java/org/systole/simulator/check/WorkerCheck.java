@@ -7,6 +7,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.simulator.cluster.FenceDevices;
 import org.systole.simulator.cluster.NodeProcess;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.SimulatedCluster;
@@ -141,7 +142,7 @@ public final class WorkerCheck implements Check {
     private void forbidFencing(NodeId worker, String kind) {
         if (facts.episode()
                 .seen(Observation.Kind.FENCE_COMMAND)
-                .anyMatch(seen -> seen.node().equals(worker) && seen.detail().equals("off"))) {
+                .anyMatch(seen -> seen.node().equals(worker) && seen.detail().matches("off|disconnect"))) {
             cluster.report(kind, worker + " was fenced without a reason");
         }
     }
@@ -156,6 +157,8 @@ public final class WorkerCheck implements Check {
     private boolean isInterruption(Observation stop) {
         return cluster.isWorker(stop.node())
                 && facts.configured().constraints("rsc_ticket").findAny().isEmpty()
+                && facts.configured().devices().stream()
+                        .allMatch(device -> device.agent().endsWith(FenceDevices.POWER))
                 && facts.configured()
                         .resource(stop.resource())
                         .filter(facts::isIndependent)

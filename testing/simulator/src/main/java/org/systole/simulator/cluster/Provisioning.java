@@ -2,8 +2,11 @@ package org.systole.simulator.cluster;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
@@ -29,6 +32,8 @@ public final class Provisioning {
     private List<NodeId> nodes;
     private Optional<Element> backup = Optional.empty();
     private int restores;
+    private final SortedSet<NodeId> outliving = new TreeSet<>();
+    private final SortedSet<NodeId> givenUp = new TreeSet<>();
 
     Provisioning(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -65,6 +70,7 @@ public final class Provisioning {
         }
         cluster.endProcess(machine.node, "was removed");
         switchOffCopies(machine.node);
+        givenUp.remove(machine.node);
         machine.hardware++;
         machine.counter = 0;
         machine.witness = false;
@@ -115,6 +121,7 @@ public final class Provisioning {
         if (state.seeded()) {
             backup = Optional.of(state.configurationDocument().and(BackupState.of(state)));
             restores++;
+            givenUp.clear();
             List<NodeId> voters = cluster.voters();
             voters.forEach(voter -> cluster.cutPower(voter, "fault"));
             cluster.log.erase(voters);
@@ -123,6 +130,23 @@ public final class Provisioning {
                 cluster.repair(voter);
             }
         }
+    }
+
+    /** Takes effect when all that are left agree. The operator has vouched that the others are off, and stay off. */
+    void outlive(NodeId node, Collection<NodeId> left) {
+        outliving.add(node);
+        outliving.removeIf(agreed -> cluster.process(agreed).isEmpty());
+        if (outliving.containsAll(left)) {
+            outliving.clear();
+            cluster.log.voters().stream().filter(voter -> !left.contains(voter)).forEach(givenUp::add);
+            givenUp.forEach(lost -> cluster.cutPower(lost, "fault"));
+            cluster.log.continueWith(left);
+        }
+    }
+
+    /** Whether Systole may start on the machine. */
+    public boolean mayStart(NodeId node) {
+        return nodes.contains(node) && !givenUp.contains(node);
     }
 
     public int restores() {

@@ -20,11 +20,13 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.FencingTools;
+import org.systole.core.command.LostMajority;
 import org.systole.core.command.session.Session;
 import org.systole.core.controller.Event;
 import org.systole.core.model.Problem;
 import org.systole.core.node.RequestPath;
 import org.systole.core.node.WorkerRights;
+import org.systole.core.node.membership.Outliving;
 import org.systole.core.node.membership.RebootTurnMonitor;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.rpc.OwnChanges;
@@ -54,6 +56,7 @@ public final class SimulatedAccess implements ClusterAccess {
     private final NodeServices services;
     private final OwnChanges own;
     private final RequestPath requests;
+    private final LostMajority lostMajority;
     private final SortedMap<Long, CompletableFuture<Answer>> questions = new TreeMap<>();
     private long tickets;
     private NodeSnapshot now;
@@ -83,6 +86,10 @@ public final class SimulatedAccess implements ClusterAccess {
         services.add(new TargetChecker(self, this::now, agents, requests.leader()::submit, timer, TargetChecker.LIMIT));
         services.add(new RebootTurnMonitor(
                 this::now, process::incarnation, requests.leader()::submit, process.machine().clients::contains));
+        this.lostMajority = process.voter()
+                .<LostMajority>map(voter ->
+                        services.add(new Outliving(self, voter.settings.nodes(), this::now, dispatch, voter, timer)))
+                .orElse(LostMajority.NONE);
         services.onState(process.machine().versions::applied);
 
         // None of these services follows the membership.
@@ -198,6 +205,11 @@ public final class SimulatedAccess implements ClusterAccess {
     @Override
     public FencingTools fencing() {
         return process.fencing();
+    }
+
+    @Override
+    public LostMajority lostMajority() {
+        return lostMajority;
     }
 
     @Override

@@ -249,7 +249,7 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
     }
 
     public void startProcess(NodeId node) {
-        if (machine(node).power && nodes().contains(node) && !processes.containsKey(node)) {
+        if (machine(node).power && provisioning.mayStart(node) && !processes.containsKey(node)) {
             NodeProcess process = new NodeProcess(this, machine(node));
             processes.put(node, process);
             record(Observation.Kind.PROCESS_STARTED, node, "", "");

@@ -34,6 +34,13 @@ record VirtualTimer(SimulatedCluster cluster, NodeProcess process) implements No
     }
 
     @Override
+    public void awaitDone(CompletableFuture<?> answer) throws InterruptedException {
+        if (!cluster.advanceUntil(Integer.MAX_VALUE, () -> answer.isDone() || !process.isAlive()) || !answer.isDone()) {
+            throw new InterruptedException();
+        }
+    }
+
+    @Override
     public void execute(Runnable task) {
         process.after(0, task);
     }

@@ -3,6 +3,7 @@ package org.systole.simulator.cluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import org.systole.core.membership.OutsiderWatch;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.View;
 import org.systole.core.node.WorkerRights;
+import org.systole.core.node.membership.Outliving;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Entry;
@@ -26,7 +28,7 @@ import org.systole.core.worker.WorkerGateway;
 import org.systole.simulator.SimulatedLog;
 
 /** The product's {@link WorkerGateway}, on a modelled replica, view and messenger. */
-final class VoterLink extends NodeLink implements Membership {
+final class VoterLink extends NodeLink implements Membership, Outliving.VoterLog {
     private final OutsiderWatch outsiders = new OutsiderWatch();
     private final List<Consumer<View>> listeners = new ArrayList<>();
     final SimulatedMessenger amongVoters;
@@ -129,6 +131,23 @@ final class VoterLink extends NodeLink implements Membership {
     @Override
     List<String> capabilities() {
         return List.of();
+    }
+
+    @Override
+    public void outlive(Collection<NodeId> left) {
+        cluster.provisioning.outlive(process.node(), left);
+    }
+
+    @Override
+    public Optional<List<NodeId>> newestVoters() {
+        return Optional.of(cluster.log.voters());
+    }
+
+    @Override
+    public CompletableFuture<Event.Submission> submit(Entry entry) {
+        CompletableFuture<Event.Submission> result = new CompletableFuture<>();
+        submit(entry, result::complete);
+        return result;
     }
 
     void votersChanged(SortedMap<NodeId, Incarnation> members) {

@@ -43,6 +43,7 @@ final class MembershipEvents {
                         ? spare(moment).map(next -> "join " + next + " " + node)
                         : moment.node(next -> !next.equals(node))
                                 .map(next -> moment.change("systole replace " + node + " " + next))),
+                EventKind.ifPossible(MembershipEvents::loseMajority).times(2),
                 EventKind.of(moment -> moment.change("systole timings "
                         + moment.dice.oneOf(
                                 "keepalive=250ms deadtime=1500ms",
@@ -50,6 +51,23 @@ final class MembershipEvents {
                                 "keepalive=1500ms deadtime=9s",
                                 "keepalive=4s deadtime=20s",
                                 "deadtime=12s"))));
+    }
+
+    /** Cuts the power of most voters, or gives up those that have none. */
+    private static Optional<String> loseMajority(Moment moment) {
+        List<NodeId> voters = moment.cluster.voters();
+        String lost = names(voters.stream().filter(node -> !moment.cluster.machine(node).power));
+        if (!lost.isEmpty() && moment.cluster.log.leader().isEmpty()) {
+            return Optional.of(moment.command("systole give-up " + lost + " --confirm"));
+        }
+        NodeId survivor = moment.dice.pick(voters);
+        return Optional.of(names(voters.stream().filter(node -> !node.equals(survivor) && moment.dice.chance(0.9))))
+                .filter(nodes -> !nodes.isEmpty())
+                .map(nodes -> "power-cut " + nodes);
+    }
+
+    private static String names(Stream<NodeId> nodes) {
+        return nodes.map(NodeId::value).collect(Collectors.joining(" "));
     }
 
     private static Optional<NodeId> spare(Moment moment) {
@@ -98,7 +116,7 @@ final class MembershipEvents {
     private static String voters(Moment moment) {
         return moment.dice.chance(0.5)
                 ? moment.dice.pick(moment.cluster.voters()).value()
-                : moment.cluster.voters().stream().map(NodeId::value).collect(Collectors.joining(" "));
+                : names(moment.cluster.voters().stream());
     }
 
     /** Starts a copy, or takes a step of the manual's remedy. */

@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,6 +22,7 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.node.rpc.ClusterLink;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
@@ -43,21 +43,61 @@ public final class Outliving implements NodeServices.Service, LostMajority {
     private final Collection<NodeId> settings;
     private final Supplier<NodeSnapshot> now;
     private final Dispatch dispatch;
-    private final ClusterLink link;
+    private final VoterLog raft;
+    private final NodeTimer timer;
+
+    /** What this needs of the node's Raft log. */
+    public interface VoterLog {
+        /** Counts only the votes of these nodes from now on. */
+        void outlive(Collection<NodeId> left) throws IOException;
+
+        /** Counts even if it is not committed. Empty if unknown. */
+        Optional<List<NodeId>> newestVoters();
+
+        CompletableFuture<Submission> submit(Entry entry);
+    }
 
     /** @param settings the nodes by this node's settings, which vote until the log says who does */
     public Outliving(
             NodeId self, Collection<NodeId> settings, Supplier<NodeSnapshot> now, Dispatch dispatch, ClusterLink link) {
+        this(self, settings, now, dispatch, new LinkedLog(link, dispatch), NodeTimer.SYSTEM);
+    }
+
+    public Outliving(
+            NodeId self,
+            Collection<NodeId> settings,
+            Supplier<NodeSnapshot> now,
+            Dispatch dispatch,
+            VoterLog raft,
+            NodeTimer timer) {
         this.self = self;
         this.settings = settings;
         this.now = now;
         this.dispatch = dispatch;
-        this.link = link;
+        this.raft = raft;
+        this.timer = timer;
+    }
+
+    private record LinkedLog(ClusterLink link, Dispatch dispatch) implements VoterLog {
+        @Override
+        public void outlive(Collection<NodeId> left) throws IOException {
+            link.outlive(left);
+        }
+
+        @Override
+        public Optional<List<NodeId>> newestVoters() {
+            return link.log().newestVoters();
+        }
+
+        @Override
+        public CompletableFuture<Submission> submit(Entry entry) {
+            return dispatch.submit(entry);
+        }
     }
 
     @Override
     public void giveUp(SortedSet<NodeId> lost, String who) throws Refused {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = timer.nanoTime() + PATIENCE.toNanos();
         check(lost);
         if (!isOutlived(lost)) {
             SortedSet<NodeId> left = tellAll(lost);
@@ -113,10 +153,10 @@ public final class Outliving implements NodeServices.Service, LostMajority {
         return left;
     }
 
-    private String ask(NodeId other, byte[] question) {
+    private String ask(NodeId other, byte[] question) throws Refused {
         try {
             return new String(
-                    dispatch.ask(other, Dispatch.OUTLIVE, question, ASK_TIMEOUT).join(), StandardCharsets.UTF_8);
+                    await(dispatch.ask(other, Dispatch.OUTLIVE, question, ASK_TIMEOUT)), StandardCharsets.UTF_8);
         } catch (CompletionException e) {
             return Dispatch.messageOf(e);
         }
@@ -139,7 +179,7 @@ public final class Outliving implements NodeServices.Service, LostMajority {
         TreeSet<NodeId> voters = new TreeSet<>(voters());
         voters.retainAll(now.get().view().members().keySet());
         try {
-            link.outlive(voters);
+            raft.outlive(voters);
             return "";
         } catch (IOException e) {
             return String.valueOf(e.getMessage());
@@ -174,8 +214,7 @@ public final class Outliving implements NodeServices.Service, LostMajority {
         }
         // A node that has handed over its vote at shutdown may not know that the entry is committed.
         if (voters().stream().noneMatch(here::contains)
-                || link.log()
-                        .newestVoters()
+                || raft.newestVoters()
                         .filter(newest -> newest.stream().noneMatch(here::contains))
                         .isPresent()) {
             return Optional.of("none of " + here + " has a vote. In two-node mode, run 'systole fence confirm' and"
@@ -203,15 +242,15 @@ public final class Outliving implements NodeServices.Service, LostMajority {
     private void settle(String aim, long end, Way way) throws Refused {
         String last = "there is no leader yet";
         for (Optional<Entry> next = way.next(); next.isPresent(); next = way.next()) {
-            if (System.nanoTime() - end >= 0) {
+            if (timer.nanoTime() - end >= 0) {
                 throw new Refused("timed out after " + PATIENCE.toSeconds() + " s waiting until " + aim + " (" + last
                         + "). Run the command again to resume");
             }
             if (now.get().leadership().leader().isPresent()) {
-                Submission said = dispatch.submit(next.get()).join();
+                Submission said = await(raft.submit(next.get()));
                 last = said.how() == How.ACCEPTED ? last : said.text();
             }
-            pause();
+            await(timer.completeAfter(new CompletableFuture<>(), Duration.ofMillis(AGAIN_MILLIS), true));
         }
     }
 
@@ -246,11 +285,10 @@ public final class Outliving implements NodeServices.Service, LostMajority {
                 });
     }
 
-    private static void pause() throws Refused {
+    private <T> T await(CompletableFuture<T> answer) throws Refused {
         try {
-            if (new CountDownLatch(1).await(AGAIN_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("unexpected release of a latch");
-            }
+            timer.awaitDone(answer);
+            return answer.join();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Refused("the node is stopping");

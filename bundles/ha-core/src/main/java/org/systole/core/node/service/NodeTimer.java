@@ -2,6 +2,7 @@ package org.systole.core.node.service;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.systole.core.transport.TimeLimit;
@@ -37,6 +38,13 @@ public interface NodeTimer {
 
     /** Runs the task on a thread of its own, until the returned action is run. */
     Runnable repeat(String threadName, Duration interval, Runnable task);
+
+    /** Blocks the caller while this timer's time passes. */
+    default void awaitDone(CompletableFuture<?> answer) throws InterruptedException {
+        CountDownLatch done = new CountDownLatch(1);
+        var unused = answer.whenComplete((value, failure) -> done.countDown());
+        done.await();
+    }
 
     default void after(Duration delay, Runnable task) {
         limit(new CompletableFuture<>(), delay, task);
