@@ -84,11 +84,12 @@ final class SecretEvents {
                     + owner.element().attribute("type", "")
                     + parameters.entrySet().stream()
                             .map(pair -> " \"" + pair + "\"")
-                            .collect(Collectors.joining()) + " meta "
+                            .collect(Collectors.joining())
+                    + (owner.element().child("meta_attributes").isPresent() ? " meta " : "")
                     + Resource.pairs(owner.element(), "meta_attributes").entrySet().stream()
                             .map(Object::toString)
                             .collect(Collectors.joining(" "))
-                    + " priority=0 --store-secrets";
+                    + " --store-secrets";
         }
         return moment.dice.chance(0.6) ? moment.change("systole " + delete + " --force") : EditEvents.rollback(moment);
     }
