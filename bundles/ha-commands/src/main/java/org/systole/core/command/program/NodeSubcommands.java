@@ -11,6 +11,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 
 /** The small subcommands of {@code systole} that concern a node. */
@@ -47,6 +48,12 @@ final class NodeSubcommands {
                 .sorted(Comparator.comparing(self::equals))
                 .toList();
         if (session.words().has("dry-run")) {
+            for (String node : online) {
+                Verb drain = new Verb.Drain(new NodeId(node), session.origin());
+                if (session.cluster().dryRun(drain).join() instanceof Answer.Refused refused) {
+                    throw new Refusal(ExitCode.of(refused.code()).orElse(ExitCode.ERROR), refused.sentence());
+                }
+            }
             session.data("changed", true);
             session.println("All nodes that are online (" + String.join(", ", online)
                     + ") would stop all their managed resources and leave the cluster; nothing would move.");
