@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
-import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Life;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.SimulatedCluster;
@@ -24,11 +24,17 @@ public final class FencingCheck implements Check {
     /** The nodes that have had a fault, or were named in a request, since they last were members of a quiet cluster. */
     private final Set<NodeId> suspects = new TreeSet<>();
 
-    /** The incarnation in which each node was a member when a switch last accepted an {@code off} for it. */
-    private final SortedMap<NodeId, Optional<Incarnation>> targets = new TreeMap<>();
+    /**
+     * The nodes that were down when a switch last accepted a command to cut them off. A lost node, in contrast, may
+     * reboot and join before its switch acts, as docs/reference/fencing.md says.
+     */
+private final Set<NodeId> downWhenCut = new TreeSet<>();
 
-    /** The boot in which each machine lost its storage while it ran services. */
-    private final SortedMap<NodeId, Integer> cutOff = new TreeMap<>();
+    /** The boot in which each machine last lost its storage. */
+    private final SortedMap<NodeId, Integer> disconnectedIn = new TreeMap<>();
+
+    /** The machines that ran services then, and were not members. */
+    private final Set<NodeId> cutOffWhileServing = new TreeSet<>();
 
     public FencingCheck(Facts facts) {
         this.facts = facts;
@@ -61,7 +67,7 @@ public final class FencingCheck implements Check {
         switch (seen.kind()) {
             case FENCE_COMMAND -> {
                 if (seen.detail().matches("off|disconnect")) {
-                    targets.put(node, living(node));
+                    downWhenCut.remove(node); if (cluster.log.committed().node(node).life() == Life.DOWN) { downWhenCut.add(node); }
                     requireCause(seen);
                 }
             }
@@ -72,7 +78,7 @@ public final class FencingCheck implements Check {
             }
             case STORAGE -> storageChanged(seen);
             case STARTED, MIGRATED -> {
-                if (!cluster.machine(node).storage && facts.isMember(node) && isOutdated(node)) {
+                if (!cluster.machine(node).storage && facts.isMember(node) && disconnectedIn.getOrDefault(node, 0) < cluster.machine(node).boot) {
                     cluster.report("starts-before-unfencing", seen + " without its storage");
                 }
             }
@@ -85,7 +91,7 @@ public final class FencingCheck implements Check {
         if (seen.detail().matches("watchdog|reset")) {
             requireCause(seen);
         } else if (seen.detail().equals("fencing")
-                && isOutdated(node)
+                && downWhenCut.contains(node)
                 && facts.isMember(node)
                 && !cluster.machine(node).services.isEmpty()) {
             cluster.report(
@@ -97,15 +103,7 @@ public final class FencingCheck implements Check {
         suspectMinorities(node);
     }
 
-    private Optional<Incarnation> living(NodeId node) {
-        return Optional.ofNullable(cluster.log.committed().nodes().get(node))
-                .flatMap(record -> record.incarnation().filter(record::isLiving));
-    }
-
-    /** Whether the node has joined since the last command for it. */
-    private boolean isOutdated(NodeId node) {
-        return living(node).isPresent() && !living(node).equals(targets.get(node));
-    }
+    
 
     /** A node that is cut off from a majority may be reset, or fenced by the majority that forms next. */
     private void suspectMinorities(NodeId failed) {
@@ -149,9 +147,10 @@ public final class FencingCheck implements Check {
 
     private void storageChanged(Observation seen) {
         Machine machine = cluster.machine(seen.node());
-        if (!machine.storage && !machine.services.isEmpty()) {
-            cutOff.put(machine.node, machine.boot);
-        } else if (machine.storage && cutOff.remove(machine.node, machine.boot) && !machine.services.isEmpty()) {
+        if (!machine.storage) {
+            disconnectedIn.put(machine.node, machine.boot);
+            if (!machine.services.isEmpty() && !facts.isMember(machine.node)) { cutOffWhileServing.add(machine.node); }
+        } else if (cutOffWhileServing.remove(machine.node) && disconnectedIn.get(machine.node) == machine.boot && !machine.services.isEmpty()) {
             cluster.report(
                     "unfenced-before-reboot",
                     machine.node + " gets its storage back while it runs " + machine.services.keySet());
