@@ -116,7 +116,8 @@ public final class FenceResultCheck implements Check {
                                 configured.option("stonith-action", "").equals("off"))
                 || cluster.devices.hasFailedSince(offSince.get(node))
                 || hasDrained
-|| facts.episode().steps.stream().anyMatch(step -> step.startsWith("(systole fence confirm|stonith_admin --confirm) " + node))
+                || facts.episode().steps.stream()
+                        .anyMatch(step -> step.startsWith("(systole fence confirm|stonith_admin --confirm) " + node))
                 || ((othersFailed || !facts.episode().beganCalm) && !facts.isMembershipSettled());
     }
 

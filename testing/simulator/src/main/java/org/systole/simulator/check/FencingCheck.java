@@ -28,7 +28,7 @@ public final class FencingCheck implements Check {
      * The nodes that were down when a switch last accepted a command to cut them off. A lost node, in contrast, may
      * reboot and join before its switch acts, as docs/reference/fencing.md says.
      */
-private final Set<NodeId> downWhenCut = new TreeSet<>();
+    private final Set<NodeId> downWhenCut = new TreeSet<>();
 
     /** The boot in which each machine last lost its storage. */
     private final SortedMap<NodeId, Integer> disconnectedIn = new TreeMap<>();
@@ -67,7 +67,10 @@ private final Set<NodeId> downWhenCut = new TreeSet<>();
         switch (seen.kind()) {
             case FENCE_COMMAND -> {
                 if (seen.detail().matches("off|disconnect")) {
-                    downWhenCut.remove(node); if (cluster.log.committed().node(node).life() == Life.DOWN) { downWhenCut.add(node); }
+                    downWhenCut.remove(node);
+                    if (cluster.log.committed().node(node).life() == Life.DOWN) {
+                        downWhenCut.add(node);
+                    }
                     requireCause(seen);
                 }
             }
@@ -78,7 +81,9 @@ private final Set<NodeId> downWhenCut = new TreeSet<>();
             }
             case STORAGE -> storageChanged(seen);
             case STARTED, MIGRATED -> {
-                if (!cluster.machine(node).storage && facts.isMember(node) && disconnectedIn.getOrDefault(node, 0) < cluster.machine(node).boot) {
+                if (!cluster.machine(node).storage
+                        && facts.isMember(node)
+                        && disconnectedIn.getOrDefault(node, 0) < cluster.machine(node).boot) {
                     cluster.report("starts-before-unfencing", seen + " without its storage");
                 }
             }
@@ -102,8 +107,6 @@ private final Set<NodeId> downWhenCut = new TreeSet<>();
         suspects.add(node);
         suspectMinorities(node);
     }
-
-    
 
     /** A node that is cut off from a majority may be reset, or fenced by the majority that forms next. */
     private void suspectMinorities(NodeId failed) {
@@ -149,8 +152,12 @@ private final Set<NodeId> downWhenCut = new TreeSet<>();
         Machine machine = cluster.machine(seen.node());
         if (!machine.storage) {
             disconnectedIn.put(machine.node, machine.boot);
-            if (!machine.services.isEmpty() && !facts.isMember(machine.node)) { cutOffWhileServing.add(machine.node); }
-        } else if (cutOffWhileServing.remove(machine.node) && disconnectedIn.get(machine.node) == machine.boot && !machine.services.isEmpty()) {
+            if (!machine.services.isEmpty() && !facts.isMember(machine.node)) {
+                cutOffWhileServing.add(machine.node);
+            }
+        } else if (cutOffWhileServing.remove(machine.node)
+                && disconnectedIn.get(machine.node) == machine.boot
+                && !machine.services.isEmpty()) {
             cluster.report(
                     "unfenced-before-reboot",
                     machine.node + " gets its storage back while it runs " + machine.services.keySet());

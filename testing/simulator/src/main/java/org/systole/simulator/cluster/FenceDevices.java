@@ -291,8 +291,10 @@ public final class FenceDevices {
 
     /** An operator reboots a machine that was cut off, sooner or later. */
     private void connect(Machine machine, boolean on) {
-        if (machine.storage != on) { machine.storage = on;
-cluster.record(Observation.Kind.STORAGE, machine.node, "", on ? "connected" : "disconnected"); }
+        if (machine.storage != on) {
+            machine.storage = on;
+            cluster.record(Observation.Kind.STORAGE, machine.node, "", on ? "connected" : "disconnected");
+        }
         int boot = machine.boot;
         if (!on && machine.power) {
             cluster.busyWithin(2000, cluster.agenda.chance(0.3) ? 60_000 : 10_000, () -> {

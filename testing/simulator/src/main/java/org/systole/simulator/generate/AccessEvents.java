@@ -25,7 +25,8 @@ final class AccessEvents {
                         ResourceEvents.holds(),
                         MembershipEvents.ofNodes(),
                         ResourceEvents.edits(),
-                        FencingGenerator.events(),
+                        FencingGenerator.orders(),
+                        FencingGenerator.ofDevices(),
                         EditEvents.events(),
                         SecretEvents.events(),
                         ProcedureEvents.events())

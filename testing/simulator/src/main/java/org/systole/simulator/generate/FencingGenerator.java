@@ -107,15 +107,19 @@ final class FencingGenerator {
 
     // ---- events
 
-    static List<EventKind> events() {
+    static List<EventKind> orders() {
         return List.of(
                 EventKind.of(moment -> order(moment, "systole fence", "systole fence reboot", "stonith_admin --reboot"))
-                        .times(3),
+                        .times(4),
                 EventKind.of(moment -> order(moment, "systole fence off", "systole fence off", "stonith_admin --fence"))
                         .times(2),
                 EventKind.of(moment -> order(moment, "systole fence on", "stonith_admin --unfence")),
                 EventKind.ifPossible(FencingGenerator::confirm),
-                EventKind.of(FencingGenerator::bookkeeping),
+                EventKind.of(FencingGenerator::bookkeeping));
+    }
+
+    static List<EventKind> ofDevices() {
+        return List.of(
                 EventKind.ifPossible(FencingGenerator::edit),
                 EventKind.of(moment -> "break-devices"),
                 EventKind.ifPossible(moment -> device(moment)

@@ -32,7 +32,8 @@ public final class StoryGenerator implements Script {
             SecretEvents.events(),
             ProcedureEvents.events(),
             AccessEvents.events(),
-            FencingGenerator.events());
+            FencingGenerator.orders(),
+            FencingGenerator.ofDevices());
 
     private static final List<EventKind> ALL =
             FAMILIES.stream().flatMap(List::stream).toList();
