@@ -18,6 +18,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;
 import org.systole.core.state.Entry;
 import org.systole.policy.SnapshotInput;
+import org.systole.policy.state.WithoutQuorum;
 
 /**
  * Everything a plan is made of. Immutable, so that planning runs beside the controller.
@@ -94,12 +95,29 @@ public record PlanRequest(
     }
 
     /** The state of a node, as far as the one that is alone can tell: nobody else is there. */
-    private Element seen(Element state) {
-        boolean unchanged = !state.name().equals("node_state")
-                || present.contains(new NodeId(state.attribute("uname", state.id())));
-        return unchanged
-                ? state
-                : state.with("in_ccm", "false").with("crmd", "offline").with("join", "down");
+    private Element seen(Element node) {
+        if (!node.name().equals("node_state") || present.contains(new NodeId(node.attribute("uname", node.id())))) {
+            return node;
+        }
+        Element lost = node.with("in_ccm", "false").with("crmd", "offline").with("join", "down");
+        return manner == Manner.ALONE && WithoutQuorum.frozen(state.options()) ? lost : withoutResources(lost);
+    }
+
+    /**
+     * This node cannot stop what runs elsewhere, so its own stops must not wait for that. Only the sender's history shows
+     * that a live migration may have arrived here.
+     */
+    private Element withoutResources(Element status) {
+        return status.withChildren(status.children().stream()
+                .filter(child -> !child.name().equals("lrm_resource") || mayHaveArrived(child.id()))
+                .map(this::withoutResources)
+                .toList());
+    }
+
+    private boolean mayHaveArrived(String resource) {
+        return present.stream()
+                .map(node -> state.node(node).resources().get(new ResourceId(resource)))
+                .anyMatch(record -> record != null && record.known().brought());
     }
 
     private static Element withPolicy(Element cib, String value) {
