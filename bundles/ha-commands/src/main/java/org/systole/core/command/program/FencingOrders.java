@@ -2,6 +2,7 @@ package org.systole.core.command.program;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ final class FencingOrders {
                     + Instant.ofEpochSecond(recent.get().ended()) + ", which is within --tolerance");
             return ExitCode.OK;
         }
-        long before = ended(node).size();
+        List<FencingRecord> before = ended(node, how);
         boolean endsWithJoin = how.equals("off") && !isMember(node);
         String reason = session.words()
                 .value("reason")
@@ -52,11 +53,16 @@ final class FencingOrders {
         if (session.words().has("dry-run") || session.words().has("no-wait")) {
             return ExitCode.OK;
         }
-        FencingRecord result = await(node, before, patience, endsWithJoin);
+        FencingRecord result = await(node, how, before, patience, endsWithJoin);
+        if (how.equals("on") && !result.outcome().equals("confirmed")) {
+            throw new Refusal(
+                    ExitCode.ERROR,
+                    "the request to switch " + node + " on was superseded. See: systole fence history " + node);
+        }
         if (how.equals("off") && leavesOn(result)) {
-            before = ended(node).size();
+            before = ended(node, how);
             session.submit(request);
-            await(node, before, patience, false);
+            await(node, how, before, patience, false);
         }
         return ExitCode.OK;
     }
@@ -80,8 +86,11 @@ final class FencingOrders {
                 .isPresent();
     }
 
-    private List<FencingRecord> ended(NodeId node) {
-        return session.snapshot().fencing().stream().filter(f -> isEnd(f, node)).toList();
+    /** The attempts in the direction of the request: an unfencing is no result of a fencing, nor the reverse. */
+    private List<FencingRecord> ended(NodeId node, String how) {
+        return session.snapshot().fencing().stream()
+                .filter(f -> isEnd(f, node) && f.how().equals("on") == how.equals("on"))
+                .toList();
     }
 
     /** The plan of a dry run assumes that the fencing succeeds. */
@@ -136,12 +145,16 @@ final class FencingOrders {
         return f.target().equals(node) && List.of("confirmed", "overtaken").contains(f.outcome());
     }
 
-    private FencingRecord await(NodeId node, long before, Duration patience, boolean endsWithJoin) throws Refusal {
+    private FencingRecord await(
+            NodeId node, String how, List<FencingRecord> before, Duration patience, boolean endsWithJoin)
+            throws Refusal {
         long until = session.nanoTime() + patience.toNanos();
         while (session.nanoTime() < until) {
             boolean joined = endsWithJoin && isMember(node);
-            List<FencingRecord> ended = ended(node);
-            if (ended.size() > before) {
+            // The history loses old attempts, so its length shows nothing.
+            List<FencingRecord> ended = new ArrayList<>(ended(node, how));
+            before.forEach(ended::remove);
+            if (!ended.isEmpty()) {
                 FencingRecord last = ended.get(ended.size() - 1);
                 session.println(FencingHistory.line(last, FencingHistory.show(session)));
                 return last;
