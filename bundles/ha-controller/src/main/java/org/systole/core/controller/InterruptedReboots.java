@@ -12,11 +12,10 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.IntentId;
-import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
-/** Has a node switched on again whose executor failed between the two halves of a reboot. */
+/** Has a node switched on again whose reboot was interrupted, or whose first device could not confirm its half. */
 final class InterruptedReboots {
     /** An executor that lives this long after the confirmation has sent its command. */
     private static final long FINISHED_SECONDS = 60;
@@ -57,19 +56,21 @@ final class InterruptedReboots {
 
     private void decide(NodeRecord node, Fencing last) {
         NodeRecord executor = known.state.node(last.executor());
-        boolean living = executor.isLiving(last.executorLife());
+        boolean finished = executor.drained(last.executorLife())
+                || (executor.isLiving(last.executorLife())
+                        && known.at() - last.ended() > FINISHED_SECONDS
+                        && known.view.members().containsKey(executor.node()));
+        // A new attempt supersedes the last one, whose executor would then leave its own devices off.
+        if (!finished && !isInterrupted(last)) {
+            return;
+        }
+        settled.add(last.id());
         if (!devices(node).isEmpty()) {
-            settled.add(last.id());
             known.info("SY-1515 an executor may not have finished the reboot of " + node.node() + "; switching it on");
             known.submit(
                     new Entry.FenceRequest(
                             node.node(), FencingOrder.ON, known.self().value(), Demand.FINISHES_REBOOT, known.at()),
                     result -> {});
-        } else if (executor.drained(last.executorLife())
-                || (living
-                        && known.at() - last.ended() > FINISHED_SECONDS
-                        && known.view.members().containsKey(executor.node()))) {
-            settled.add(last.id());
         }
     }
 
@@ -79,7 +80,7 @@ final class InterruptedReboots {
                         && attempt.incarnation().equals(node.incarnation()));
     }
 
-    /** The power switches that a failed executor may have left off. Fabric devices stay off, and SBD only resets. */
+    /** The power switches that such attempts may have left off. Fabric devices stay off, and SBD only resets. */
     List<Device> devices(NodeRecord node) {
         Set<String> leftOff = new TreeSet<>();
         attempts(node).filter(Fencing::switchesOnAgain).forEach(attempt -> {
@@ -98,11 +99,14 @@ final class InterruptedReboots {
                 .toList();
     }
 
-    /** A node that shuts down finishes its reboots first, and an unclean one may still do so. */
+    /**
+     * Whether the attempt may have switched the node off, and no {@code on} follows. A node that shuts down finishes its
+     * reboots first, and an unclean one may still do so.
+     */
     private boolean isInterrupted(Fencing attempt) {
         NodeRecord executor = known.state.node(attempt.executor());
         return attempt.outcome() == Fencing.Outcome.CONFIRMED
                 ? !executor.mayFence(attempt.executorLife()) && !executor.drained(attempt.executorLife())
-                : attempt.said().equals(InterruptedUnfencings.executorGone(attempt.executor()));
+                : attempt.outcome() == Fencing.Outcome.UNKNOWN;
     }
 }

@@ -1,0 +1,9 @@
+# A device whose command had an unknown outcome is switched on again after the next level has rebooted the node.
+seed 1
+setup switch-ms 1500
+configure stonith create first simulated
+configure stonith create second simulated
+configure stonith level add 1 node1 first
+configure stonith level add 2 node1 second
+idle: isolate node1
+fencing: reset node3
