@@ -48,7 +48,7 @@ public final class FencingWorker implements AutoCloseable {
         /** Whether the log still wants this very attempt, and this node follows a leader with a majority. */
         boolean mayCut();
 
-        /** Whether this node follows a leader with a majority, so that it knows of every later attempt. */
+        /** Whether a majority has recorded the result and is still present, so that every later attempt is known. */
         boolean maySwitchOn();
 
         /** Whether no majority can exist without the target, so that none can have ordered a later attempt. */

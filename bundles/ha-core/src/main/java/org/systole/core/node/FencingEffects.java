@@ -95,22 +95,27 @@ public final class FencingEffects {
         return FencingDelay.of(attempt, demand, won ? List.of() : devices, random);
     }
 
+    private static boolean isPending(ClusterState state, Fencing attempt) {
+        Fencing pending = state.fencings().get(attempt.target());
+        return pending != null && pending.id().equals(attempt.id());
+    }
+
     /** Read off the newest state each time. */
     private FencingWorker.Orders orders(Fencing attempt) {
         return new FencingWorker.Orders() {
             @Override
             public boolean mayCut() {
                 NodeSnapshot now = snapshot.get();
-                Fencing pending = now.state().fencings().get(attempt.target());
                 return now.quorate()
-                        && pending != null
-                        && pending.id().equals(attempt.id())
+                        && isPending(now.state(), attempt)
                         && now.state().node(attempt.target()).incarnation().equals(attempt.incarnation());
             }
 
+            /** Until {@code deadtime} has passed, the view may show a majority that this fencing has ended. */
             @Override
             public boolean maySwitchOn() {
-                return snapshot.get().quorate();
+                NodeSnapshot now = snapshot.get();
+                return now.quorate() && !isPending(now.state(), attempt);
             }
 
             @Override
