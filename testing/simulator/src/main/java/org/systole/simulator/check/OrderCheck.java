@@ -140,8 +140,10 @@ public final class OrderCheck implements Check {
                         return places.contains(node);
                     }
                     // A required stop waits only for the probes on its own node; see docs/internals/policy.md.
+                    // As in Pacemaker, a clone's instance restarts only the dependents on its own node.
                     places = places.stream()
-                            .filter(place -> place.equals(node) || !isBeingProbed(order.dependent(), place))
+                            .filter(place -> place.equals(node)
+                                    || !(order.primary().isCloned() || isBeingProbed(order.dependent(), place)))
                             .toList();
                     return !places.isEmpty()
                             && !order.isInterleaved()

@@ -335,7 +335,8 @@ public final class NodeProcess implements Effect.Visitor<Void> {
             cluster.report("spins", node() + " makes plan after plan, although nothing changes");
         }
         Event planned = new Event.Planned(effect.request(), Optional.of(planner.make(effect.request())), "");
-        cluster.agenda.within(1, cluster.agenda.chance(0.05) ? 400 : 4, () -> tell(planned));
+        cluster.agenda.within(
+                1, cluster.agenda.chance(0.05) ? 400 : cluster.setup.number("plan-ms", 40), () -> tell(planned));
         return null;
     }
 
