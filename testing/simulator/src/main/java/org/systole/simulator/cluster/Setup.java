@@ -21,8 +21,36 @@ public record Setup(long seed, SortedMap<String, String> settings) {
     private static final int FIRST_WORKER = 6;
     private static final int FIRST_SPARE = 10;
 
+    private static final int MOST_SPARES = 10;
+    private static final int MOST_TIME_UNITS = 1_000_000;
+
     public Setup {
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+    }
+
+    /**
+     * A setting is a number if it counts machines, or if its name ends with the unit {@code -s} or {@code -ms}.
+     *
+     * @throws IllegalArgumentException if such a setting has another value, or one out of range
+     */
+    public static void requireValid(String name, String value) {
+        switch (name) {
+            case "voters" -> requireNumber(name, value, 1, FIRST_WORKER - 1);
+            case "workers" -> requireNumber(name, value, 0, FIRST_SPARE - FIRST_WORKER);
+            case "spares" -> requireNumber(name, value, 0, MOST_SPARES);
+            default -> {
+                if (name.matches(".*-m?s")) {
+                    requireNumber(name, value, 1, MOST_TIME_UNITS);
+                }
+            }
+        }
+    }
+
+    private static void requireNumber(String name, String value, int least, int most) {
+        if (!value.matches("\\d{1,9}") || Integer.parseInt(value) < least || Integer.parseInt(value) > most) {
+            throw new IllegalArgumentException(
+                    name + " must be a number from " + least + " to " + most + ", but is '" + value + "'");
+        }
     }
 
     public static NodeId node(int number) {

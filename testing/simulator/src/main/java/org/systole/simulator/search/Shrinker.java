@@ -38,10 +38,11 @@ final class Shrinker {
     }
 
     private boolean accepts(Setup setup, List<String> configuration, List<Step> steps) {
-        if (entries > MOST_ENTRIES) {
+        Story story = new Story(setup, configuration, steps);
+        if (entries > MOST_ENTRIES || !story.isPlayable()) {
             return false;
         }
-        Run.Outcome outcome = Run.of(new Story(setup, configuration, steps), Optional.empty());
+        Run.Outcome outcome = Run.of(story, Optional.empty());
         entries += outcome.entries();
         boolean fails = outcome.violations().stream()
                 .anyMatch(violation -> violation.kind().equals(kind));

@@ -5,18 +5,24 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.Event;
 import org.systole.simulator.cluster.AgentFaults;
 import org.systole.simulator.cluster.FenceDevices;
 import org.systole.simulator.cluster.NodeProcess;
+import org.systole.simulator.cluster.Setup;
 import org.systole.simulator.cluster.SimulatedCluster;
 
 /** What can happen to the machines, apart from commands. A fault that does not apply at its moment does nothing. */
 public final class Faults {
     private static final SortedMap<String, Fault> BY_NAME = new TreeMap<>();
 
-    /** @param usage the name, and then a word for each argument; the last may end with three dots */
+    /**
+     * @param usage the name, and then a word for each argument; the last may end with three dots. The word decides what
+     *     {@link #accepts} allows, and may list alternatives as in {@code worker|NODE}.
+     */
     private record Fault(String usage, BiConsumer<SimulatedCluster, Arguments> action) {}
 
     /** The words after a fault's name. */
@@ -69,13 +75,15 @@ public final class Faults {
         add("isolate NODE...", (cluster, given) -> isolate(cluster, given.nodes(), true));
         add("unplug NODE", (cluster, given) -> isolate(cluster, given.nodes(), false));
         add(
-                "set-clock NODE SECONDS",
+                "set-clock NODE CLOCK-SECONDS",
                 (cluster, given) -> cluster.machine(given.node()).clockOffsetSeconds = given.number(1));
         add("repair NODE...", (cluster, given) -> given.nodes().forEach(cluster::repair));
     }
 
     private static void membershipFaults() {
-        add("join NODE ROLE", (cluster, given) -> cluster.provisioning.join(given.node(), given.text(1)));
+        add(
+                "join NODE voter|witness|worker|NODE",
+                (cluster, given) -> cluster.provisioning.join(given.node(), given.text(1)));
         add("reset-diskless NODE CLOCK-SECONDS", (cluster, given) -> {
             cluster.reset(given.node(), "fault");
             cluster.machine(given.node()).emptyDirectory();
@@ -124,8 +132,11 @@ public final class Faults {
 
     private static void fencingFaults() {
         add("break-devices", (cluster, given) -> cluster.devices.breakAll());
+        String faults = Stream.of(FenceDevices.Fault.values())
+                .map(fault -> fault.name().toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining("|"));
         add(
-                "break-device NAME FAULT",
+                "break-device NAME " + faults,
                 (cluster, given) -> cluster.devices.breakOne(
                         given.text(0), FenceDevices.Fault.valueOf(given.text(1).toUpperCase(Locale.ROOT))));
         add("slow-devices MILLISECONDS", (cluster, given) -> cluster.devices.slowDown(given.number(0)));
@@ -136,21 +147,39 @@ public final class Faults {
         add("repair-devices", (cluster, given) -> cluster.devices.repair());
     }
 
-    /** @throws IllegalArgumentException if there is no such fault, or the number of arguments is wrong */
-    static void require(List<String> words) {
+    /** @throws IllegalArgumentException if there is no such fault, or its arguments are wrong */
+    static void require(Setup setup, List<String> words) {
         Fault fault = BY_NAME.get(words.get(0));
         if (fault == null) {
             throw new IllegalArgumentException("'" + words.get(0) + "' is neither a command, as in 'root@node1$ systole"
                     + " status', nor one of the faults " + String.join(", ", BY_NAME.keySet()));
         }
-        int wanted = fault.usage().split(" ", -1).length;
-        if (fault.usage().endsWith("...") ? words.size() < wanted : words.size() != wanted) {
+        List<String> usage = List.of(fault.usage().replace("...", "").split(" ", -1));
+        if (fault.usage().endsWith("...") ? words.size() < usage.size() : words.size() != usage.size()) {
             throw new IllegalArgumentException("expected '" + fault.usage() + "'");
+        }
+        for (int index = 1; index < words.size(); index++) {
+            String word = words.get(index);
+            String wanted = usage.get(Math.min(index, usage.size() - 1));
+            if (Stream.of(wanted.split("\\|", -1)).noneMatch(choice -> accepts(setup, choice, word))) {
+                throw new IllegalArgumentException("'" + word + "' is not valid for " + wanted + " in '" + fault.usage()
+                        + "'" + (wanted.contains("NODE") ? "; the setup has " + setup.machines() : ""));
+            }
         }
     }
 
+    private static boolean accepts(Setup setup, String placeholder, String word) {
+        if (placeholder.equals("NODE")) {
+            return setup.machines().stream().anyMatch(node -> node.value().equals(word));
+        }
+        if (placeholder.matches(".*SECONDS|TIMES")) {
+            return word.matches(placeholder.startsWith("CLOCK") ? "-?\\d{1,9}" : "\\d{1,9}");
+        }
+        return placeholder.matches("[A-Z-]+") ? !word.isEmpty() : placeholder.equals(word);
+    }
+
     public static void inject(SimulatedCluster cluster, List<String> words) {
-        require(words);
+        require(cluster.setup, words);
         BY_NAME.get(words.get(0)).action().accept(cluster, new Arguments(words.subList(1, words.size())));
     }
 }

@@ -27,7 +27,7 @@ public record Story(Setup setup, List<String> configuration, List<Step> steps) {
         long seed = 0;
         SortedMap<String, String> settings = new TreeMap<>();
         List<String> configuration = new ArrayList<>();
-        List<Step> steps = new ArrayList<>();
+        SortedMap<Integer, Step> steps = new TreeMap<>();
         for (int number = 1; number <= lines.size(); number++) {
             String line = lines.get(number - 1).strip();
             try {
@@ -35,17 +35,22 @@ public record Story(Setup setup, List<String> configuration, List<Step> steps) {
                     seed = Long.parseLong(line.substring("seed ".length()));
                 } else if (line.matches("setup \\S+ \\S.*")) {
                     String[] words = line.split(" ", 3);
+                    Setup.requireValid(words[1], words[2]);
                     settings.put(words[1], words[2]);
                 } else if (line.startsWith("configure ")) {
                     configuration.add(line.substring("configure ".length()));
                 } else if (!line.isEmpty() && !line.startsWith("#")) {
-                    steps.add(step(line));
+                    steps.put(number, step(line));
                 }
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("line " + number + ": " + e.getMessage(), e);
             }
         }
-        return new Story(new Setup(seed, settings), configuration, steps);
+        Setup setup = new Setup(seed, settings);
+        steps.forEach((number, step) -> refusal(setup, step).ifPresent(reason -> {
+            throw new IllegalArgumentException("line " + number + ": " + reason);
+        }));
+        return new Story(setup, configuration, List.copyOf(steps.values()));
     }
 
     private static Step step(String line) {
@@ -54,11 +59,28 @@ public record Story(Setup setup, List<String> configuration, List<Step> steps) {
             throw new IllegalArgumentException(
                     "expected 'seed NUMBER', 'setup NAME VALUE', 'configure COMMAND' or 'TIMING: EVENT'");
         }
-        Step step = new Step(Timing.parse(parts[0]), parts[1]);
-        if (step.command().isEmpty()) {
-            Faults.require(step.words());
+        return new Step(Timing.parse(parts[0]), parts[1]);
+    }
+
+    /** Whether every step suits the setup, as {@link #parse} demands. */
+    public boolean isPlayable() {
+        return steps.stream().allMatch(step -> refusal(setup, step).isEmpty());
+    }
+
+    private static Optional<String> refusal(Setup setup, Step step) {
+        try {
+            Optional<CommandLine> command = step.command();
+            if (command.isEmpty()) {
+                Faults.require(setup, step.words());
+            } else if (!setup.machines().contains(command.get().node())) {
+                return Optional.of("there is no " + command.get().node() + "; the setup has " + setup.machines());
+            } else if (command.get().arguments().isEmpty()) {
+                return Optional.of("the command is missing");
+            }
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
         }
-        return step;
     }
 
     /** Gives the steps one after the other. */
