@@ -6,7 +6,6 @@ import org.systole.cib.Element;
 import org.systole.core.request.Verb;
 import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.LogLevel;
 
 /**
  * Replaces the Raft log of a simulated cluster while its services run: by an older backup, by rebuilt voters, or by the
@@ -35,7 +34,7 @@ final class LogLosses {
             return;
         }
         ClusterState state = simulation.log.committed();
-        if (state.level() == LogLevel.NEWEST && state.nodes().size() == simulation.options.nodes()) {
+        if (haveAllJoined(state)) {
             if (backup == null) {
                 backup = state.configurationDocument().and(BackupState.of(state));
             } else if (agenda.chance(0.4)) {
@@ -43,6 +42,12 @@ final class LogLosses {
             }
         }
         agenda.within(1000, 5000, this::next);
+    }
+
+    private boolean haveAllJoined(ClusterState state) {
+        return state.nodes().size() == simulation.options.nodes()
+                && state.nodes().values().stream()
+                        .allMatch(node -> node.incarnation().isPresent());
     }
 
     private void lose(ClusterState state) {
@@ -92,7 +97,7 @@ final class LogLosses {
         NodeId survivor = voters.get(agenda.pick(voters.size()));
         SimulatedNode process = simulation.processes().get(survivor);
         if (process == null
-                || process.controller().state().level() < LogLevel.NEWEST
+                || !haveAllJoined(process.controller().state())
                 || process.controller().votes().expected() != voters.size()) {
             return;
         }
