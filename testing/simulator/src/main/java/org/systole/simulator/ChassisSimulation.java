@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 
-/** After an ordinary incident, takes a site with 16 workers and a clone on all nodes through the loss of several. */
+/** Takes a site with 16 workers and a clone on all nodes through the loss of several. */
 final class ChassisSimulation {
     enum Incident {
         CHASSIS_LOSES_POWER,
@@ -18,31 +18,22 @@ final class ChassisSimulation {
 
     private static final long CASCADE_STEP_MILLIS = 8500;
 
-    private final AvailabilitySimulation history;
+    private final ChassisCluster cluster;
     private final Simulation simulation;
-    private final AvailabilityCheck check;
     private final Incident incident;
 
     ChassisSimulation(long seed) {
-        history = new AvailabilitySimulation(Site.of(seed).withChassis());
-        simulation = history.simulation;
-        check = history.check;
+        cluster = new ChassisCluster(seed);
+        simulation = cluster.simulation;
         incident = Incident.values()[Math.floorMod(seed, Incident.values().length)];
     }
 
     Simulation.Outcome run() {
-        history.run(simulation.agenda.pick(2));
-        List.copyOf(check.standby).forEach(history.operator::toggleStandby);
-        // Earlier fencings count towards the limit for a while.
-        check.advance(35_000);
-        expectAllServices();
+        cluster.start();
         if (simulation.world.violations().isEmpty()) {
-            check.beginIncident();
             simulation.tale("---- " + incident);
             play(WorkerLayout.chassis(simulation.agenda.pick(WorkerLayout.CHASSIS)));
-            history.operator.repair();
-            check.endIncident();
-            expectAllServices();
+            cluster.repair();
         }
         return simulation.outcome();
     }
@@ -51,10 +42,10 @@ final class ChassisSimulation {
         switch (incident) {
             case CHASSIS_LOSES_POWER -> {
                 for (NodeId worker : chassis) {
-                    history.operator.cutPower(worker);
-                    check.advance(simulation.agenda.pick(1500));
+                    cluster.cutPower(worker);
+                    cluster.advance(simulation.agenda.pick(1500));
                 }
-                expectAllServices();
+                cluster.expectServices();
             }
             case CHASSIS_IS_CUT_OFF -> cutOff(chassis);
             case PAIR_IS_CUT_OFF -> cutOff(List.of(WorkerLayout.node(6), WorkerLayout.node(7)));
@@ -66,50 +57,42 @@ final class ChassisSimulation {
     /** The workers keep serving, and so does all that depends on them. The voters can still be drained and restored. */
     private void cutOff(List<NodeId> workers) {
         SortedMap<String, String> before = starts();
-        history.isolate(workers, true);
-        check.advance(40_000);
+        cluster.isolate(workers);
+        cluster.advance(40_000);
         NodeId voter = WorkerLayout.node(1 + simulation.agenda.pick(WorkerLayout.VOTERS));
-        history.operator.toggleStandby(voter);
-        check.expect("C2 the clone stops on " + voter, 0, () -> !runs(voter, WorkerLayout.NETWORK));
-        history.operator.toggleStandby(voter);
-        check.expect("C2 the clone starts on " + voter, 0, () -> runs(voter, WorkerLayout.NETWORK));
-        history.operator.repair();
-        check.endIncident();
+        cluster.setStandby(voter, true);
+        cluster.expect("C2 the clone stops on " + voter, 0, () -> !runs(voter, WorkerLayout.NETWORK));
+        cluster.setStandby(voter, false);
+        cluster.expect("C2 the clone starts on " + voter, 0, () -> runs(voter, WorkerLayout.NETWORK));
+        cluster.repair();
         if (!starts().equals(before)) {
             simulation.world.violation("C3 a service was interrupted: " + before + " became " + starts());
         }
     }
 
     private void cascade(List<NodeId> workers) {
-        check.mayReboot.addAll(workers.subList(0, 3));
+        cluster.mayReboot.addAll(workers.subList(0, 3));
         for (NodeId worker : workers) {
-            history.isolate(List.of(worker), true);
-            check.advance(CASCADE_STEP_MILLIS);
+            cluster.isolate(List.of(worker));
+            cluster.advance(CASCADE_STEP_MILLIS);
         }
-        check.advance(60_000);
+        cluster.advance(60_000);
     }
 
     /** Each node of another pair fails and returns, so the clone must start there again. */
     private void failOverBesideUnfenceableWorker() {
-        new SiteChanges(history).loseUnfenceable(WorkerLayout.node(8));
+        cluster.loseUnfenceable(WorkerLayout.node(8));
         int first = 10 + 2 * simulation.agenda.pick(4);
         String service = WorkerLayout.service(first);
         for (int number : List.of(first, first + 1, first)) {
             NodeId node = WorkerLayout.node(number);
             NodeId partner = WorkerLayout.node(number ^ 1);
-            history.operator.cutPower(node);
-            check.expect("C4 " + service + " runs on " + partner, 40_000, () -> runs(partner, service));
+            cluster.cutPower(node);
+            cluster.expect("C4 " + service + " runs on " + partner, 40_000, () -> runs(partner, service));
             simulation.world.machine(node).keptDown = false;
             simulation.boot(node);
-            check.expect("C2 the clone starts on " + node, 1000, () -> runs(node, WorkerLayout.NETWORK));
+            cluster.expect("C2 the clone starts on " + node, 1000, () -> runs(node, WorkerLayout.NETWORK));
         }
-    }
-
-    private void expectAllServices() {
-        check.expectServices();
-        check.expect("C1 each pair runs its service", 5000, () -> WorkerLayout.services().stream()
-                .allMatch(service ->
-                        !simulation.world.places(Site.identity(service)).isEmpty()));
     }
 
     private boolean runs(NodeId node, String service) {

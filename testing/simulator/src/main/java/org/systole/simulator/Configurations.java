@@ -70,8 +70,7 @@ final class Configurations {
             text.append("<primitive id='made' template='%s'>%s".formatted(TEMPLATE, settings("made", false)));
         }
         for (String device : devices(options)) {
-            text.append("<primitive id='%s' class='stonith' type='simulated'>%s</primitive>"
-                    .formatted(device, FabricSwitch.metaAttributes(options)));
+            text.append("<primitive id='%s' class='stonith' type='simulated'/>".formatted(device));
         }
         text.append("</resources><constraints>" + WorkerLayout.scopes(options));
         for (int i = 0; i < options.services(); i++) {
@@ -143,7 +142,7 @@ final class Configurations {
 
     /** Whether a resource is a fencing device. */
     static boolean isDevice(String resource) {
-        return resource.startsWith("power") || resource.equals(FabricSwitch.DEVICE);
+        return resource.startsWith("power");
     }
 
     /** The parameter that a service takes up while it runs. */
@@ -161,14 +160,13 @@ final class Configurations {
             case ONE -> List.of("power");
             case LEVELS, TWO_FEEDS -> List.of("power-a", "power-b");
             case WATCHDOG -> List.of();
-            case FABRIC -> List.of(FabricSwitch.DEVICE);
         };
     }
 
     static String topology(Options options) {
         String level = "<fencing-level id='f%d' target-pattern='node.*' index='%d' devices='%s'/>";
         return switch (options.supply()) {
-            case ONE, WATCHDOG, FABRIC -> "";
+            case ONE, WATCHDOG -> "";
             case LEVELS -> "<fencing-topology>" + level.formatted(2, 2, "power-b") + level.formatted(1, 1, "power-a")
                     + "</fencing-topology>";
             case TWO_FEEDS -> "<fencing-topology>" + level.formatted(1, 1, "power-a,power-b") + "</fencing-topology>";
@@ -184,10 +182,6 @@ final class Configurations {
         }
         if (options.nodes() == 2) {
             option(text, "two-node", "true");
-        }
-        if (options.hasDynamicVoters()) {
-            option(text, "auto-tie-breaker", "true");
-            option(text, "last-man-standing", String.valueOf(options.nodes() > 4));
         }
         if (options.supply() == Options.Supply.WATCHDOG) {
             text.append(watchdogTimeout(true));

@@ -6,11 +6,9 @@ public final class Coverage {
     int leaderLossDuringOperation;
     int undeployDuringOperation;
     int fencings;
-    int runningMachinesDisconnected;
     int starts;
     int elections;
     int brakes;
-    int takeovers;
     int reloads;
     int notices;
     int migrations;
@@ -23,8 +21,6 @@ public final class Coverage {
     int strangeAnswers;
     int condemned;
     int rollCalls;
-    int watchdogsAwaited;
-    int muted;
 
     public boolean partitionDuringFencing() {
         return partitionDuringFencing > 0;
@@ -101,16 +97,6 @@ public final class Coverage {
     /** How often a node that had left the watch to the lookouts spoke to all again. */
     public int rollCalls() {
         return rollCalls;
-    }
-
-    /** How often a node was taken for off because its watchdog's time was over. */
-    public int watchdogsAwaited() {
-        return watchdogsAwaited;
-    }
-
-    /** How often a node was heard by nobody, and kept its view. */
-    public int muted() {
-        return muted;
     }
 
     public int fencings() {

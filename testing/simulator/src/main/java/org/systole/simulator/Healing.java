@@ -115,12 +115,6 @@ final class Healing {
         if (!options.habits().isEmpty()) {
             simulation.operators.correct();
         }
-        // A node that a fabric device has fenced still has its process, and waits for its reboot.
-        if (simulation.names().stream()
-                .anyMatch(n -> !simulation.world.machine(n).storage
-                        && !simulation.log.committed().node(n).witness())) {
-            return false;
-        }
         boolean all = simulation.processes().size() == simulation.names().size()
                 && simulation.log.committed().nodes().values().stream().noneMatch(NodeRecord::draining);
         // A clean-up that is not in the log yet would erase the history under the drill.

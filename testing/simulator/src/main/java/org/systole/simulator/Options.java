@@ -138,9 +138,7 @@ public record Options(
         /** Two feeds to each machine, and one level with the devices of both. */
         TWO_FEEDS,
         /** No device: a machine is reset by its own watchdog. */
-        WATCHDOG,
-        /** One device that cuts a machine off from the shared storage and leaves it running. */
-        FABRIC
+        WATCHDOG
     }
 
     public Options {
@@ -172,13 +170,6 @@ public record Options(
     public Options onTwoNodes() {
         Set<Habit> fewer = Set.of(Habit.STANDBY, Habit.MAINTENANCE, Habit.CLOCK);
         return new Options(seed, 2, services, 2500, quietMillis, bugs, noQuorumPolicy, supply, fewer, checks);
-    }
-
-    /** The same on four nodes with a tie-breaker, or on six that also drop the votes of nodes that are down. */
-    public Options withDynamicVoters() {
-        int even = Math.floorMod(seed, 3L) == 0 ? 6 : 4;
-        Set<Habit> fewer = Set.of(Habit.STANDBY, Habit.MAINTENANCE);
-        return new Options(seed, even, services, 2500, quietMillis, bugs, noQuorumPolicy, supply, fewer, checks);
     }
 
     /** The same with three voters and four workers, and with discovery scopes that change. */
@@ -219,16 +210,6 @@ public record Options(
 
     boolean hasWorkers() {
         return nodes == WorkerLayout.NODES || hasChassis();
-    }
-
-    boolean hasDynamicVoters() {
-        return nodes > 2 && nodes % 2 == 0;
-    }
-
-    /** The same with a fabric device in place of the power switches. */
-    public Options byFabric() {
-        return new Options(
-                seed, nodes, services, events, quietMillis, bugs, noQuorumPolicy, Supply.FABRIC, habits, checks);
     }
 
     /** The same with operators whose only habit is to rewrite the cluster options. */

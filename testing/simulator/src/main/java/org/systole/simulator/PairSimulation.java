@@ -63,7 +63,7 @@ final class PairSimulation {
         this.yields = yields;
         agenda = new Agenda(seed * 0x9E3779B97F4A7C15L); // Random starts alike for small seeds
         world = new World(agenda, NODES);
-        site = new Site(seed, 2, Options.Supply.ONE, "stop", "restart", Set.of(Site.Feature.PROMOTABLE));
+        site = new Site(seed, 2, Options.Supply.ONE, "stop", Set.of(Site.Feature.PROMOTABLE));
         replication = new PairReplication(this);
     }
 

@@ -1,16 +1,13 @@
 package org.systole.simulator;
 
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.systole.api.model.NodeId;
 import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
 import org.systole.core.controller.SwitchOnPermission;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.TwoNodeMode;
 
 /**
  * The fence devices of a {@link Site}. A command that was accepted takes effect even if its sender dies, and an outlet
@@ -23,10 +20,6 @@ final class PowerSwitch {
     private final Simulation simulation;
     private final Agenda agenda;
     private final Site site;
-    boolean reachable = true;
-    boolean confirms = true;
-    int offCommands;
-    Optional<NodeId> lastExecutor = Optional.empty();
 
     PowerSwitch(Simulation simulation, Site site) {
         this.simulation = simulation;
@@ -34,17 +27,15 @@ final class PowerSwitch {
         this.site = site;
     }
 
-    boolean responds(FencingOrder order) {
+    private boolean responds(FencingOrder order) {
         return order.devices().stream().allMatch(this::responds);
     }
 
     boolean responds(String device) {
-        return reachable && !(site.supply() == Options.Supply.LEVELS && device.equals("power-a"));
+        return site.supply() != Options.Supply.LEVELS || !device.equals("power-a");
     }
 
-    void off(FencingOrder order, Consumer<Boolean> then) {
-        offCommands++;
-        lastExecutor = Optional.of(order.executor());
+    private void off(FencingOrder order, Consumer<Boolean> then) {
         if (!responds(order)) {
             agenda.after(TIMEOUT_MILLIS, () -> then.accept(false));
             return;
@@ -52,7 +43,7 @@ final class PowerSwitch {
         agenda.after(site.switchMillis(), () -> {
             simulation.world.machine(order.target()).withheld.addAll(order.devices());
             simulation.powerCut(order.target());
-            agenda.within(5, 1500, () -> then.accept(confirms));
+            agenda.within(5, 1500, () -> then.accept(true));
         });
     }
 
@@ -75,16 +66,8 @@ final class PowerSwitch {
                 agenda.after(DWELL_MILLIS, () -> on(executor, attempt));
             }
         };
-        ClusterState state = executor.controller().state();
-        boolean delayed = !TwoNodeMode.isSoleVoter(state, executor.node)
-                && state.fencing()
-                        .demand(attempt.target())
-                        .filter(demand -> demand.tries() == 0)
-                        .isPresent();
-        agenda.after(delayed ? 1000 * site.delaySeconds(attempt.target()) : 0, () -> {
-            if (effect.alreadyOff()) {
-                ended.accept(true);
-            } else if (executor.alive
+        agenda.after(0, () -> {
+            if (executor.alive
                     && executor.controller().quorate()
                     && executor.controller().state().fencings().containsValue(attempt)) {
                 off(attempt.order(), ended);
@@ -108,7 +91,7 @@ final class PowerSwitch {
             agenda.after(100, () -> on(executor, attempt));
             return;
         }
-        if (!superseded && reachable) {
+        if (!superseded) {
             switchOn(executor, attempt);
         }
         executor.tell(new Event.FencingFinished(attempt.id()));

@@ -69,7 +69,6 @@ public final class SimulatedLog {
     private ClusterState committed = ClusterState.empty();
     private final SortedSet<IntentId> copies = new TreeSet<>();
     final SortedSet<ResourceId> unknown = new TreeSet<>();
-    BiConsumer<Position, Entry> onCommit = (position, entry) -> {};
     private long term;
     private Optional<NodeId> leader = Optional.empty();
 
@@ -311,7 +310,6 @@ public final class SimulatedLog {
         }
         noteUnknown(applied.state());
         committed = applied.state();
-        onCommit.accept(position, decoded);
         if (decoded instanceof Entry.Intents intents) {
             intents.intents().forEach(this::noteCopy);
         }

@@ -135,9 +135,6 @@ final class SimulatedNode implements Effect.Visitor<Void> {
     }
 
     void viewChanged(TreeMap<NodeId, Incarnation> members) {
-        if (simulation.site.isPresent()) {
-            tell(new Event.ServiceNetwork(world.machine(node).carrier));
-        }
         tell(new Event.ViewChanged(new View(++views, members)));
     }
 
@@ -196,9 +193,7 @@ final class SimulatedNode implements Effect.Visitor<Void> {
             return null;
         }
         double trouble = intent.sends() || intent.receives() ? 0.2 : 0.03;
-        boolean fails = simulation.troubled() && agenda.chance(trouble)
-                || world.machine(node).stopsFail && intent.operation().equals("stop")
-                || world.machine(node).startsFail && intent.operation().equals("start") && service.equals("daemon");
+        boolean fails = simulation.troubled() && agenda.chance(trouble);
         perform(effect, () -> agents.carryOut(effect, given.get(), fails));
         return null;
     }
@@ -337,7 +332,7 @@ final class SimulatedNode implements Effect.Visitor<Void> {
     public Void readPower(Effect.ReadPower effect) {
         boolean responds = simulation
                 .powerSwitch
-                .map(devices -> devices.responds(effect.device()) && devices.confirms)
+                .map(devices -> devices.responds(effect.device()))
                 .orElse(true);
         TreeSet<NodeId> off = new TreeSet<>(effect.nodes());
         off.removeIf(worker ->

@@ -23,13 +23,6 @@ final class SimulatedTakeover {
     }
 
     void execute(TakeoverStep step, Consumer<Submission> then) {
-        if (simulation.powerSwitch.isPresent()) {
-            execute(
-                    step,
-                    simulation.powerSwitch.get(),
-                    done -> then.accept(new Submission(done ? How.ACCEPTED : How.REFUSED, "simulated")));
-            return;
-        }
         cancellations += step instanceof TakeoverStep.Cancel ? 1 : 0;
         int atStart = cancellations;
         Optional<NodeId> target = step instanceof TakeoverStep.PowerOff off
@@ -41,16 +34,6 @@ final class SimulatedTakeover {
             target.ifPresent(simulation.causes::takeoverEnded);
             later(() -> then.accept(new Submission(done ? How.ACCEPTED : How.REFUSED, "simulated")));
         });
-    }
-
-    private void execute(TakeoverStep step, PowerSwitch device, Consumer<Boolean> then) {
-        if (step instanceof TakeoverStep.PowerOff off) {
-            device.off(off.order(), then);
-        } else if (step instanceof TakeoverStep.CheckDevices check) {
-            simulation.agenda.after(200, () -> then.accept(device.responds(check.order())));
-        } else {
-            simulation.agenda.after(20, () -> then.accept(process.alive && succeeds(step, true)));
-        }
     }
 
     private void later(Runnable task) {
@@ -78,7 +61,6 @@ final class SimulatedTakeover {
                 || simulation.membersFor(process.node).size() > 1) {
             return false;
         }
-        simulation.coverage.takeovers++;
         simulation.log.takeOver(step.entry());
         return true;
     }

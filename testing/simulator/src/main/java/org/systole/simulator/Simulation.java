@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
@@ -58,7 +57,6 @@ public final class Simulation {
     final Optional<PowerSwitch> powerSwitch;
     final Optional<Watchdogs> watchdogs;
     private final Optional<Hearing> hearing;
-    private final FabricSwitch fabric;
     /** The configuration from which a new Raft log starts; null for the first one. */
     Element seed;
     /** Changes each view before a node is told. */
@@ -106,7 +104,6 @@ public final class Simulation {
         boolean watched =
                 site.map(s -> s.has(Site.Feature.WATCHDOG)).orElse(options.supply() == Options.Supply.WATCHDOG);
         this.watchdogs = watched ? Optional.of(new Watchdogs(this)) : Optional.empty();
-        this.fabric = new FabricSwitch(this);
         this.hearing = options.hears() && site.isEmpty() && !options.hasWorkers()
                 ? Optional.of(new Hearing(this))
                 : Optional.empty();
@@ -289,17 +286,9 @@ public final class Simulation {
 
     SortedSet<String> agentsOf(NodeId node) {
         SortedSet<String> agents = new TreeSet<>(List.of("stonith:simulated"));
-        if (site.filter(s -> s.isWitness(node)).isPresent()) {
-            agents.clear();
-            agents.add(Capabilities.WITNESS);
-        } else if (!withoutAgent.contains(node)) {
+        if (!withoutAgent.contains(node)) {
             agents.addAll(Configurations.AGENTS);
         }
-        if (powerSwitch.filter(devices -> !devices.confirms).isPresent() && !agents.contains(Capabilities.WITNESS)) {
-            agents.addAll(List.of(
-                    "stonith:external/simulated", Capabilities.word(Trait.CANNOT_BE_READ, "external/simulated")));
-        }
-        agents.addAll(FabricSwitch.traits(options));
         log.committed().roll().pace().map(Capabilities::word).ifPresent(agents::add);
         watchdogs
                 .filter(dogs -> processes.containsKey(node))
@@ -350,7 +339,7 @@ public final class Simulation {
 
     /** One device of an attempt. */
     Fencing.Outcome drive(Fencing attempt, String device) {
-        if (!attempt.cuts() && !device.equals(FabricSwitch.DEVICE)) {
+        if (!attempt.cuts()) {
             return Fencing.Outcome.CONFIRMED; // these switch a machine on again by themselves
         }
         boolean broken = options.supply() == Options.Supply.LEVELS && device.equals("power-a");
@@ -359,11 +348,7 @@ public final class Simulation {
             return Fencing.Outcome.FAILED;
         }
         if (luck >= 25 || agenda.chance(0.5)) {
-            if (device.equals(FabricSwitch.DEVICE)) {
-                fabric.carryOut(attempt);
-            } else {
-                withhold(attempt.target(), device);
-            }
+            withhold(attempt.target(), device);
         }
         return luck < 25 ? Fencing.Outcome.UNKNOWN : Fencing.Outcome.CONFIRMED;
     }
@@ -393,8 +378,9 @@ public final class Simulation {
         return EPOCH + agenda.now() / 1000;
     }
 
+    /** The start of a large cluster must not use up the events that are meant for faults. */
     void handled() {
-        handled++;
+        handled += agenda.now() >= firstFaultMillis ? 1 : 0;
     }
 
     void check(SimulatedNode node) {

@@ -101,7 +101,6 @@ final class Watchdogs {
         if (!wanted) {
             executor.fenced(attempt, Fencing.Outcome.FAILED, "not waited for to the end");
         } else if (agenda.now() >= until) {
-            simulation.coverage.watchdogsAwaited++;
             executor.fenced(attempt, Fencing.Outcome.CONFIRMED, "its watchdog has reset it");
         } else if (executor.alive) {
             agenda.after(LOOK, () -> look(executor, attempt, until));
@@ -122,7 +121,6 @@ final class Watchdogs {
     /** Nobody hears it any more. Its view stands still, and all it gets are signs that the others have another. */
     void mute(NodeId node) {
         simulation.tale("nobody hears " + node);
-        simulation.coverage.muted++;
         world.machine(node).group = -1 - simulation.machines().indexOf(node);
         simulation.networkChanged();
         agenda.within(500, DEADTIME + 1000, () -> doubt(node));

@@ -72,9 +72,10 @@ final class WorkerLayout {
 
     /** What a {@link Site} with chassis adds. The last pair's service starts after that of the second pair. */
     static String chassisConstraints() {
-        return needsNetwork("web")
+        return pair("web", 4)
+                + needsNetwork("web")
                 + services().stream().map(WorkerLayout::needsNetwork).collect(Collectors.joining())
-                + pairs().skip(1).mapToObj(first -> pair(service(first), first)).collect(Collectors.joining())
+                + pairs().mapToObj(first -> pair(service(first), first)).collect(Collectors.joining())
                 + "<rsc_order id='metadata' first='%s' then='%s'/>"
                         .formatted(Site.NEIGHBOR, service(NODES_WITH_CHASSIS - 1));
     }

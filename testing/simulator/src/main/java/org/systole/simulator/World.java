@@ -36,19 +36,10 @@ final class World implements SimulatedLog.Environment {
         final SortedSet<String> withheld = new TreeSet<>();
 
         boolean power = true;
-        /** Whether it reaches the shared storage. A fabric device changes this; a reboot does not. */
-        boolean storage = true;
 
         /** Whether it cannot boot until an operator repairs or starts it. */
         boolean keptDown;
 
-        /** Whether every stop fails until the next boot. */
-        boolean stopsFail;
-
-        /** Whether every start of the daemon fails, as while shared storage reboots. */
-        boolean startsFail;
-
-        boolean carrier = true;
         int boot = 1;
         int group;
         /** By how many seconds its clock is ahead. */
@@ -138,10 +129,10 @@ final class World implements SimulatedLog.Environment {
         machine(node).running.put(given.identity(), new Running(given.parameters(), IntentId.NONE, true));
     }
 
-    /** Where a service runs with access to its storage, wanted or not. */
+    /** Where a service runs, wanted or not. */
     List<NodeId> places(Identity service) {
         return machines.values().stream()
-                .filter(m -> m.storage && m.running.containsKey(service))
+                .filter(m -> m.running.containsKey(service))
                 .map(m -> m.node)
                 .toList();
     }
@@ -173,7 +164,7 @@ final class World implements SimulatedLog.Environment {
     void promote(NodeId node, Identity service) {
         machine(node).promoted.add(service);
         List<NodeId> places = machines.values().stream()
-                .filter(m -> m.storage && m.promoted.contains(service))
+                .filter(m -> m.promoted.contains(service))
                 .map(m -> m.node)
                 .toList();
         if (places.size() > 1) {
@@ -214,7 +205,6 @@ final class World implements SimulatedLog.Environment {
     void powerOff(NodeId node) {
         Machine machine = machine(node);
         machine.power = false;
-        machine.stopsFail = false;
         machine.running.clear();
         machine.promoted.clear();
         machine.found.clear();

@@ -30,7 +30,7 @@ class ChassisTest {
 
     @Test
     void aFailureHasTheResultThatTheStatusForecast() {
-        simulate(2, seed -> new ReadinessSimulation(Site.of(seed).withChassis()).run());
+        simulate(2, seed -> new ChassisForecast(seed).run());
     }
 
     private static void simulate(long fewest, LongFunction<Simulation.Outcome> simulation) {

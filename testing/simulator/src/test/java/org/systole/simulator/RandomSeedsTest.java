@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.core.controller.PolicyBrain;
+import org.systole.simulator.search.SearchedSeeds;
 
 /** Simulates seeds outside the gate's fixed range: new ones on each run, or from {@code -Dsimulation.random=N} on. */
 @Tag("soak")
@@ -20,16 +20,14 @@ class RandomSeedsTest {
 
     @Test
     void clustersWithFenceDevicesKeepEveryInvariant() {
-        assertThat(violations(100, Options::of))
+        assertThat(violations(100))
                 .as("replay with ./test SimulationTest -Dsimulation.seeds=1 -Dsimulation.first=SEED")
                 .isEmpty();
     }
 
     @Test
-    void clustersWithWatchdogsKeepEveryInvariant() {
-        assertThat(violations(20, seed -> Options.of(seed).byWatchdogs()))
-                .as("replay with ./test WatchdogsTest -Dsimulation.watchdogs=1 -Dsimulation.first=SEED")
-                .isEmpty();
+    void theSearchFindsNoFault() {
+        SearchedSeeds.assertNoFailure(FIRST, 300);
     }
 
     /** Replay with {@code ./test DivergedLogsTest -Dsimulation.confirmations=1 -Dsimulation.first=SEED}. */
@@ -45,10 +43,10 @@ class RandomSeedsTest {
                 .isEmpty());
     }
 
-    private static List<String> violations(int seeds, LongFunction<Options> options) {
+    private static List<String> violations(int seeds) {
         return LongStream.range(FIRST, FIRST + seeds)
                 .parallel()
-                .mapToObj(seed -> violationsOf(options.apply(seed)))
+                .mapToObj(seed -> violationsOf(Options.of(seed)))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,11 +1,11 @@
 package org.systole.simulator;
 
 /** How many seeds a simulation runs. */
-final class Seeds {
+public final class Seeds {
     private Seeds() {}
 
     /** Returns the value of the property. Its default is short, unless {@code -Dsimulation.long} is set. */
-    static long count(String property, long shortRange, long longRange) {
+    public static long count(String property, long shortRange, long longRange) {
         return Long.getLong(property, Boolean.getBoolean("simulation.long") ? longRange : shortRange);
     }
 

@@ -22,6 +22,7 @@ import org.systole.simulator.check.ForecastCheck;
 import org.systole.simulator.check.MembershipCheck;
 import org.systole.simulator.check.NodeChangeCheck;
 import org.systole.simulator.check.OrderCheck;
+import org.systole.simulator.check.OutageCheck;
 import org.systole.simulator.check.OutcomeCheck;
 import org.systole.simulator.check.PlacementCheck;
 import org.systole.simulator.check.PreviewCheck;
@@ -116,6 +117,7 @@ public final class Run {
                 new ServiceCheck(facts),
                 new DisturbanceCheck(facts),
                 new RecoveryCheck(facts),
+                new OutageCheck(facts),
                 new OutcomeCheck(facts),
                 new EditCheck(facts),
                 new ProcedureCheck(facts),
