@@ -91,14 +91,10 @@ final class MembershipEvents {
         return List.of(
                 onWorker((moment, worker) -> "reset " + worker),
                 onWorker((moment, worker) -> "reset-diskless " + worker + " " + moment.dice.oneOf("0", "0", "-3600")),
-                onWorker((moment, worker) -> moment.dice.oneOf("isolate ", "isolate ", "kill ", "power-cut ") + worker)
-                        .times(2),
-                onWorker(MembershipEvents::copy).times(2),
-                onWorker((moment, worker) -> moment.dice.chance(0.7) && moment.configured.hasFencing()
-                                ? "kill " + moment.dice.pick(moment.cluster.voters())
-                                : moment.dice.oneOf("reset ", "reset ", "power-cut ") + voters(moment))
-                        .times(2),
-                onWorker((moment, worker) -> "restore-voters"));
+onWorker(MembershipEvents::failWorker).times(2),
+onWorker(MembershipEvents::copy).times(3),
+onWorker((moment, worker) -> failVoters(moment)).times(2),
+onWorker((moment, worker) -> "restore-voters"));
     }
 
     private static EventKind onWorker(BiFunction<Moment, NodeId, String> draw) {
@@ -112,14 +108,24 @@ final class MembershipEvents {
         });
     }
 
-    /** One, or all. */
+    private static String failWorker(Moment moment, NodeId worker) {
+return moment.dice.oneOf("isolate ", "isolate ", "kill ", "power-cut ") + worker;
+}
+
+private static String failVoters(Moment moment) {
+return moment.dice.chance(0.5) && moment.configured.hasFencing()
+? "kill " + moment.dice.pick(moment.cluster.voters())
+: moment.dice.oneOf("reset ", "reset ", "power-cut ") + voters(moment);
+}
+
+/** One, or all. */
     private static String voters(Moment moment) {
         return moment.dice.chance(0.5)
                 ? moment.dice.pick(moment.cluster.voters()).value()
                 : names(moment.cluster.voters().stream());
     }
 
-    /** Starts a copy, or takes a step of the manual's remedy. */
+    /** Starts a copy. With one, it takes a step of the manual's remedy, or lets a real node fail. */
     private static String copy(Moment moment, NodeId worker) {
         List<WorkerCopy> copies = moment.cluster.provisioning.copies.stream()
                 .filter(copy -> copy.name.equals(worker))
@@ -129,7 +135,10 @@ final class MembershipEvents {
                     + moment.cluster.machine(worker).uuid());
         }
         if (copies.stream().anyMatch(WorkerCopy::isRunning)) {
-            return moment.dice.chance(0.3) ? "switch-off-copies " + worker : "wait 10";
+            if (moment.dice.chance(0.1)) {
+return "switch-off-copies " + worker;
+}
+return moment.dice.chance(0.5) ? failWorker(moment, worker) : failVoters(moment);
         }
         return "copy " + worker + " " + moment.dice.oneOf("same", "same", "other");
     }
