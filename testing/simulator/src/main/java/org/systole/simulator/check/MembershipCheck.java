@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.DuplicateMachines;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.Roll;
+import org.systole.simulator.cluster.FenceDevices;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Violation;
 
@@ -50,30 +53,35 @@ public final class MembershipCheck implements Check {
                 > voters.size();
     }
 
+    /** A node that was cut off from the storage before its first join cannot prove that it has rebooted since. */
+    private boolean needsConfirmation(NodeId node) {
+        NodeRecord record = facts.cluster.log.committed().node(node);
+        return record.fenced()
+                && record.incarnation().isEmpty()
+                && facts.configured().devices().stream()
+                        .anyMatch(device -> !device.agent().endsWith(FenceDevices.POWER));
+    }
+
     /** The exceptions of docs/how-to/workers.md. */
     private boolean mayStayUnfenced(NodeId worker) {
         List<NodeId> lost = facts.cluster.nodes().stream()
                 .filter(node -> facts.cluster.isWorker(node) && !facts.isMember(node))
                 .toList();
-        boolean canFailOver = facts.cluster.machine(worker).services.keySet().stream()
-                .flatMap(id -> facts.configured().resource(id).stream())
+        boolean mayBeServing = lost.size() > 1
+                || facts.cluster.log.committed().node(worker).resources().values().stream()
+                        .anyMatch(ResourceRecord::runs);
+        boolean canFailOver = facts.configured().primitives().stream()
                 .anyMatch(primitive -> facts.isIndependent(primitive)
                         && facts.failures.of(primitive).findAny().isEmpty()
+                        && facts.places(primitive.id(), false).stream().allMatch(worker::equals)
+                        && new Permission(facts, primitive, worker, false).isGiven()
                         && facts.members().stream()
                                 .anyMatch(node ->
                                         !facts.cluster.machine(node).faults.canFail()
                                                 && new Permission(facts, primitive, node, false).isGiven()));
-        boolean readsAsOff = !facts.cluster.machine(worker).power
-                && facts.cluster.devices.canCutPower(worker)
-                && facts.configured().devices().size() == 1
-                && facts.cluster
-                        .log
-                        .leader()
-                        .filter(leader -> !facts.cluster.isWitness(leader))
-                        .isPresent();
         return lost.size() > 3
                 || DuplicateMachines.isUnresolved(facts.cluster.log.committed(), worker)
-                || !(canFailOver || readsAsOff);
+                || (mayBeServing && !canFailOver);
     }
 
     @Override
@@ -88,7 +96,7 @@ public final class MembershipCheck implements Check {
             return Optional.empty();
         }
         return majority().stream()
-                .filter(node -> !facts.isMember(node))
+                .filter(node -> !facts.isMember(node) && !needsConfirmation(node))
                 .findFirst()
                 .map(node -> new Violation("no-member", node + " reaches a majority, but is no working member"))
                 .or(() -> facts.unclean().stream()

@@ -49,6 +49,7 @@ public final class QuorumLossCheck implements Check {
     private Optional<Violation> noTakeover() {
         if (healthyPairSince.isEmpty()
                 || !facts.members().isEmpty()
+                || cluster.nodes().stream().anyMatch(cluster::isWitness)
                 || cluster.devices.hasFailedSince(healthyPairSince.getAsLong())
                 || !cluster.nodes().stream().allMatch(cluster.devices::canCutPower)
                 || !facts.episode().configurations.stream()

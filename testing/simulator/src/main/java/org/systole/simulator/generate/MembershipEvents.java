@@ -91,10 +91,10 @@ final class MembershipEvents {
         return List.of(
                 onWorker((moment, worker) -> "reset " + worker),
                 onWorker((moment, worker) -> "reset-diskless " + worker + " " + moment.dice.oneOf("0", "0", "-3600")),
-onWorker(MembershipEvents::failWorker).times(2),
-onWorker(MembershipEvents::copy).times(3),
-onWorker((moment, worker) -> failVoters(moment)).times(2),
-onWorker((moment, worker) -> "restore-voters"));
+                onWorker(MembershipEvents::failWorker).times(2),
+                onWorker(MembershipEvents::copy).times(3),
+                onWorker((moment, worker) -> failVoters(moment)).times(2),
+                onWorker((moment, worker) -> "restore-voters"));
     }
 
     private static EventKind onWorker(BiFunction<Moment, NodeId, String> draw) {
@@ -109,16 +109,16 @@ onWorker((moment, worker) -> "restore-voters"));
     }
 
     private static String failWorker(Moment moment, NodeId worker) {
-return moment.dice.oneOf("isolate ", "isolate ", "kill ", "power-cut ") + worker;
-}
+        return moment.dice.oneOf("isolate ", "isolate ", "kill ", "power-cut ") + worker;
+    }
 
-private static String failVoters(Moment moment) {
-return moment.dice.chance(0.5) && moment.configured.hasFencing()
-? "kill " + moment.dice.pick(moment.cluster.voters())
-: moment.dice.oneOf("reset ", "reset ", "power-cut ") + voters(moment);
-}
+    private static String failVoters(Moment moment) {
+        return moment.dice.chance(0.5) && moment.configured.hasFencing()
+                ? "kill " + moment.dice.pick(moment.cluster.voters())
+                : moment.dice.oneOf("reset ", "reset ", "power-cut ") + voters(moment);
+    }
 
-/** One, or all. */
+    /** One, or all. */
     private static String voters(Moment moment) {
         return moment.dice.chance(0.5)
                 ? moment.dice.pick(moment.cluster.voters()).value()
@@ -136,9 +136,9 @@ return moment.dice.chance(0.5) && moment.configured.hasFencing()
         }
         if (copies.stream().anyMatch(WorkerCopy::isRunning)) {
             if (moment.dice.chance(0.1)) {
-return "switch-off-copies " + worker;
-}
-return moment.dice.chance(0.5) ? failWorker(moment, worker) : failVoters(moment);
+                return "switch-off-copies " + worker;
+            }
+            return moment.dice.chance(0.5) ? failWorker(moment, worker) : failVoters(moment);
         }
         return "copy " + worker + " " + moment.dice.oneOf("same", "same", "other");
     }
