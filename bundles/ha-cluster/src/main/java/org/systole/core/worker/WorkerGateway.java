@@ -34,6 +34,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.NodesChanges;
 import org.systole.core.thread.EssentialThread;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
@@ -82,6 +83,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private volatile ClusterState state = ClusterState.empty();
     private volatile SortedMap<NodeId, Incarnation> heard = new TreeMap<>();
     private volatile Duration deadtime;
+    private volatile Duration nextDeadtime;
     private volatile byte[] lease;
     private long ticks;
 
@@ -111,6 +113,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         this.outsiders = outsiders;
         this.self = settings.self();
         this.deadtime = settings.deadtime();
+        this.nextDeadtime = deadtime;
         this.members = members;
         this.messenger = messenger;
         this.leadership = leadership;
@@ -135,8 +138,9 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         submitter = next;
     }
 
+    /** A shorter one applies when all nodes use it, because a worker learns its new interval later than a voter. */
     public void setDeadtime(Duration next) {
-        deadtime = next;
+        nextDeadtime = next;
     }
 
     public List<String> problems() {
@@ -175,6 +179,10 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private void tick() {
         boolean refresh = ticks++ % TICKS_PER_REFRESH == 0;
         ClusterState current = state;
+        Duration next = nextDeadtime;
+        if (next.compareTo(deadtime) >= 0 || NodesChanges.inStep(current)) {
+            deadtime = next;
+        }
         int fencingLimit = current.options().workerFencingLimit();
         boolean ended;
         synchronized (leases) {
