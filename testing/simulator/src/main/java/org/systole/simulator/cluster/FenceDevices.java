@@ -19,6 +19,7 @@ import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReports;
+import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
 
@@ -115,9 +116,12 @@ public final class FenceDevices {
         return outlets.containsAll(FEEDS) || !FEEDS.containsAll(outlets);
     }
 
-    /** Whether a device or its watchdog could fence the node now. True if fencing is disabled and nothing is broken. */
+    /** Whether a device or its watchdog could fence the node now. True if it needs none and nothing is broken. */
     public boolean canFence(NodeId node) {
-        return cluster.log.committed().options().fencingEnabled()
+        ClusterState state = cluster.log.committed();
+        return state.options().fencingEnabled()
+                        && !cluster.isWitness(node)
+                        && state.node(node).life() != Life.DOWN
                 ? workingLevels(node).findAny().isPresent() || hasWatchdog(node)
                 : !hasFault();
     }

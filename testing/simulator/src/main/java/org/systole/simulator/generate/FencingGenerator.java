@@ -181,6 +181,18 @@ final class FencingGenerator {
                                 : "systole stonith update " + id + " pcmk_action_limit=2")));
     }
 
+    /** Something that happens to the executor or the target of a pending attempt. */
+    static Optional<String> interference(Moment moment) {
+        return moment.dice
+                .any(List.copyOf(moment.cluster.log.committed().fencings().values()))
+                .map(attempt -> moment.dice.oneOf(
+                        "reset " + attempt.executor(),
+                        "kill " + attempt.executor(),
+                        "shut-down " + attempt.executor(),
+                        "repair " + attempt.target(),
+                        moment.command("systole fence off " + attempt.target() + " --no-wait")));
+    }
+
     /** Repairs the devices, or switches a node on that was left off. */
     static Optional<String> repair(Moment moment) {
         SimulatedCluster cluster = moment.cluster;

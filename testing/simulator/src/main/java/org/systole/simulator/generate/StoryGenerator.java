@@ -129,6 +129,9 @@ public final class StoryGenerator implements Script {
             event = FencingGenerator.repair(moment);
         }
         if (event.isEmpty() && dice.chance(0.3)) {
+            event = FencingGenerator.interference(moment);
+        }
+        if (event.isEmpty() && dice.chance(0.3)) {
             event = ResourceEvents.release(moment);
         }
         if (event.isEmpty() && dice.chance(0.2)) {
