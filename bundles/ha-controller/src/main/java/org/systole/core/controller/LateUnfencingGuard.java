@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
-import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.fencing.config.FencingTopology.Levels;
 import org.systole.core.state.Fencing;
@@ -34,7 +33,7 @@ final class LateUnfencingGuard {
             return levels;
         }
         List<Level> usable = levels.levels().stream()
-                .filter(level -> level.devices().stream().anyMatch(device -> cutsPower(device, open.get())))
+                .filter(level -> level.devices().stream().anyMatch(unfencing::cutsPower))
                 .toList();
         List<String> reasons = new ArrayList<>(levels.unusable());
         if (usable.size() < levels.levels().size()) {
@@ -61,9 +60,5 @@ final class LateUnfencingGuard {
                 .filter(later -> later.outcome() == Fencing.Outcome.CONFIRMED)
                 .filter(later -> !attempt.devices().containsAll(later.devices()))
                 .anyMatch(unfencing::endedBoot);
-    }
-
-    private boolean cutsPower(Device device, Fencing attempt) {
-        return device.cutsPower(unfencing.traits(device)) && !attempt.devices().contains(device.id());
     }
 }
