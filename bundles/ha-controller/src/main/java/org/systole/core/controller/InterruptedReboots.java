@@ -100,8 +100,8 @@ final class InterruptedReboots {
     }
 
     /**
-     * Whether the attempt may have switched the node off, and no {@code on} follows. A node that shuts down finishes its
-     * reboots first, and an unclean one may still do so.
+     * Whether the attempt may have switched the node off, and no {@code on} follows. A node that shuts down finishes
+     * its reboots first, and an unclean one may still do so.
      */
     private boolean isInterrupted(Fencing attempt) {
         NodeRecord executor = known.state.node(attempt.executor());

@@ -104,8 +104,8 @@ public record PlanRequest(
     }
 
     /**
-     * This node cannot stop what runs elsewhere, so its own stops must not wait for that. Only the sender's history shows
-     * that a live migration may have arrived here.
+     * This node cannot stop what runs elsewhere, so its own stops must not wait for that. Only the sender's history
+     * shows that a live migration may have arrived here.
      */
     private Element withoutResources(Element status) {
         return status.withChildren(status.children().stream()
