@@ -27,7 +27,9 @@ public final class EditCheck implements Check {
         this.facts = facts;
         facts.cluster.log.listen((before, entry, after) -> {
             if (!before.configuration().equals(after.configuration())) {
-                sources.put(String.valueOf(after.version().epoch()), new Configured(after.configuration()));
+                sources.put(
+                        after.version().adminEpoch() + "." + after.version().epoch(),
+                        new Configured(after.configuration()));
                 authors.add(after.lastChange());
             }
         });

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.core.state.ClusterState;
 import org.systole.simulator.cluster.CommandRecords;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.Observation;
@@ -20,6 +22,43 @@ public final class ProcedureCheck implements Check, CommandRecords.Listener {
     public ProcedureCheck(Facts facts) {
         this.facts = facts;
         facts.cluster.records.listen(this);
+        facts.cluster.log.listen((before, entry, after) -> {
+            if (drill(before).isEmpty()) {
+                drill(after).ifPresent(this::requireFitTarget);
+            }
+        });
+    }
+
+    private static Optional<Element> drill(ClusterState state) {
+        return state.configuration().childOrEmpty("constraints").children().stream()
+                .filter(constraint -> constraint.id().equals("cli-drill-preference"))
+                .findFirst();
+    }
+
+    /** A caller with restricted rights may be unable to request the checks, and the last results then apply. */
+    private void requireFitTarget(Element preference) {
+        List<Step> steps = facts.episode().steps;
+        List<Step> since = steps.stream()
+                .dropWhile(step -> !step.startsWith("systole drill"))
+                .toList();
+        if (since.isEmpty()
+                || since.stream()
+                        .anyMatch(step -> step.startsWith("hang-checks|remove-program|systole drill .*--fence")
+                                || step.command()
+                                        .filter(command -> !command.user().equals("root")
+                                                || facts.cluster.hasWorkersKey(command.node()))
+                                        .isPresent())) {
+            return;
+        }
+        facts.configured()
+                .resource(preference.attribute("rsc", ""))
+                .filter(service -> !service.isCloned())
+                .ifPresent(service -> preference
+                        .descendants()
+                        .filter(part -> part.attribute("attribute", "").equals("#uname"))
+                        .forEach(target -> service.primitives()
+                                .forEach(primitive ->
+                                        requireFit(primitive.id(), new NodeId(target.attribute("value", ""))))));
     }
 
     @Override
@@ -60,31 +99,33 @@ public final class ProcedureCheck implements Check, CommandRecords.Listener {
     public void observed(Observation seen) {
         if (seen.kind() == Observation.Kind.CALLED
                 && seen.detail().matches("start|migrate_from")
-                && isMovedByProcedure(seen)) {
-            Machine target = facts.cluster.machine(seen.node());
-            String text = seen.resource() + " is moved to " + seen.node() + ", whose check ";
-            if (target.faults.withoutProgram.contains(seen.resource())
-                    && !facts.configured().option("acknowledged-problems", "").contains("failover-check")) {
-                facts.cluster.report(
-                        "unfit-target/" + (target.faults.checksHang ? "timed-out" : "failed"),
-                        text + "cannot have passed");
-            } else if (target.faults.checksHang) {
-                facts.cluster.report(
-                        "unfit-target/"
-                                + (target.timedOutChecks.contains(seen.resource()) ? "timed-out" : "unfinished"),
-                        text + "hangs");
-            }
+                && isMovedByReboot(seen)) {
+            requireFit(seen.resource(), seen.node());
+        }
+    }
+
+    private void requireFit(String resource, NodeId node) {
+        Machine target = facts.cluster.machine(node);
+        String text = resource + " is moved to " + node + ", whose check ";
+        if (target.faults.checksHang) {
+            facts.cluster.report(
+                    "unfit-target/" + (target.timedOutChecks.contains(resource) ? "timed-out" : "unfinished"),
+                    text + "hangs");
+        } else if (target.faults.withoutProgram.contains(resource)
+                && !facts.configured().option("acknowledged-problems", "").contains("failover-check")) {
+            facts.cluster.report("unfit-target/failed", text + "fails");
         }
     }
 
     /** Whether nothing else can have taken the service from the node on which it ran. */
-    private boolean isMovedByProcedure(Observation arrival) {
+    private boolean isMovedByReboot(Observation arrival) {
         Episode episode = facts.episode();
         List<Step> causes = episode.steps.stream()
-                .dropWhile(step -> step.startsWith("hang-checks|remove-program"))
+                .dropWhile(step -> step.startsWith("hang-checks|remove-program|wait"))
+                .filter(step -> !step.startsWith("wait"))
                 .toList();
         return causes.size() == 1
-                && causes.get(0).startsWith("systole (drill|reboot(?! release))")
+                && causes.get(0).startsWith("systole reboot(?! release)")
                 && !episode.hasNodeFault()
                 && episode.seen(Observation.Kind.FAILED).findAny().isEmpty()
                 && episode.observations.stream()

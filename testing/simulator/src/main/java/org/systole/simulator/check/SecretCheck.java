@@ -55,7 +55,6 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
     /** The resources whose secret an operator has deleted or moved on purpose. */
     private final Set<String> deleted = new TreeSet<>();
 
-    private ClusterState beforeStep = ClusterState.empty();
     private int queries;
 
     public SecretCheck(Facts facts) {
@@ -65,6 +64,10 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
         facts.cluster.log.listen((before, entry, after) -> {
             if (!before.configuration().equals(after.configuration())) {
                 collect(after.configuration(), List.of());
+            }
+            if (!before.configuration().equals(after.configuration())
+                    || !before.secrets().equals(after.secrets())) {
+                requireUsable(before, after);
             }
         });
     }
@@ -87,7 +90,7 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
 
     @Override
     public void beforeStep(Step step) {
-        beforeStep = facts.cluster.log.committed();
+
         if (step.startsWith("(systole secret|cibsecret) (delete|unstash)")) {
             deleted.add(step.words().get(step.words().indexOf("password") - 1));
         }
@@ -96,25 +99,34 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
     @Override
     public void afterCommand(Step step, Shell.Result result) {
         requireHidden(step.command().orElseThrow(), result);
-        if (facts.episode().onlyCause().isPresent() && !step.words().contains("--force")) {
-            ClusterState after = facts.cluster.log.committed();
-            facts.configured().primitives().stream()
-                    .filter(primitive -> !facts.places(primitive.id(), false).isEmpty()
-                            && !facts.isHeld(primitive)
-                            && !isLost(after, primitive))
-                    .filter(primitive -> facts.episode()
-                            .configurations
-                            .get(0)
-                            .resource(primitive.id())
-                            .filter(old -> rejection(beforeStep, old).isEmpty())
-                            .isPresent())
-                    .filter(primitive -> rejection(after, primitive).isPresent())
-                    .findFirst()
-                    .ifPresent(primitive -> facts.cluster.report(
-                            "invalid-value-accepted",
-                            "'" + step.text() + "' has given the running " + primitive.id()
-                                    + " a value that its agent rejects"));
+    }
+
+    private void requireUsable(ClusterState before, ClusterState after) {
+        Stream.concat(facts.configured().primitives().stream(), facts.configured().devices().stream())
+                .filter(owner -> isLost(after, owner) && !deleted.contains(owner.id()))
+                .findFirst()
+                .ifPresent(owner -> facts.cluster.report("secret-lost", "the password of " + owner.id() + " is gone"));
+        // The validation skips a node that does not respond.
+        if (facts.episode().hasNodeFault()
+                || facts.episode().steps.stream().anyMatch(step -> step.words().contains("--force"))) {
+            return;
         }
+        facts.configured().primitives().stream()
+                .filter(primitive -> rejection(after, primitive).isPresent()
+                        && !isLost(after, primitive)
+                        && !facts.isHeld(primitive))
+                .filter(primitive -> facts.places(primitive.id(), false).stream()
+                        .anyMatch(node -> new Permission(facts, primitive, node, false)
+                                .prohibition()
+                                .isEmpty()))
+                .filter(primitive -> new Configured(before.configuration())
+                        .resource(primitive.id())
+                        .filter(old -> rejection(before, old).isEmpty())
+                        .isPresent())
+                .findFirst()
+                .ifPresent(primitive -> facts.cluster.report(
+                        "invalid-value-accepted",
+                        "the running " + primitive.id() + " has got a value that its agent rejects"));
     }
 
     /** Why the agent does not start it. */
@@ -172,10 +184,7 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
                 .filter(owner ->
                         Resource.pairs(owner.element(), "instance_attributes").containsKey("password"))
                 .toList();
-        owners.stream()
-                .filter(owner -> isLost(state, owner) && !deleted.contains(owner.id()))
-                .findFirst()
-                .ifPresent(owner -> facts.cluster.report("secret-lost", "the password of " + owner.id() + " is gone"));
+
         if (!owners.isEmpty()
                 && facts.episode().steps.stream().anyMatch(step -> step.text().contains("password"))) {
             facts.members().stream().limit(1).forEach(node -> Stream.of("root", "viewer", "ana")
@@ -187,7 +196,9 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
         queries += 5;
         String line = QUERIES.get(queries % QUERIES.size())
                 .replace("RESOURCE", owners.get(queries % owners.size()).id())
-                .replace("VERSION", String.valueOf(state.version().epoch() - 1));
+                .replace(
+                        "VERSION",
+                        state.version().adminEpoch() + "." + (state.version().epoch() - 1));
         CommandLine command = new CommandLine(user, node, List.of(line.split(" ", -1)), "");
         requireHidden(command, command.run(facts.cluster));
     }

@@ -36,7 +36,9 @@ final class AccessEvents {
                 EventKind.ifPossible(moment ->
                                 moment.dice.chance(0.2) ? Optional.of(user(moment)) : restricted(moment, commands))
                         .times(5),
-                EventKind.ifPossible(moment -> underAcls(moment, commands)).times(8));
+                EventKind.ifPossible(moment -> underAcls(moment, commands))
+                        .times(8)
+                        .inSequence());
     }
 
     private static Optional<String> restricted(Moment moment, List<EventKind> commands) {
@@ -75,12 +77,11 @@ final class AccessEvents {
                     "systole resource create " + name + " " + SimulatedAgent.SERVICE + " op monitor interval=4s"));
         }
         if (acls.children().isEmpty() || dice.chance(0.1)) {
-            return Optional.of(moment.command("cibadmin "
-                            + (acls.children().isEmpty()
-                                    ? "--modify --allow-create --scope configuration"
-                                    : "--replace --scope acls")
-                            + " --xml-pipe")
-                    + " <<< " + acls(moment));
+            return Optional.of(moment.command(
+                    acls.children().isEmpty()
+                            ? "cibadmin --modify --allow-create --xml-pipe <<< <configuration>" + acls(moment)
+                                    + "</configuration>"
+                            : "cibadmin --replace --scope acls --xml-pipe <<< " + acls(moment)));
         }
         if (!moment.configured.is("enable-acl")) {
             return Optional.of(moment.command("systole property set enable-acl=true"));

@@ -21,7 +21,7 @@ final class EditEvents {
                                         .collect(Collectors.joining(" ;; "))
                                 + moment.dice.maybe(0.2, " ;; resource delete absent"))
                         .times(2),
-                EventKind.of(EditEvents::apply).times(3),
+                EventKind.of(EditEvents::apply).times(3).inSequence(),
                 EventKind.of(moment ->
                                 moment.dice.chance(0.5) ? rollback(moment) : moment.change("systole " + edit(moment)))
                         .times(3),
@@ -157,7 +157,9 @@ final class EditEvents {
     static String rollback(Moment moment) {
         long epoch = moment.cluster.log.committed().version().epoch();
         long oldest = moment.cluster.records.configuredEpoch;
-        return moment.change("systole config rollback " + Math.max(oldest, epoch - moment.dice.spread(6))
+        return moment.change("systole config rollback "
+                + moment.cluster.log.committed().version().adminEpoch() + "."
+                + Math.max(oldest, epoch - (moment.dice.chance(0.5) ? 1 : moment.dice.spread(6)))
                 + moment.dice.maybe(0.85, " --yes"));
     }
 

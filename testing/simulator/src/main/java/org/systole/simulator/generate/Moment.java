@@ -42,6 +42,11 @@ final class Moment {
         return dice.any(!named.isEmpty() && dice.chance(0.5) ? named : all);
     }
 
+    /** Whether the last step has this word. */
+    boolean follows(String word) {
+        return recent.contains(word);
+    }
+
     NodeId node() {
         return node(any -> true).orElseThrow();
     }

@@ -10,26 +10,51 @@ final class ProcedureEvents {
 
     static List<EventKind> events() {
         return List.of(
-                EventKind.ifPossible(moment -> preparation(moment).or(() -> drill(moment)))
-                        .times(4),
+                EventKind.ifPossible(moment -> interference(moment)
+                                .or(() -> preparation(moment))
+                                .or(() -> drill(moment)))
+                        .times(4)
+                        .inSequence(),
                 EventKind.ifPossible(moment -> preparation(moment).or(() -> Optional.of(reboot(moment))))
-                        .times(3),
+                        .times(3)
+                        .inSequence(),
                 EventKind.ifPossible(moment -> moment.dice.chance(0.5)
                         ? spoilTarget(moment)
-                        : Optional.of(moment.command("systole failover check"))));
+                        : Optional.of(moment.command("systole "
+                                + moment.dice.oneOf(
+                                        "failover check",
+                                        "failover check",
+                                        "acknowledge resource-stopped",
+                                        "unacknowledge resource-stopped")))));
     }
 
-    /** A procedure needs a healthy cluster. Sometimes its target is unfit, and nothing has noticed that yet. */
+    /** Something that changes the service's way while a drill is in progress. */
+    private static Optional<String> interference(Moment moment) {
+        return moment.configured
+                .constraints("rsc_location")
+                .filter(location -> location.id().equals("cli-drill-preference"))
+                .findFirst()
+                .map(drill -> moment.command("systole "
+                        + moment.dice.oneOf(
+                                "standby ",
+                                "standby ",
+                                "maintenance on ",
+                                "constraint location " + drill.attribute("rsc", "") + " avoids ")
+                        + moment.victim()));
+    }
+
+    /** A procedure needs an idle and healthy cluster. Sometimes its target is unfit, and nothing has noticed that yet. */
     private static Optional<String> preparation(Moment moment) {
-        if (moment.dice.chance(0.15)) {
-            return spoilTarget(moment);
+        if (moment.follows("hang-checks") || moment.follows("remove-program") || moment.dice.chance(0.1)) {
+            return Optional.empty();
         }
-        if (moment.dice.chance(0.1)) {
-            return Optional.of(acknowledgement(moment));
+        if (moment.cluster.agenda.now() - moment.cluster.lastActivity() < 500 && !moment.follows("reboot")) {
+            return Optional.of("wait 2");
         }
         return FaultEvents.repair(moment)
                 .or(() -> ResourceEvents.release(moment))
-                .filter(any -> moment.dice.chance(0.4));
+                .or(() -> acknowledgement(moment))
+                .or(() -> moment.dice.chance(0.3) ? spoilTarget(moment) : Optional.empty());
     }
 
     private static Optional<String> spoilTarget(Moment moment) {
@@ -40,19 +65,19 @@ final class ProcedureEvents {
                         .map(target -> "remove-program " + target);
     }
 
-    private static String acknowledgement(Moment moment) {
+    private static Optional<String> acknowledgement(Moment moment) {
+        List<String> acknowledged =
+                List.of(moment.configured.option("acknowledged-problems", "").split("[ @]", -1));
         List<String> problems = moment.cluster.processes().stream()
                 .limit(1)
                 .flatMap(process -> process.access().snapshot().status().health().problems().stream())
+                .filter(problem -> problem.code().canBeAcknowledged())
                 .map(problem -> problem.code().key())
+                .filter(code -> !acknowledged.contains(code))
                 .toList();
-        return moment.command("systole "
-                + moment.dice
-                        .any(problems)
-                        .map(code -> moment.dice.chance(0.8)
-                                ? "acknowledge " + code + moment.dice.maybe(0.3, " for=60s")
-                                : "unacknowledge " + code)
-                        .orElse("acknowledge"));
+        return moment.dice
+                .any(problems)
+                .map(code -> moment.command("systole acknowledge " + code + moment.dice.maybe(0.1, " for=60s")));
     }
 
     private static Optional<String> drill(Moment moment) {

@@ -17,12 +17,14 @@ final class SecretEvents {
                                 .map(owner -> hasPassword(owner) && moment.dice.chance(0.7)
                                         ? change(moment, owner)
                                         : set(moment, owner)))
-                        .times(4),
+                        .times(4)
+                        .inSequence(),
                 EventKind.ifPossible(moment -> owner(moment)
-                                .map(owner -> hasPassword(owner)
-                                        ? remove(moment, owner)
-                                        : moment.dice.chance(0.5) ? set(moment, owner) : EditEvents.rollback(moment)))
-                        .times(3));
+                                .map(owner -> moment.follows("delete")
+                                        ? EditEvents.rollback(moment)
+                                        : hasPassword(owner) ? remove(moment, owner) : set(moment, owner)))
+                        .times(3)
+                        .inSequence());
     }
 
     /** Each is different, so that a check can tell where it came from. */
@@ -39,7 +41,8 @@ final class SecretEvents {
                 .any(all.stream()
                         .filter(owner -> hasPassword(owner) && moment.dice.chance(0.7))
                         .toList())
-                .or(() -> moment.dice.any(all));
+                .or(() -> moment.dice.any(
+                        moment.dice.chance(0.3) ? moment.configured.devices() : moment.configured.primitives()));
     }
 
     private static boolean hasPassword(Resource owner) {
@@ -51,7 +54,7 @@ final class SecretEvents {
     }
 
     private static String set(Moment moment, Resource owner) {
-        String value = owner.isDevice() || moment.dice.chance(0.7)
+        String value = owner.isDevice() || moment.dice.chance(hasPassword(owner) ? 0.5 : 0.85)
                 ? secret(moment)
                 : secret(moment).replace("right", "wrong");
         String update = noun(owner) + " update " + owner.id() + " password=";

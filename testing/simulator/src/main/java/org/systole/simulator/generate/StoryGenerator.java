@@ -18,7 +18,7 @@ public final class StoryGenerator implements Script {
     private static final int STEPS = 30;
 
     /** Nothing is pending after these. */
-    private static final String ARMS_A_FAULT = "(fail|slow|wait|copy) .*|.*--dry-run";
+    private static final String ARMS_A_FAULT = "(fail|slow|hang-checks|wait|copy) .*|.*--dry-run";
 
     private static final List<List<EventKind>> FAMILIES = List.of(
             FaultEvents.ofNodes(),
@@ -43,6 +43,7 @@ public final class StoryGenerator implements Script {
     private final Dice dice;
     private final List<EventKind> kinds = new ArrayList<>();
     private final double idleShare;
+    private Optional<EventKind> sequence = Optional.empty();
     private int drawn;
     private String previous = "";
 
@@ -120,6 +121,13 @@ public final class StoryGenerator implements Script {
     public String nextEvent(SimulatedCluster cluster) {
         Moment moment = new Moment(
                 cluster, dice, List.of(previous.replaceFirst("^\\S+\\$ ", "").split(" ", -1)));
+        Optional<String> next = sequence.filter(any -> dice.chance(0.65))
+                .flatMap(kind -> kind.draw().apply(moment));
+        if (next.isPresent()) {
+            previous = next.get();
+            return previous;
+        }
+        sequence = Optional.empty();
         // Repairs and releases keep the cluster in states in which something can still go wrong.
         Optional<String> event =
                 dice.chance(cluster.log.leader().isEmpty() ? 0.6 : previous.matches(ARMS_A_FAULT) ? 0 : 0.3)
@@ -138,7 +146,9 @@ public final class StoryGenerator implements Script {
             event = ResourceEvents.ticket(moment);
         }
         for (int tries = 0; event.isEmpty(); tries++) {
-            event = dice.pick(tries < 10 ? kinds : ALL).draw().apply(moment);
+            EventKind kind = dice.pick(tries < 10 ? kinds : ALL);
+            event = kind.draw().apply(moment);
+            sequence = Optional.of(kind).filter(EventKind::continues);
         }
         previous = event.get();
         return previous;
