@@ -102,10 +102,12 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
     }
 
     private void requireUsable(ClusterState before, ClusterState after) {
-        Stream.concat(facts.configured().primitives().stream(), facts.configured().devices().stream())
-                .filter(owner -> isLost(after, owner) && !deleted.contains(owner.id()))
+        // A rollback needs a secret for a week after its resource was deleted.
+        before.secrets().keys().stream()
+                .filter(key -> after.secrets().value(key.owner(), key.name()).isEmpty()
+                        && !deleted.contains(key.owner().value()))
                 .findFirst()
-                .ifPresent(owner -> facts.cluster.report("secret-lost", "the password of " + owner.id() + " is gone"));
+                .ifPresent(key -> facts.cluster.report("secret-lost", "the password of " + key.owner() + " is gone"));
         // The validation skips a node that does not respond.
         if (facts.episode().hasNodeFault()
                 || facts.episode().steps.stream().anyMatch(step -> step.words().contains("--force"))) {
