@@ -41,6 +41,9 @@ public final class OrderCheck implements Check {
         // Without quorum, a node acts only on its own resources. A deleted resource has lost its constraints.
         if (seen.kind() != Observation.Kind.CALLED
                 || !facts.isMember(seen.node())
+                || facts.episode().configurations.stream()
+                        .dropWhile(version -> version.resource(seen.resource()).isEmpty())
+                        .anyMatch(version -> version.resource(seen.resource()).isEmpty())
                 || facts.configured().resource(seen.resource()).isEmpty()) {
             return;
         }

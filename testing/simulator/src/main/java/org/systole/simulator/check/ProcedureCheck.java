@@ -74,12 +74,18 @@ public final class ProcedureCheck implements Check, CommandRecords.Listener {
             facts.episode()
                     .inEveryVersion(step.words().get(2), (configured, service) -> Optional.of("the drill of "
                                     + service.id() + " has passed without a way there and back:\n" + result.output())
-                            .filter(any -> !hasReturned(service, step)))
+                            .filter(any -> !hasReturned(service, step) && !mayStay(service, step, result)))
                     .ifPresent(text -> facts.cluster.report("not-done/drill", text));
         }
     }
 
     /** A primary that was fenced returns only if its agent scores it. */
+    private static boolean mayStay(Resource service, Step drill, Shell.Result result) {
+        return service.isPromotable()
+                && drill.words().contains("--fence")
+                && result.output().contains("no promotion score");
+    }
+
     private boolean hasReturned(Resource service, Step drill) {
         List<Observation.Kind> arrivals = service.isPromotable()
                 ? List.of(Observation.Kind.PROMOTED)
