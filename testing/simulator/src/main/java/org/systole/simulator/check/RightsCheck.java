@@ -20,6 +20,9 @@ public final class RightsCheck implements Check, CommandRecords.Listener {
     private static final String CONTAINERS =
             ".*_attributes|cluster_property_set|utilization|alerts|rsc_defaults|op_defaults";
 
+    private static final String OPERATORS =
+            "CleanUp|Fail|Drain|Fence|ConfirmDown|ReleaseBrake|ProveDevices|CheckTargets";
+
     private final Facts facts;
     /** The rights with which each user has begun a command in this episode. */
     private final Map<String, List<CallerRights>> rights = new TreeMap<>();
@@ -93,8 +96,7 @@ public final class RightsCheck implements Check, CommandRecords.Listener {
             return own.isMember()
                     ? !type.matches("Fence|ConfirmDown|ForgetFencings|ReleaseBrake|KeepUser|ChangePlugin")
                     : own.isOperator()
-                            && (type.matches(
-                                            "CleanUp|Fail|Drain|Fence|ConfirmDown|ReleaseBrake|ProveDevices|CheckTargets")
+                            && (type.matches(OPERATORS)
                                     || (asked instanceof Verb.SetTransientAttribute set
                                             && set.name().matches("standby|maintenance")));
         }

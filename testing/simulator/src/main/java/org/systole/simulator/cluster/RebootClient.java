@@ -9,7 +9,8 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.controller.Event;
 
 /**
- * The client's part of {@code systole reboot}, which the script {@code bin/systole} has. It runs in the background, as under {@code systemd-run}. Its command is {@code true}, {@code false} or {@code restart}, which restarts Systole.
+ * The client's part of {@code systole reboot}, which the script {@code bin/systole} has. It runs in the background,
+ * as under {@code systemd-run}. Its command is {@code true}, {@code false}, or {@code restart} of Systole.
  */
 final class RebootClient {
     private static final Set<ExitCode> REPEATED = Set.of(ExitCode.NOT_CONNECTED, ExitCode.TIMEOUT);

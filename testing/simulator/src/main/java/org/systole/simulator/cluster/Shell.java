@@ -20,7 +20,8 @@ import org.systole.core.request.Caller;
 import org.systole.core.state.ClusterUsers;
 
 /**
- * Runs the product's commands on a simulated node. While a command waits, virtual time advances. A line can end with {@code > FILE}, and {@code sed REGEX REPLACEMENT FILE} edits such a file.
+ * Runs the product's commands on a simulated node. While a command waits, virtual time advances. A line can end with
+ * {@code > FILE}, and {@code sed REGEX REPLACEMENT FILE} edits such a file.
  */
 public final class Shell {
     private final SimulatedCluster cluster;

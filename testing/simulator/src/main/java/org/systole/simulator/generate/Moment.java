@@ -110,6 +110,9 @@ final class Moment {
 
     /** The same for a change, sometimes with one of the common options. */
     String change(String line) {
+        if (line.startsWith("attrd_updater")) {
+            return command(line);
+        }
         if (dice.chance(0.03)) {
             // As in a script whose variable for the reason is empty.
             return command(line + dice.maybe(0.5, " --reason") + " --dry-run");

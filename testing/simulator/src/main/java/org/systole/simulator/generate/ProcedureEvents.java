@@ -43,7 +43,7 @@ final class ProcedureEvents {
                         + moment.victim()));
     }
 
-    /** A procedure needs an idle and healthy cluster. Sometimes its target is unfit, and nothing has noticed that yet. */
+    /** A procedure needs an idle and healthy cluster. Sometimes its target is unfit, which nothing has noticed. */
     private static Optional<String> preparation(Moment moment) {
         if (moment.follows("hang-checks") || moment.follows("remove-program") || moment.dice.chance(0.1)) {
             return Optional.empty();
