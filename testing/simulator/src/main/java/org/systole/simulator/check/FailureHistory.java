@@ -14,7 +14,9 @@ final class FailureHistory {
 
     private final List<Observation> failures = new ArrayList<>();
 
-    FailureHistory(SimulatedCluster cluster) {
+    private final List<Observation> marks = new ArrayList<>();
+
+FailureHistory(SimulatedCluster cluster) {
         cluster.observe(seen -> {
             if (seen.kind() == Observation.Kind.FAILED) {
                 failures.add(seen);
@@ -32,10 +34,15 @@ final class FailureHistory {
 
     /** An operator has marked the resource as failed. */
     void marked(Observation failure) {
+marks.add(failure);
         failures.add(failure);
     }
 
-    boolean isEmpty() {
+    boolean isMark(Observation failure) {
+return marks.contains(failure);
+}
+
+boolean isEmpty() {
         return failures.isEmpty();
     }
 

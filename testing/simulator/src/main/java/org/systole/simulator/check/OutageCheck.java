@@ -50,7 +50,7 @@ public final class OutageCheck implements Check {
         SortedMap<String, NodeId> now = new TreeMap<>();
         for (Resource service : facts.configured().tops()) {
             List<NodeId> places = facts.places(service, false);
-            if (places.size() == 1 && !service.isCloned() && facts.isMembershipSettled() && !facts.isHeld(service)) {
+            if (places.size() == 1 && !service.isCloned() && facts.isMembershipSettled() && !facts.isHeld(service) && !isMarkedAsFailed(service)) {
                 now.put(service.id(), places.get(0));
                 compare(service, places.get(0));
             }
@@ -59,7 +59,12 @@ public final class OutageCheck implements Check {
         began = facts.cluster.agenda.now();
     }
 
-    private void compare(Resource service, NodeId node) {
+    /** With {@code on-fail=ignore}, nothing ends the failure that {@code systole resource fail} has recorded. */
+private boolean isMarkedAsFailed(Resource service) {
+ return service.primitives().stream().flatMap(primitive -> facts.failures.answeredWith(primitive, "ignore")).anyMatch(facts.failures::isMark);
+}
+
+private void compare(Resource service, NodeId node) {
         List<OutageRecord> added = recorded.outages().of(service.id()).stream()
                 .filter(outage -> outage.isOpen() || outage.ended() >= began)
                 .toList();
