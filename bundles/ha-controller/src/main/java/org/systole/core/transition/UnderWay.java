@@ -140,8 +140,12 @@ public final class UnderWay {
             return false;
         }
         Optional<ResourceRecord> after = Optional.ofNullable(record(now, node, operate.resource()));
+        // An operation that was in progress completes its own step, and not a later one with the same action.
         IntentId before = Optional.ofNullable(record(base, node, operate.resource()))
-                .map(ResourceRecord::last)
+                .map(was -> was.pending()
+                        .filter(any -> !step.inFlight())
+                        .map(ResourceRecord.Pending::id)
+                        .orElse(was.last()))
                 .orElse(IntentId.NONE);
         return after.filter(r -> r.pending().isEmpty() && r.last().compareTo(before) > 0)
                 .filter(r -> r.history().values().stream()

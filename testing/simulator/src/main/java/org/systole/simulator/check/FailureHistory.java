@@ -16,7 +16,7 @@ final class FailureHistory {
 
     private final List<Observation> marks = new ArrayList<>();
 
-FailureHistory(SimulatedCluster cluster) {
+    FailureHistory(SimulatedCluster cluster) {
         cluster.observe(seen -> {
             if (seen.kind() == Observation.Kind.FAILED) {
                 failures.add(seen);
@@ -34,15 +34,15 @@ FailureHistory(SimulatedCluster cluster) {
 
     /** An operator has marked the resource as failed. */
     void marked(Observation failure) {
-marks.add(failure);
+        marks.add(failure);
         failures.add(failure);
     }
 
     boolean isMark(Observation failure) {
-return marks.contains(failure);
-}
+        return marks.contains(failure);
+    }
 
-boolean isEmpty() {
+    boolean isEmpty() {
         return failures.isEmpty();
     }
 

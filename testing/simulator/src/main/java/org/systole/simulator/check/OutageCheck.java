@@ -50,7 +50,11 @@ public final class OutageCheck implements Check {
         SortedMap<String, NodeId> now = new TreeMap<>();
         for (Resource service : facts.configured().tops()) {
             List<NodeId> places = facts.places(service, false);
-            if (places.size() == 1 && !service.isCloned() && facts.isMembershipSettled() && !facts.isHeld(service) && !isMarkedAsFailed(service)) {
+            if (places.size() == 1
+                    && !service.isCloned()
+                    && facts.isMembershipSettled()
+                    && !facts.isHeld(service)
+                    && !isMarkedAsFailed(service)) {
                 now.put(service.id(), places.get(0));
                 compare(service, places.get(0));
             }
@@ -60,11 +64,13 @@ public final class OutageCheck implements Check {
     }
 
     /** With {@code on-fail=ignore}, nothing ends the failure that {@code systole resource fail} has recorded. */
-private boolean isMarkedAsFailed(Resource service) {
- return service.primitives().stream().flatMap(primitive -> facts.failures.answeredWith(primitive, "ignore")).anyMatch(facts.failures::isMark);
-}
+    private boolean isMarkedAsFailed(Resource service) {
+        return service.primitives().stream()
+                .flatMap(primitive -> facts.failures.answeredWith(primitive, "ignore"))
+                .anyMatch(facts.failures::isMark);
+    }
 
-private void compare(Resource service, NodeId node) {
+    private void compare(Resource service, NodeId node) {
         List<OutageRecord> added = recorded.outages().of(service.id()).stream()
                 .filter(outage -> outage.isOpen() || outage.ended() >= began)
                 .toList();

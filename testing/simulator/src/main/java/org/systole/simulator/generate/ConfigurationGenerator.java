@@ -72,9 +72,10 @@ final class ConfigurationGenerator {
             lines.add("systole ticket grant " + TICKET + " --force");
         }
         if (dice.chance(0.15)) {
- lines.add(dice.oneOf("systole maintenance on ", "systole maintenance on ", "systole standby ") + dice.pick(setup.founders()));
-}
-return lines;
+            lines.add(dice.oneOf("systole maintenance on ", "systole maintenance on ", "systole standby ")
+                    + dice.pick(setup.founders()));
+        }
+        return lines;
     }
 
     private boolean uses(Feature feature, double probability) {
@@ -209,7 +210,8 @@ return lines;
 
     private void capacities() {
         // A check of the network that loses its room to its own dependents would never come to rest.
-primitives.stream().filter(id -> !id.equals("ping") && dice.chance(0.7))
+        primitives.stream()
+                .filter(id -> !id.equals("ping") && dice.chance(0.7))
                 .forEach(id -> lines.add("crm_resource -r " + id + " --utilization -p cpu -v " + dice.between(1, 2)));
         setup.members().forEach(node -> lines.add("crm_attribute -N " + node + " -z -n cpu -v " + dice.between(2, 6)));
         lines.add("systole property set placement-strategy=" + dice.oneOf("utilization", "balanced", "minimal"));

@@ -57,16 +57,26 @@ public final class StoryGenerator implements Script {
         MembershipEvents.ofWorkers().stream()
                 .filter(kind -> !setup.workers().isEmpty() && dice.chance(0.5))
                 .forEach(kind -> kinds.addAll(Collections.nCopies(kind.weight(), kind)));
-        for (int families = dice.between(1, 3); families > 0; families--) { choose(dice.pick(FAMILIES)); }
-// Most serious faults need a lost node, or a service on its way.
-if (dice.chance(0.5)) { choose(FaultEvents.ofNodes()); }
-if (dice.chance(0.4)) { choose(ResourceEvents.moves()); }
-}
+        for (int families = dice.between(1, 3); families > 0; families--) {
+            choose(dice.pick(FAMILIES));
+        }
+        // Most serious faults need a lost node, or a service on its way.
+        if (dice.chance(0.5)) {
+            choose(FaultEvents.ofNodes());
+        }
+        if (dice.chance(0.4)) {
+            choose(ResourceEvents.moves());
+        }
+    }
 
-private void choose(List<EventKind> family) {
- List<EventKind> weighted = family.stream().flatMap(kind -> Collections.nCopies(kind.weight(), kind).stream()).toList();
- for (int count = dice.between(1, 4); count > 0; count--) { kinds.add(dice.pick(weighted)); }
-}
+    private void choose(List<EventKind> family) {
+        List<EventKind> weighted = family.stream()
+                .flatMap(kind -> Collections.nCopies(kind.weight(), kind).stream())
+                .toList();
+        for (int count = dice.between(1, 4); count > 0; count--) {
+            kinds.add(dice.pick(weighted));
+        }
+    }
 
     /** Also those that are in no family. */
     static List<EventKind> everyKind() {
@@ -97,10 +107,12 @@ private void choose(List<EventKind> family) {
             return Optional.of(Timing.IDLE);
         }
         Timing.Trigger trigger = dice.pick(likelyTriggers());
-        int count =
-                trigger == Timing.Trigger.THEN || trigger == Timing.Trigger.JOIN ? 1 : dice.pick(List.of(1, 1, 1, 2, 3));
+        int count = trigger == Timing.Trigger.THEN || trigger == Timing.Trigger.JOIN
+                ? 1
+                : dice.pick(List.of(1, 1, 1, 2, 3));
         long limit = trigger == Timing.Trigger.FENCING || trigger == Timing.Trigger.JOIN || !previous.contains("$")
-                ? 6000 : trigger == Timing.Trigger.THEN ? 40 : 100;
+                ? 6000
+                : trigger == Timing.Trigger.THEN ? 40 : 100;
         return Optional.of(new Timing(trigger, count, dice.spread(limit) - 1));
     }
 
@@ -114,8 +126,10 @@ private void choose(List<EventKind> family) {
         }
         return previous.matches(".*(refresh|cleanup|create).*")
                 ? List.of(Timing.Trigger.THEN, Timing.Trigger.PROBE)
-                : previous.matches(".*(move|ban|standby|online|drain|drill|restart|disable|enable|crash|shut-down|reboot|ticket|update|rollback).*")
- ? List.of(Timing.Trigger.THEN, Timing.Trigger.OPERATION, Timing.Trigger.OPERATION) : List.of(Timing.Trigger.THEN);
+                : previous.matches(
+                                ".*(move|ban|standby|online|drain|drill|restart|disable|enable|crash|shut-down|reboot|ticket|update|rollback).*")
+                        ? List.of(Timing.Trigger.THEN, Timing.Trigger.OPERATION, Timing.Trigger.OPERATION)
+                        : List.of(Timing.Trigger.THEN);
     }
 
     @Override
