@@ -174,7 +174,7 @@ final class RequiredActions {
             } else {
                 work.requireStop(BlockReason.NONE);
             }
-        } else if (stopping(state)) {
+        } else if (ending(state, snapshot)) {
             work.requireStop(BlockReason.NONE); // and start it again after that
         } else if (state.leftover() || !work.instance.orphan() && state.otherAgent(work.instance.primitive())) {
             work.requireStop(BlockReason.NONE);
@@ -196,8 +196,10 @@ final class RequiredActions {
         }
     }
 
-    private static boolean stopping(ResourceState state) {
-        return state.busy() && state.pending().operation().equals("stop");
+    /** Whether an operation in progress takes the resource off the node. */
+    private static boolean ending(ResourceState state, ClusterSnapshot snapshot) {
+        String operation = state.busy() ? state.pending().operation() : "";
+        return operation.equals("stop") || operation.equals("migrate_to") && snapshot.origin().systole();
     }
 
     /** A guest that must be fenced is fenced by stopping what contains it, and what runs in it goes with it. */
