@@ -100,7 +100,14 @@ record DrillCommand(Session session) {
         List<ResourceId> services = Stream.concat(Stream.of(id), plan.others().stream())
                 .map(ResourceId::new)
                 .toList();
-        if (FailoverCheck.request(session, services)) {
+        FailoverCheck.Request request = FailoverCheck.request(session, services);
+        if (request == FailoverCheck.Request.UNCONFIRMED) {
+            throw new Refusal(
+                    ExitCode.TIMEOUT,
+                    "Nothing was changed: the coordinator has not confirmed the request to check the failover target."
+                            + " Repeat the drill.");
+        }
+        if (request == FailoverCheck.Request.ACCEPTED) {
             // Most of the time must remain for the drill itself.
             FailoverCheck.await(
                     session, services, Collections.min(List.of(FailoverCheck.PATIENCE, timeout.dividedBy(4))));

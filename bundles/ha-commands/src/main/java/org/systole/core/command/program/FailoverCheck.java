@@ -39,6 +39,15 @@ final class FailoverCheck {
         }
     }
 
+    /** What has become of a request for checks. */
+    enum Request {
+        ACCEPTED,
+        /** It was needless or refused, as under the workers' key. The last results apply. */
+        NOT_MADE,
+        /** The response was lost, so the last results may be outdated. Nothing must move. */
+        UNCONFIRMED
+    }
+
     private FailoverCheck() {}
 
     static ExitCode print(Session session) throws Refusal, UsageError {
@@ -58,17 +67,18 @@ final class FailoverCheck {
         return session.words().has("dry-run") ? code : print(session, await(session, resources, patience));
     }
 
-    /**
-     * Requests the checks of these services before a planned move, because the last results can be an hour old. Returns
-     * false if the cluster has not accepted that, as under the workers' key; the last results then apply.
-     */
-    static boolean request(Session session, List<ResourceId> services) {
-        return !services.isEmpty()
-                && !hasEarlierCoordinator(session)
-                && session.cluster()
-                                .submit(new Verb.CheckTargets(services, session.origin()), REQUEST_TIMEOUT)
-                                .join()
-                        instanceof Answer.Done;
+    /** Requests the checks of these services before a planned move, because the last results can be an hour old. */
+    static Request request(Session session, List<ResourceId> services) {
+        if (services.isEmpty() || hasEarlierCoordinator(session)) {
+            return Request.NOT_MADE;
+        }
+        Answer answer = session.cluster()
+                .submit(new Verb.CheckTargets(services, session.origin()), REQUEST_TIMEOUT)
+                .join();
+        if (answer instanceof Answer.Unknown) {
+            return Request.UNCONFIRMED;
+        }
+        return answer instanceof Answer.Done ? Request.ACCEPTED : Request.NOT_MADE;
     }
 
     /** Waits for the requested checks of the services of these resources, or of all if the list is empty. */

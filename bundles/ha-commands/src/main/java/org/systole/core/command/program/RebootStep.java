@@ -154,8 +154,9 @@ final class RebootStep {
     private String take(boolean checking) throws Refusal, UsageError {
         RebootCommand.requirePossible(session, readiness);
         Optional<String> obstacle = readiness.obstacleToTurn();
-        if (obstacle.isEmpty() && awaitsChecks(checking)) {
-            return CHECKING + " Checking the failover targets.";
+        Optional<String> pending = obstacle.isEmpty() ? pendingChecks(checking) : Optional.empty();
+        if (pending.isPresent()) {
+            return pending.get();
         }
         return obstacle.or(() -> submit(changes.store(turn(Phase.MOVING))))
                 .map(reason -> waiting(false, reason))
@@ -165,12 +166,23 @@ final class RebootStep {
                                 : "moves its services away."));
     }
 
-    /** Requests the checks at the first call. Their results must be in the snapshot that {@link #readiness} has. */
-    private boolean awaitsChecks(boolean requested) {
+    /**
+     * Requests the checks until that is confirmed. Their results must be in the snapshot that {@link #readiness} has.
+     *
+     * @return the response, while the node must wait for them
+     */
+    private Optional<String> pendingChecks(boolean requested) {
         List<ResourceId> services = readiness.servicesToMove();
-        return requested
-                ? !FailoverCheck.unfinishedTargets(now, services, self).isEmpty()
-                : FailoverCheck.request(session, services);
+        Optional<String> checking = Optional.of(CHECKING + " Checking the failover targets.");
+        if (requested) {
+            return FailoverCheck.unfinishedTargets(now, services, self).isEmpty() ? Optional.empty() : checking;
+        }
+        return switch (FailoverCheck.request(session, services)) {
+            case ACCEPTED -> checking;
+            case NOT_MADE -> Optional.empty();
+            case UNCONFIRMED -> Optional.of(
+                    waiting(false, "the coordinator has not confirmed the request to check the failover targets"));
+        };
     }
 
     /** A node whose command has failed may be unfit for service, so it keeps its turn whatever happens. */

@@ -57,6 +57,8 @@ class FailoverCheckTest {
     /** What the target publishes as soon as it is asked. */
     private String report = "7";
 
+    private Answer answer = new Answer.Done("asked");
+
     private final ClusterAccess cluster = new ClusterAccess() {
         @Override
         public Snapshot snapshot() {
@@ -87,7 +89,7 @@ class FailoverCheckTest {
             asked.add(verb);
             apply(new Entry.SetAttribute(TARGET, TargetCheckRequest.ATTRIBUTE, Optional.of("7"), 1));
             apply(new Entry.SetAttribute(TARGET, TargetReport.ATTRIBUTE, Optional.of(report), 1));
-            return CompletableFuture.completedFuture(new Answer.Done("asked"));
+            return CompletableFuture.completedFuture(answer);
         }
     };
 
@@ -201,6 +203,18 @@ class FailoverCheckTest {
 
         assertThat(terminal.err()).contains("the checks on node2 have not finished");
         assertThat(asked).singleElement().isInstanceOf(Verb.CheckTargets.class);
+    }
+
+    @Test
+    void nothingMovesUntilTheRequestForChecksIsConfirmed() throws IOException {
+        answer = new Answer.Unknown("no response");
+
+        assertThat(systole("drill", "shop", "--yes", "--timeout=4")).isEqualTo(ExitCode.TIMEOUT);
+        assertThat(rebootStep("waiting", 0)).startsWith("waiting").contains("has not confirmed");
+        assertThat(asked).hasSize(2).allMatch(Verb.CheckTargets.class::isInstance);
+
+        answer = new Answer.Done("asked");
+        assertThat(rebootStep("waiting", 1)).startsWith("checking");
     }
 
     @Test
