@@ -3,14 +3,18 @@ package org.systole.core.transition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Score;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Intent;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.OperationRecord;
 
 /**
  * Applies {@code batch-limit} and {@code migration-limit} to the operations that are ready to be proposed.
@@ -25,6 +29,8 @@ import org.systole.core.state.NodeRecord;
 public record ActionLimits(int batch, int migrations) {
     /** An operation gives up its slot this long after its timeout, so that a stuck node cannot block the others. */
     private static final long OVERDUE_SECONDS = 60;
+
+    private static final Set<String> ATTEMPTS = Set.of("start", "promote");
 
     public static ActionLimits of(ClusterOptions options) {
         return new ActionLimits(
@@ -46,8 +52,11 @@ public record ActionLimits(int batch, int migrations) {
                 new ArrayList<>(inFlight.stream().filter(ActionLimits::migrates).toList());
         List<Intent> admitted = new ArrayList<>();
         // A migration that is half done goes first: its service may be paused.
-        for (Intent intent :
-                ready.stream().sorted(Comparator.comparing(i -> !i.receives())).toList()) {
+        Map<Intent, Long> failed = new HashMap<>();
+        ready.forEach(intent -> failed.put(intent, lastFailedAttempt(intent, state)));
+        Comparator<Intent> order = Comparator.comparing((Intent intent) -> !intent.receives())
+                .thenComparing(failed::get);
+        for (Intent intent : ready.stream().sorted(order).toList()) {
             if (batch > 0 && inFlight.size() + admitted.size() >= batch) {
                 break;
             }
@@ -59,6 +68,24 @@ public record ActionLimits(int batch, int migrations) {
             }
         }
         return List.copyOf(admitted);
+    }
+
+    /**
+     * A resource whose start or promotion has failed tries again after the others, or it could hold a slot forever.
+     *
+     * @return the number of the newest such call, or 0
+     */
+    private static long lastFailedAttempt(Intent intent, ClusterState state) {
+        if (!ATTEMPTS.contains(intent.operation())) {
+            return 0;
+        }
+        return state.nodes().values().stream()
+                .flatMap(node -> Stream.ofNullable(node.resources().get(intent.resource())))
+                .flatMap(record -> record.history().values().stream())
+                .filter(line -> ATTEMPTS.contains(line.operation()) && !line.asExpected())
+                .mapToLong(OperationRecord::call)
+                .max()
+                .orElse(0);
     }
 
     private static List<Intent> inFlight(ClusterState state, Set<NodeId> present, long at) {
