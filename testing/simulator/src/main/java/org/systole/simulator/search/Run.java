@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.simulator.check.Check;
 import org.systole.simulator.check.DisturbanceCheck;
@@ -64,6 +66,7 @@ public final class Run {
     private static final int LONGEST_LOG = 1000;
 
     private static final long TRIGGER_MILLIS = 40_000;
+    private static final int MOST_ATTEMPTS = 5;
     private static final int MOST_ENTRIES = 600;
     private static final int MOST_OBSERVATIONS = 700;
     private static final Pattern BATCH_LINE =
@@ -198,11 +201,23 @@ public final class Run {
         cluster.advanceUntil(LIMIT_MILLIS, () -> facts.members().containsAll(cluster.setup.members()) && isQuiet(1000));
     }
 
+    /** The simulated log loses some requests and some answers, so a command is repeated unless it has had an effect. */
     private void configure(String line) {
-        Shell.Result result =
-                CommandLine.parse("root@node1$ " + line).orElseThrow().run(cluster);
-        // The simulated log loses some answers.
-        if (!result.succeeded() && result.code() != ExitCode.TIMEOUT) {
+        CommandLine command = CommandLine.parse("root@node1$ " + line).orElseThrow();
+        Element before = cluster.log.committed().configuration();
+        BooleanSupplier applied = () -> !cluster.log.committed().configuration().equals(before);
+        Shell.Result result = command.run(cluster);
+        for (int attempt = 1; result.code() == ExitCode.TIMEOUT && attempt < MOST_ATTEMPTS; attempt++) {
+            if (!applied.getAsBoolean()) {
+                cluster.advanceUntil(LIMIT_MILLIS, () -> applied.getAsBoolean() || isQuiet(1000));
+            }
+            if (applied.getAsBoolean()) {
+                return;
+            }
+            cluster.log.dropUncommitted();
+            result = command.run(cluster);
+        }
+        if (!result.succeeded()) {
             cluster.report("configuration-refused", result.errors().strip());
         }
     }
