@@ -54,8 +54,8 @@ public record ActionLimits(int batch, int migrations) {
         // A migration that is half done goes first: its service may be paused.
         Map<Intent, Long> failed = new HashMap<>();
         ready.forEach(intent -> failed.put(intent, lastFailedAttempt(intent, state)));
-        Comparator<Intent> order = Comparator.comparing((Intent intent) -> !intent.receives())
-                .thenComparing(failed::get);
+        Comparator<Intent> order =
+                Comparator.comparing((Intent intent) -> !intent.receives()).thenComparing(failed::get);
         for (Intent intent : ready.stream().sorted(order).toList()) {
             if (batch > 0 && inFlight.size() + admitted.size() >= batch) {
                 break;

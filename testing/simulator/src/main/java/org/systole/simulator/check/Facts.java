@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.state.Life;
@@ -163,7 +164,8 @@ public final class Facts {
                 || (stopBlocks
                         && failures.of(primitive)
                                 .anyMatch(failure -> failure.detail().equals("stop")))
-                || failures.of(primitive).anyMatch(failure -> isSet(failure.node(), "maintenance"))
+                || Stream.concat(failures.of(primitive), failures.unnoticed(primitive))
+                        .anyMatch(failure -> isSet(failure.node(), "maintenance"))
                 || places(primitive.id(), false).stream()
                         .anyMatch(node -> !isMember(node) || isSet(node, "maintenance"))
                 || cluster.machines().stream().anyMatch(machine -> machine.faults.canFail(primitive.id(), "probe"));

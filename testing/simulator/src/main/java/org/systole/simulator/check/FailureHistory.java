@@ -15,11 +15,17 @@ final class FailureHistory {
     private final List<Observation> failures = new ArrayList<>();
 
     private final List<Observation> marks = new ArrayList<>();
+    private final List<Observation> deaths = new ArrayList<>();
 
     FailureHistory(SimulatedCluster cluster) {
         cluster.observe(seen -> {
             if (seen.kind() == Observation.Kind.FAILED) {
                 failures.add(seen);
+            }
+            deaths.removeIf(death -> death.node().equals(seen.node())
+                    && (death.resource().equals(seen.resource()) || seen.kind() == Observation.Kind.PROCESS_STARTED));
+            if (seen.kind() == Observation.Kind.DIED && seen.detail().equals("crashed")) {
+                deaths.add(seen);
             }
         });
         cluster.log.listen((before, entry, after) -> {
@@ -40,6 +46,11 @@ final class FailureHistory {
 
     boolean isMark(Observation failure) {
         return marks.contains(failure);
+    }
+
+    /** The crashes of the primitive that no agent has reported yet. */
+    Stream<Observation> unnoticed(Resource primitive) {
+        return deaths.stream().filter(death -> death.resource().equals(primitive.id()));
     }
 
     boolean isEmpty() {
