@@ -183,8 +183,12 @@ public sealed interface Effect {
         }
     }
 
-    /** Leaves the cluster and ends the process. */
-    record Leave(String why) implements Effect {
+    /**
+     * Leaves the cluster and ends the process.
+     *
+     * @param stopsWatchdog false if other nodes may wait for the reset of this machine
+     */
+    record Leave(String why, boolean stopsWatchdog) implements Effect {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.leave(this);

@@ -191,14 +191,15 @@ public final class NodeController {
     }
 
     private void leaveIfDrained() {
-        Optional<String> why =
-                participant.mayLeave().filter(reason -> !alone.executes()).or(alone::mayLeave);
+        Optional<String> agreed = participant.mayLeave().filter(reason -> !alone.executes());
+        Optional<String> why = agreed.or(alone::mayLeave);
         if (why.isPresent()
                 && !unrecorded.delaysExit()
                 && !participant.reboots().delaysExit(twoNodes.keepsResources())
                 && twoNodes.handOver()) {
             leaving = true;
-            known.effect(new Effect.Leave(why.get() + unrecorded.leftRunning()));
+            boolean stopsWatchdog = agreed.isPresent() || selfFencing.releaseWatchdog();
+            known.effect(new Effect.Leave(why.get() + unrecorded.leftRunning(), stopsWatchdog));
         }
     }
 

@@ -71,8 +71,7 @@ final class SelfFencing {
                 && known.quorate()
                 && participant.isProved()
                 && participant.questionedMillis() < ANSWER_MILLIS;
-        boolean drained = known.me().drained(known.incarnation); // nobody counts on its end, others on its vote
-        if (member || fed && (drained || !participant.hasPromised())) {
+        if (member || fed && !mayBeAwaited()) {
             fed = true;
             starvedAt = OptionalLong.empty();
             if (told) {
@@ -90,6 +89,21 @@ final class SelfFencing {
                     "SY-1508 " + reasonNotToFeed() + ": no longer feeding the watchdog; this node will be reset when"
                             + " the watchdog expires"));
         }
+    }
+
+    /** Whether a node that leaves without the agreement of a majority may stop its watchdog. Logs it if not. */
+    boolean releaseWatchdog() {
+        boolean keeps = fed && mayBeAwaited();
+        if (keeps && known.me().certainlyOffMillis().isPresent()) {
+            known.warn("SY-1508 shut down without quorum: no longer feeding the watchdog; this node will be reset when"
+                    + " the watchdog expires");
+        }
+        return !keeps;
+    }
+
+    /** Whether others may wait for the reset of this node. Of a drained node they need only the vote. */
+    private boolean mayBeAwaited() {
+        return participant.hasPromised() && !known.me().drained(known.incarnation);
     }
 
     private String reasonNotToFeed() {

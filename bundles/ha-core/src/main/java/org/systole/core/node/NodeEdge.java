@@ -228,7 +228,9 @@ final class NodeEdge implements Effect.Visitor<Void> {
 
     @Override
     public Void leave(Effect.Leave effect) {
-        parts.localFencing().watchdog().ifPresent(Watchdog::stop);
+        if (effect.stopsWatchdog()) {
+            parts.localFencing().watchdog().ifPresent(Watchdog::stop);
+        }
         parts.leave().accept(effect.why());
         return null;
     }

@@ -316,7 +316,9 @@ public final class NodeProcess implements Effect.Visitor<Void> {
     @Override
     public Void leave(Effect.Leave effect) {
         cluster.trace(() -> node() + " exits: " + effect.why());
-        fencing.leave();
+        if (effect.stopsWatchdog()) {
+            fencing.stopWatchdog();
+        }
         after(1, () -> cluster.endProcess(node(), "clean"));
         return null;
     }

@@ -168,8 +168,7 @@ final class ProcessFencing implements FencingEffects.PairLink, FencingTools {
         }
     }
 
-    /** The process is about to exit cleanly. */
-    void leave() {
+    void stopWatchdog() {
         if (watchdogOpen) {
             process.machine().watchdogDue = Long.MAX_VALUE;
         }
