@@ -266,7 +266,26 @@ final class FencingDecisions {
 
     private String action(NodeId target, Walk.Fence fence) {
         Optional<Demand> demand = known.state.fencing().demand(target);
-        return demand.map(Demand::how).filter(h -> !h.isEmpty()).orElse(fence.how());
+        return demand.map(Demand::how)
+                .filter(h -> !h.isEmpty())
+                .orElseGet(() -> wasSwitchedOffOnRequest(target) ? FencingOrder.OFF : fence.how());
+    }
+
+    /** The last voter of two fences its absent peer again after each start. That must not switch the peer on. */
+    private boolean wasSwitchedOffOnRequest(NodeId target) {
+        return known.state.fencingHistory().stream()
+                .filter(attempt -> attempt.target().equals(target)
+                        && attempt.incarnation().equals(known.state.node(target).incarnation())
+                        && attempt.outcome() == Fencing.Outcome.CONFIRMED
+                        && isRequested(attempt.order()))
+                .reduce((earlier, later) -> later)
+                .filter(last ->
+                        last.how().equals(FencingOrder.OFF) && last.order().effect() != FencingEffect.ACCESS_CUT)
+                .isPresent();
+    }
+
+    private static boolean isRequested(FencingOrder order) {
+        return !order.who().isEmpty() && !Demand.isCluster(order.who());
     }
 
     /**

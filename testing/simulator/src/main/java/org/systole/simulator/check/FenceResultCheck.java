@@ -18,6 +18,7 @@ import org.systole.simulator.story.Step;
 public final class FenceResultCheck implements Check {
     private static final String OFF = "(systole fence off|stonith_admin --fence)";
     private static final String ON = "(systole fence on|stonith_admin --unfence)";
+    private static final String FORGET = "systole fence forget|stonith_admin --history";
     private static final String REBOOT = "(systole fence( reboot)?|stonith_admin --reboot)";
 
     private final Facts facts;
@@ -40,6 +41,9 @@ public final class FenceResultCheck implements Check {
     @Override
     public void beforeStep(Step step) {
         FencingCheck.target(step, OFF).ifPresent(mayStayOff::add);
+        if (step.startsWith(FORGET) && cluster.voters().size() == 2) {
+            mustStayOff.clear(); // docs/how-to/two-nodes.md: only the history tells the last voter
+        }
         FencingCheck.target(step, "(" + ON + "|" + REBOOT + "|switch-on)").ifPresent(mustStayOff::remove);
     }
 
@@ -78,8 +82,7 @@ public final class FenceResultCheck implements Check {
     private boolean isUncontested(Step step, NodeId node) {
         List<Step> steps = facts.episode().steps;
         return steps.subList(steps.indexOf(step) + 1, steps.size()).stream()
-                .noneMatch(later -> later.words().contains(node.value())
-                        || later.startsWith("systole fence forget|stonith_admin --history"));
+                .noneMatch(later -> later.words().contains(node.value()) || later.startsWith(FORGET));
     }
 
     private boolean wasCut(NodeId node) {
