@@ -47,7 +47,9 @@ final class Interleaving {
     boolean unseat(Order order, RuntimeResource.Clone first, RuntimeResource.Clone then) {
         boolean any = false;
         for (RuntimeResource copy : then.copies()) {
-            if (assignment(copy).isPresent() && peer(first, copy).isEmpty()) {
+            // An asymmetrical order prevents a start, but stops nothing.
+            boolean affected = order.symmetrical() || !place(copy).equals(assignment(copy));
+            if (affected && assignment(copy).isPresent() && peer(first, copy).isEmpty()) {
                 List<ResourceActions> without = performers.begun(copy).stream()
                         .filter(ResourceActions::unseat)
                         .toList();

@@ -215,7 +215,7 @@ final class Orderings {
                     order.first().size() == 1 ? unit(order.first().get(0)) : Optional.empty();
             Optional<RuntimeResource> then = unit(order.then());
             boolean starts = Act.of(order.firstAction()) == Act.START && Act.of(order.thenAction()) == Act.START;
-            boolean binding = order.kind() == Order.Kind.MANDATORY && order.symmetrical() && starts;
+            boolean binding = order.kind() == Order.Kind.MANDATORY && starts;
             if (binding
                     && first.orElse(null) instanceof RuntimeResource.Clone a
                     && then.orElse(null) instanceof RuntimeResource.Clone b

@@ -16,6 +16,9 @@ public final class DisturbanceCheck implements Check {
     private final Facts facts;
     private boolean hadFailures;
 
+    /** The primitives whose restart for new parameters was still due when the episode began, as in maintenance. */
+    private List<String> outdated = List.of();
+
     public DisturbanceCheck(Facts facts) {
         this.facts = facts;
     }
@@ -44,7 +47,10 @@ public final class DisturbanceCheck implements Check {
                                     + " and runs there again, without a reason"));
         }
         hadFailures = !facts.failures.isEmpty();
-    }
+ outdated = facts.configured().primitives().stream().filter(facts::isHeld).filter(this::isOutdated).map(Resource::id).toList(); }
+
+ private boolean isOutdated(Resource primitive) {
+ return facts.places(primitive.id(), false).stream().anyMatch(node -> !facts.cluster.machine(node).services.get(primitive.id()).parameters.equals(Resource.pairs(primitive.element(), "instance_attributes"))); }
 
     private String kind(String kind) {
         return kind + Circumstances.of(facts);
@@ -57,8 +63,7 @@ public final class DisturbanceCheck implements Check {
                 .noneMatch(seen -> seen.kind() == Observation.Kind.STARTED
                         && seen.resource().equals(stop.resource())
                         && seen.node().equals(stop.node()));
-        return ranBefore
-                && facts.cluster.machine(stop.node()).runs(stop.resource())
+        return ranBefore && !outdated.contains(stop.resource()) && facts.cluster.machine(stop.node()).runs(stop.resource())
                 && episode.inEveryVersion(stop.resource(), (configured, resource) -> Optional.of("")
                                 .filter(any -> !hasReason(configured, resource, reason)))
                         .isPresent();

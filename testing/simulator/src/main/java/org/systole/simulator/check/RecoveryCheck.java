@@ -44,6 +44,7 @@ public final class RecoveryCheck implements Check {
         boolean simple = episode.beganCalm
                 && !episode.hasNodeFault()
                 && failures.size() == 1
+ && facts.configured().option("batch-limit", "0").equals("0")
                 && failures.get(0).detail().equals("monitor")
                 && episode.configurations.size() == 1
                 && episode.steps.stream()
