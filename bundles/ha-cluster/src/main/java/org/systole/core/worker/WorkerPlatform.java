@@ -20,7 +20,7 @@ public interface WorkerPlatform {
     /** Starts its thread with the first task. */
     TaskQueue newQueue(ThreadFactory threads);
 
-    /** @param server returns the handler for each connection that has been authenticated */
+    /** Creates a listener that gets the handler for each authenticated connection from {@code server}. */
     Listener newListener(
             NodeSettings settings, Supplier<KeyRing> keys, Function<WorkerChannel, WorkerChannel.Handler> server);
 

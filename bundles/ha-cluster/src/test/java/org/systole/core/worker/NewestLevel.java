@@ -1,6 +1,7 @@
 package org.systole.core.worker;
 
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.systole.core.state.LogLevel;
 
@@ -8,7 +9,7 @@ import org.systole.core.state.LogLevel;
 final class NewestLevel {
     private NewestLevel() {}
 
-    static TreeSet<String> with(List<String> words) {
+    static NavigableSet<String> with(List<String> words) {
         TreeSet<String> all = new TreeSet<>(words);
         all.add(LogLevel.WORD + LogLevel.NEWEST);
         return all;

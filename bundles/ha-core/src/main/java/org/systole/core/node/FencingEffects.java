@@ -128,7 +128,7 @@ public final class FencingEffects {
             public boolean overtaken() {
                 ClusterState state = state();
                 Fencing pending = state.fencings().get(attempt.target());
-                return pending != null && !pending.id().equals(attempt.id())
+                return (pending != null && !pending.id().equals(attempt.id()))
                         || state.fencingHistory().stream()
                                 .anyMatch(
                                         f -> f.target().equals(attempt.target()) && f.id().compareTo(attempt.id()) > 0);

@@ -3,7 +3,6 @@ package org.systole.simulator.check;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -22,7 +21,7 @@ public final class Episode {
     /** Whether the cluster had quorum at the start, and nothing was left that could cause an action by itself. */
     public final boolean beganCalm;
 
-    private final Map<Step, Shell.Result> results = new IdentityHashMap<>();
+    private final IdentityHashMap<Step, Shell.Result> results = new IdentityHashMap<>();
 
     Episode(Configured configured, boolean beganCalm) {
         configurations.add(configured);

@@ -2,7 +2,6 @@ package org.systole.simulator.check;
 
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -25,7 +24,7 @@ public final class PreviewCheck implements Check {
 
     private final Facts facts;
     private Optional<Shell.Result> preview = Optional.empty();
-    private final Map<Step, Integer> requestsBefore = new IdentityHashMap<>();
+    private final IdentityHashMap<Step, Integer> requestsBefore = new IdentityHashMap<>();
 
     public PreviewCheck(Facts facts) {
         this.facts = facts;

@@ -2,7 +2,6 @@ package org.systole.simulator.check;
 
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
@@ -17,7 +16,7 @@ import org.systole.simulator.story.Step;
 public final class ProcedureCheck implements Check, CommandRecords.Listener {
     private final Facts facts;
     /** The observations that preceded each drill. */
-    private final Map<Step, Integer> earlier = new IdentityHashMap<>();
+    private final IdentityHashMap<Step, Integer> earlier = new IdentityHashMap<>();
 
     public ProcedureCheck(Facts facts) {
         this.facts = facts;

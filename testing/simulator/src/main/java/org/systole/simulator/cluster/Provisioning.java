@@ -138,7 +138,7 @@ public final class Provisioning {
         outliving.removeIf(agreed -> cluster.process(agreed).isEmpty());
         if (outliving.containsAll(left)) {
             outliving.clear();
-            cluster.log.voters().stream().filter(voter -> !left.contains(voter)).forEach(givenUp::add);
+            cluster.log.voters().stream().filter(voter -> !left.contains(voter)).forEach(voter -> givenUp.add(voter));
             givenUp.forEach(lost -> cluster.cutPower(lost, "fault"));
             cluster.log.continueWith(left);
         }

@@ -26,7 +26,7 @@ import org.systole.core.state.ClusterUsers;
 public final class Shell {
     private final SimulatedCluster cluster;
 
-    /** @param code {@link ExitCode#NOT_CONNECTED} if the node did not run, or ended before the command */
+    /** How a command has ended. The code is {@link ExitCode#NOT_CONNECTED} if the node did not run, or ended before the command */
     public record Result(ExitCode code, String output, String errors) {
         public boolean succeeded() {
             return code == ExitCode.OK;
@@ -51,7 +51,7 @@ public final class Shell {
                 .orElseGet(() -> Caller.user(user, List.of(Caller.MEMBERS)));
     }
 
-    /** @param input the standard input */
+    /** Runs a command, with {@code input} as its standard input. */
     public Result run(NodeId node, String user, List<String> arguments, String input) {
         int redirection = arguments.indexOf(">");
         if (redirection > 0) {

@@ -187,7 +187,7 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         startProcessWithin(node, longest / 4, longest);
     }
 
-    /** @param cause see {@link Observation.Kind#POWER_LOST} */
+    /** Switches the machine off. For the causes, see {@link Observation.Kind#POWER_LOST} */
     public void cutPower(NodeId node, String cause) {
         Machine machine = machine(node);
         if (!machine.power) {
@@ -258,7 +258,7 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         }
     }
 
-    /** @param why see {@link Observation.Kind#PROCESS_ENDED} */
+    /** Ends Systole's process. For the reasons, see {@link Observation.Kind#PROCESS_ENDED} */
     public void endProcess(NodeId node, String why) {
         NodeProcess process = processes.remove(node);
         if (process != null) {

@@ -28,7 +28,7 @@ public final class Dice {
 
     /** Each order of magnitude up to the limit is equally likely. */
     public long spread(long limit) {
-        return (long) Math.pow(limit, random.nextDouble());
+        return (long) Math.pow((double) limit, random.nextDouble());
     }
 
     public <T> T pick(List<T> values) {

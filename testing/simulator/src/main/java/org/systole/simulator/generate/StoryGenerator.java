@@ -60,13 +60,14 @@ public final class StoryGenerator implements Script {
         for (int families = dice.between(1, 3); families > 0; families--) {
             choose(dice.pick(FAMILIES));
         }
-        // Most serious faults need a lost node, or a service on its way.
+        // Most serious faults need a lost node, or a service that is on its way, is held or has failed.
         if (dice.chance(0.5)) {
             choose(FaultEvents.ofNodes());
         }
         if (dice.chance(0.4)) {
-            choose(ResourceEvents.moves());
-        }
+            choose(ResourceEvents.moves()); }
+ if (dice.chance(0.2)) { choose(ResourceEvents.holds()); }
+ if (dice.chance(0.2)) { choose(FaultEvents.ofAgents()); }
     }
 
     private void choose(List<EventKind> family) {

@@ -88,6 +88,8 @@ public final class Run {
     private int runningCommands;
 
     /**
+     * What a run has found.
+     *
      * @param story the steps that were played
      * @param whileBusy how many of them came while something was in progress
      * @param requests the types of the requests that commands have sent

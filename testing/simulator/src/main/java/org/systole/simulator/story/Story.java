@@ -22,7 +22,11 @@ public record Story(Setup setup, List<String> configuration, List<Step> steps) {
         steps = List.copyOf(steps);
     }
 
-    /** @throws IllegalArgumentException with the number of the line that cannot be read */
+    /**
+     * Reads a story from its lines.
+     *
+     * @throws IllegalArgumentException with the number of the line that cannot be read
+     */
     public static Story parse(List<String> lines) {
         long seed = 0;
         SortedMap<String, String> settings = new TreeMap<>();

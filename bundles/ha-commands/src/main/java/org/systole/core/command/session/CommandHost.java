@@ -54,6 +54,6 @@ public interface CommandHost {
 
     String bootId() throws IOException;
 
-    /** @param process a {@link ProcessId} */
+    /** Whether the process with this {@link ProcessId} still runs. */
     boolean isRunning(String process) throws IOException;
 }
