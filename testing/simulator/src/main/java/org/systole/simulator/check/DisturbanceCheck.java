@@ -10,7 +10,8 @@ public final class DisturbanceCheck implements Check {
     /** The steps that give the cluster no reason to act, as long as nothing has failed. */
     private static final String HARMLESS =
             "wait|slow|set-clock|.* --dry-run|systole (status|why|diagnose|wait|simulate|verify"
-                    + "|resource (refresh|cleanup)|fencing|failover check|fence (forget|release)|user|acknowledge|unacknowledge)"
+                    + "|resource (refresh|cleanup)|fencing|failover check"
+                    + "|fence (forget|release)|user|acknowledge|unacknowledge)"
                     + "|crm_resource .*--(refresh|cleanup)|crm_mon";
 
     private final Facts facts;
@@ -47,10 +48,21 @@ public final class DisturbanceCheck implements Check {
                                     + " and runs there again, without a reason"));
         }
         hadFailures = !facts.failures.isEmpty();
- outdated = facts.configured().primitives().stream().filter(facts::isHeld).filter(this::isOutdated).map(Resource::id).toList(); }
+        outdated = facts.configured().primitives().stream()
+                .filter(facts::isHeld)
+                .filter(this::isOutdated)
+                .map(Resource::id)
+                .toList();
+    }
 
- private boolean isOutdated(Resource primitive) {
- return facts.places(primitive.id(), false).stream().anyMatch(node -> !facts.cluster.machine(node).services.get(primitive.id()).parameters.equals(Resource.pairs(primitive.element(), "instance_attributes"))); }
+    private boolean isOutdated(Resource primitive) {
+        return facts.places(primitive.id(), false).stream().anyMatch(node -> !facts.cluster
+                .machine(node)
+                .services
+                .get(primitive.id())
+                .parameters
+                .equals(Resource.pairs(primitive.element(), "instance_attributes")));
+    }
 
     private String kind(String kind) {
         return kind + Circumstances.of(facts);
@@ -63,7 +75,9 @@ public final class DisturbanceCheck implements Check {
                 .noneMatch(seen -> seen.kind() == Observation.Kind.STARTED
                         && seen.resource().equals(stop.resource())
                         && seen.node().equals(stop.node()));
-        return ranBefore && !outdated.contains(stop.resource()) && facts.cluster.machine(stop.node()).runs(stop.resource())
+        return ranBefore
+                && !outdated.contains(stop.resource())
+                && facts.cluster.machine(stop.node()).runs(stop.resource())
                 && episode.inEveryVersion(stop.resource(), (configured, resource) -> Optional.of("")
                                 .filter(any -> !hasReason(configured, resource, reason)))
                         .isPresent();

@@ -73,7 +73,14 @@ public final class ForecastCheck implements Check {
         return prediction
                 .filter(said -> said.survived()
                         || (said.healthy() && facts.cluster.nodes().size() > 1))
-                .flatMap(said -> facts.members().isEmpty() || (!facts.unclean().isEmpty() && facts.cluster.log.committed().roll().workers().isEmpty())
+                .flatMap(said -> facts.members().isEmpty()
+                                || (!facts.unclean().isEmpty()
+                                        && facts.cluster
+                                                .log
+                                                .committed()
+                                                .roll()
+                                                .workers()
+                                                .isEmpty())
                         ? Optional.of(new Violation(
                                 "not-survived",
                                 "the status promised to survive the loss of " + said.node() + ", but it is not fenced"))

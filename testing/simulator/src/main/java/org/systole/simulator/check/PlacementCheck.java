@@ -52,7 +52,9 @@ public final class PlacementCheck implements Check {
     private Optional<Violation> expiredLease(Machine machine, Resource primitive) {
         boolean knows = facts.cluster
                 .process(machine.node)
-                .filter(process -> !process.isPaused() && process.controller().state().node(machine.node).isLiving(process.incarnation()) && process.controller()
+                .filter(process -> !process.isPaused()
+                        && process.controller().state().node(machine.node).isLiving(process.incarnation())
+                        && process.controller()
                                 .state()
                                 .tickets()
                                 .equals(facts.cluster.log.committed().tickets())

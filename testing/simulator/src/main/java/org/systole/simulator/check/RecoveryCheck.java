@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.simulator.cluster.Observation;
 
-/** A service that has crashed is recovered without waiting for probes on other nodes, and a failed stop is not repeated. */
+/** A recovery does not wait for probes on other nodes, and a failed stop is not repeated. */
 public final class RecoveryCheck implements Check {
     private static final long PROMPT_MILLIS = 5000;
 
@@ -44,7 +44,7 @@ public final class RecoveryCheck implements Check {
         boolean simple = episode.beganCalm
                 && !episode.hasNodeFault()
                 && failures.size() == 1
- && facts.configured().option("batch-limit", "0").equals("0")
+                && facts.configured().option("batch-limit", "0").equals("0")
                 && failures.get(0).detail().equals("monitor")
                 && episode.configurations.size() == 1
                 && episode.steps.stream()

@@ -119,8 +119,10 @@ public final class FenceDevices {
     /** Whether a device or its watchdog could fence the node now. True if it needs none and nothing is broken. */
     public boolean canFence(NodeId node) {
         ClusterState state = cluster.log.committed();
-        boolean needsFencing = state.options().fencingEnabled() && !cluster.isWitness(node) && state.node(node).life() != Life.DOWN;
- return needsFencing ? (workingLevels(node).findAny().isPresent() || hasWatchdog(node)) : !hasFault();
+        boolean needsFencing = state.options().fencingEnabled()
+                && !cluster.isWitness(node)
+                && state.node(node).life() != Life.DOWN;
+        return needsFencing ? (workingLevels(node).findAny().isPresent() || hasWatchdog(node)) : !hasFault();
     }
 
     /** Whether a device could switch the machine off now. */
@@ -182,7 +184,8 @@ public final class FenceDevices {
         if (down || isDeadByDesign(unit) || faults.get(unit) == Fault.UNREACHABLE || faults.get(unit) == Fault.HANGS) {
             return Optional.of(unit + " does not respond");
         }
-        boolean guarded = Stream.of("login", "password").anyMatch(name -> device.parameters().containsKey(name));
+        boolean guarded = Stream.of("login", "password")
+                .anyMatch(name -> device.parameters().containsKey(name));
         return Optional.of("the login was refused")
                 .filter(any -> guarded
                         && !device.parameters().getOrDefault("password", "").startsWith("right-"));

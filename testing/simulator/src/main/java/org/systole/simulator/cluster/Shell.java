@@ -26,7 +26,7 @@ import org.systole.core.state.ClusterUsers;
 public final class Shell {
     private final SimulatedCluster cluster;
 
-    /** How a command has ended. The code is {@link ExitCode#NOT_CONNECTED} if the node did not run, or ended before the command */
+    /** The code is {@link ExitCode#NOT_CONNECTED} if the node did not run, or ended before the command. */
     public record Result(ExitCode code, String output, String errors) {
         public boolean succeeded() {
             return code == ExitCode.OK;

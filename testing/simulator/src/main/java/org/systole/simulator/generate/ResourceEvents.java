@@ -39,8 +39,11 @@ final class ResourceEvents {
                                         "systole move " + id + " ",
                                         "systole resource move " + id + " ",
                                         "crm_resource -r " + id + " --move -N ")
-                                + moment.node()).times(2).inSequence(),
- onTop((moment, id) -> moment.dice.oneOf( "systole resource ban " + id + " ", "crm_resource -r " + id + " --ban -N ")
+                                + moment.node())
+                        .times(2)
+                        .inSequence(),
+                onTop((moment, id) -> moment.dice.oneOf(
+                                        "systole resource ban " + id + " ", "crm_resource -r " + id + " --ban -N ")
                                 + moment.victim())
                         .times(2),
                 onTop((moment, id) -> "systole resource ban " + id + " " + moment.victim() + " lifetime=30s"),

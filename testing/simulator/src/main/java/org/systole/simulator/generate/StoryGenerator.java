@@ -65,9 +65,14 @@ public final class StoryGenerator implements Script {
             choose(FaultEvents.ofNodes());
         }
         if (dice.chance(0.4)) {
-            choose(ResourceEvents.moves()); }
- if (dice.chance(0.2)) { choose(ResourceEvents.holds()); }
- if (dice.chance(0.2)) { choose(FaultEvents.ofAgents()); }
+            choose(ResourceEvents.moves());
+        }
+        if (dice.chance(0.2)) {
+            choose(ResourceEvents.holds());
+        }
+        if (dice.chance(0.2)) {
+            choose(FaultEvents.ofAgents());
+        }
     }
 
     private void choose(List<EventKind> family) {
@@ -127,8 +132,8 @@ public final class StoryGenerator implements Script {
         }
         return previous.matches(".*(refresh|cleanup|create).*")
                 ? List.of(Timing.Trigger.THEN, Timing.Trigger.PROBE)
-                : previous.matches(
-                                ".*(move|ban|standby|online|drain|drill|restart|disable|enable|crash|shut-down|reboot|ticket|update|rollback).*")
+                : previous.matches(".*(move|ban|standby|online|drain|drill|restart|disable|enable"
+                                + "|crash|shut-down|reboot|ticket|update|rollback).*")
                         ? List.of(Timing.Trigger.THEN, Timing.Trigger.OPERATION, Timing.Trigger.OPERATION)
                         : List.of(Timing.Trigger.THEN);
     }

@@ -191,7 +191,8 @@ public final class Search {
         failing.forEach((kind, all) -> out.println("Failure " + kind + ": " + sample(all)));
         out.printf(
                 Locale.ROOT,
-                "%d seeds in %.1f CPU minutes: %.0f situations per CPU minute, %d %% of them while something was pending%n",
+                "%d seeds in %.1f CPU minutes: %.0f situations per CPU minute,"
+                        + " %d %% of them while something was pending%n",
                 seeds,
                 cpuSeconds() / 60,
                 60 * situations / cpuSeconds(),
