@@ -3,7 +3,7 @@ package org.systole.core.transition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,7 +52,7 @@ public record ActionLimits(int batch, int migrations) {
                 new ArrayList<>(inFlight.stream().filter(ActionLimits::migrates).toList());
         List<Intent> admitted = new ArrayList<>();
         // A migration that is half done goes first: its service may be paused.
-        Map<Intent, Long> failed = new HashMap<>();
+        Map<Intent, Long> failed = new LinkedHashMap<>();
         ready.forEach(intent -> failed.put(intent, lastFailedAttempt(intent, state)));
         Comparator<Intent> order =
                 Comparator.comparing((Intent intent) -> !intent.receives()).thenComparing(failed::get);
