@@ -103,6 +103,26 @@ public final class Facts {
                 || Resource.isTrue(configured().attributes(node).getOrDefault(attribute, ""));
     }
 
+    /** With {@code stonith-action=off}, the circuit breaker holds the fencing of a member that the quorum needs. */
+    boolean awaitsFencing(NodeId node) {
+        return configured().option("stonith-action", "").equals("off")
+                && configured().hasFencing()
+                && isMember(node)
+                && cluster.voters().contains(node)
+                && 2 * (cluster.voters().stream().filter(this::isMember).count() - 1)
+                        <= cluster.voters().size()
+                && configured().primitives().stream().anyMatch(primitive -> requiresFencing(primitive, node));
+    }
+
+    private boolean requiresFencing(Resource primitive, NodeId node) {
+        return Stream.concat(
+                                failures.answeredWith(primitive, "fence"),
+                                failures.of(primitive)
+                                        .filter(failure -> failure.detail().equals("stop")))
+                        .anyMatch(failure -> failure.node().equals(node))
+                || (cluster.machine(node).runs(primitive.id()) && lacksTicket(primitive, "fence"));
+    }
+
     // ---- services
 
     /** The machines on which the primitive runs with access to its storage. */
@@ -149,11 +169,14 @@ public final class Facts {
 
     /** A lost ticket with {@code loss-policy=freeze} has the same effect as the meta attributes. */
     boolean mayBeUnmanaged(Resource primitive) {
-        return primitive.mayBeUnmanaged()
-                || configured()
-                        .constraintsOn(primitive, "rsc_ticket")
-                        .anyMatch(ticket -> ticket.attribute("loss-policy", "").equals("freeze")
-                                && !isGranted(ticket.attribute("ticket", "")).orElse(false));
+        return primitive.mayBeUnmanaged() || lacksTicket(primitive, "freeze");
+    }
+
+    private boolean lacksTicket(Resource primitive, String lossPolicy) {
+        return configured()
+                .constraintsOn(primitive, "rsc_ticket")
+                .anyMatch(ticket -> ticket.attribute("loss-policy", "").equals(lossPolicy)
+                        && !isGranted(ticket.attribute("ticket", "")).orElse(false));
     }
 
     private boolean isItselfHeld(Resource primitive) {
@@ -167,7 +190,8 @@ public final class Facts {
                 || Stream.concat(failures.of(primitive), failures.unnoticed(primitive))
                         .anyMatch(failure -> isSet(failure.node(), "maintenance"))
                 || places(primitive.id(), false).stream()
-                        .anyMatch(node -> !isMember(node) || isSet(node, "maintenance"))
+                        .anyMatch(node -> !isMember(node) || isSet(node, "maintenance") || awaitsFencing(node))
+                || failures.of(primitive).anyMatch(failure -> awaitsFencing(failure.node()))
                 || cluster.machines().stream().anyMatch(machine -> machine.faults.canFail(primitive.id(), "probe"));
     }
 

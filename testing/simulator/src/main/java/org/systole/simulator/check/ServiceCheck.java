@@ -55,7 +55,7 @@ public final class ServiceCheck implements Check {
             return Optional.empty();
         }
         return facts.members().stream()
-                .filter(node -> !facts.cluster.devices.cannotUnfence(node))
+                .filter(node -> !facts.cluster.devices.cannotUnfence(node) && !facts.awaitsFencing(node))
                 .filter(node -> !places.contains(node) && new Permission(facts, primitive, node, promoted).isGiven())
                 .filter(node -> promoted ? hasPromotionScore(primitive, node) : hasCapacity(primitive, node))
                 .filter(node -> !isExcludedByFailure(primitive, node, places.isEmpty())
