@@ -217,7 +217,12 @@ final class FencingDecisions {
 
     /** What an operator asked for is tried once all round; what the cluster needs is tried for ever. */
     private boolean isGivenUp(NodeId target, FencingRound round) {
+        NodeRecord node = known.state.node(target);
+        // The cluster makes no request of its own while that of an operator stands.
+        boolean needed =
+                node.online() && !unfencing.lacking(node).isEmpty() && !Unfencing.mayStillUseStorage(known.state, node);
         return vain(target) >= round.tries().size()
+                && !needed
                 && known.state
                         .fencing()
                         .demand(target)
