@@ -64,6 +64,11 @@ final class FileCluster implements ClusterAccess {
     }
 
     @Override
+    public boolean isFile() {
+        return true;
+    }
+
+    @Override
     public Snapshot snapshot() {
         TreeSet<NodeId> nodes = new TreeSet<>();
         cib.childOrEmpty("configuration")

@@ -105,6 +105,11 @@ public interface ClusterAccess {
         return Optional.empty();
     }
 
+    /** Whether this is a CIB in a file, which can be changed without quorum. */
+    default boolean isFile() {
+        return false;
+    }
+
     /** Whether the node that answers lacks the user accounts, and the secrets outside its scope. */
     default boolean hasOnlyWorkersKey() {
         return false;

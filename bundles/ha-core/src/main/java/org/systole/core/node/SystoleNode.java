@@ -207,6 +207,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     }
 
     @Override
+    public boolean isFile() {
+        return false;
+    }
+
+    @Override
     public boolean hasOnlyWorkersKey() {
         return running().hasOnlyWorkersKey();
     }

@@ -192,6 +192,11 @@ public final class GuardedCluster implements ClusterAccess {
     }
 
     @Override
+    public boolean isFile() {
+        return cluster.isFile();
+    }
+
+    @Override
     public boolean hasOnlyWorkersKey() {
         return cluster.hasOnlyWorkersKey();
     }

@@ -48,6 +48,17 @@ final class ConfigurationEdit {
         return change.isPresent();
     }
 
+    /** Only a node with quorum knows that a change is needless. */
+    static void reportUnchanged(Session session) throws Refusal {
+        if (!session.cluster().isFile() && !session.snapshot().quorate()) {
+            throw new Refusal(
+                    ExitCode.NO_QUORUM,
+                    "Nothing was changed: this node has no quorum, so its configuration may be outdated. Run the"
+                            + " command on a node with quorum.");
+        }
+        session.println("Nothing to do: the configuration is already up to date.");
+    }
+
     /** Shows and checks the difference like {@link #make}, but does not submit it; empty if nothing is different. */
     static Optional<Approved> prepare(Session session, Policy policy, Element base, Element wanted) throws Refusal {
         Element now = session.cib();
@@ -56,7 +67,7 @@ final class ConfigurationEdit {
         List<String> lines = Alterations.lines(before, changed);
         session.data("difference", lines);
         if (lines.isEmpty() && base.equals(wanted)) {
-            session.println("Nothing to do: the configuration is already up to date.");
+            reportUnchanged(session);
             return Optional.empty();
         }
         Element patch = patch(before, changed);

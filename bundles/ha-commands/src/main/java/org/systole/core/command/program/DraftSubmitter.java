@@ -18,7 +18,7 @@ record DraftSubmitter(Session session) {
     /** See {@link ChangeReview#approve(ProposedChange, Set)} for what can be forced. */
     ExitCode submit(Element before, Element after, Set<String> forced) throws Refusal {
         if (before.equals(after) && session.secrets().isEmpty()) {
-            session.println("Nothing to do: the configuration is already up to date.");
+            ConfigurationEdit.reportUnchanged(session);
             return ExitCode.OK;
         }
         return review().approve(new ProposedChange(before, after), forced)
