@@ -19,6 +19,7 @@ import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReports;
+import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
@@ -149,7 +150,17 @@ public final class FenceDevices {
         FencingDevices configured = FencingDevices.on(node, cluster.log.committed());
         return FencingTopology.of(configured, DeviceReports.NONE).of(node).levels().stream()
                 .map(FencingTopology.Level::devices)
-                .filter(level -> level.stream().allMatch(this::works));
+                .filter(level -> level.stream().allMatch(this::works))
+                .filter(level -> !level.stream().allMatch(FenceDevices::isFabric) || !mayBeUnfencedLate(node));
+    }
+
+    /** Whether a lost node may still send a command that reconnects this one; see docs/reference/fencing.md. */
+    private boolean mayBeUnfencedLate(NodeId node) {
+        ClusterState state = cluster.log.committed();
+        return !state.node(node).idle()
+                && InterruptedUnfencings.of(state).stream()
+                        .anyMatch(attempt -> attempt.target().equals(node)
+                                && !state.node(attempt.executor()).online());
     }
 
     /** The exceptions are those of docs/reference/fencing.md. */
