@@ -272,7 +272,9 @@ public final class FenceDevices {
         long due = now + switchMillis / 3 + cluster.agenda.pick((int) (2 * switchMillis / 3) + 1);
         long delay = pendingUntil.merge(key, due, Math::max) - now;
         cluster.busyWithin(delay, delay, () -> {
-            apply(device, machine, on);
+            if (!repeated || !isFabric(device)) { // else the operator would reboot the machine after each retry
+                apply(device, machine, on);
+            }
             cluster.busyWithin(5, 500, () -> then.accept(readBack(device, request)));
         });
     }
