@@ -20,7 +20,7 @@ public final class DryRun {
     public static Optional<Answer> refusal(Verb verb, ClusterState state, View view, long at) {
         NodeId leader = state.coordinator().orElseThrow();
         Knowledge known = new Knowledge(
-                ControllerSettings.of(leader, List.copyOf(state.nodes().keySet()), Duration.ZERO),
+                ControllerSettings.of(leader, state.fullMembers(), Duration.ZERO),
                 new PolicyBrain(),
                 view.members().get(leader));
         known.state = state;
