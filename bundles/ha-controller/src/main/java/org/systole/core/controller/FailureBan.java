@@ -75,8 +75,8 @@ record FailureBan(ResourceId resource, NodeId node, ResourceRecord record, long 
         String prefix = FAIL_COUNT + resource + "#";
         Stream<String> counted = node.attributes().subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
                 .map(name -> name.substring(prefix.length()));
-        Stream<String> recorded = lastFailure(node.resources().get(resource)).stream()
-                .map(line -> line.operation() + "_" + line.intervalMillis());
+        Stream<String> recorded =
+                failures(node.resources().get(resource)).map(line -> line.operation() + "_" + line.intervalMillis());
         return Stream.concat(counted, recorded).anyMatch(key -> isLasting(primitive, key));
     }
 
@@ -92,9 +92,12 @@ record FailureBan(ResourceId resource, NodeId node, ResourceRecord record, long 
     }
 
     private static Optional<OperationRecord> lastFailure(ResourceRecord record) {
+        return failures(record).max(Comparator.comparingLong(OperationRecord::call));
+    }
+
+    private static Stream<OperationRecord> failures(ResourceRecord record) {
         return record.history().values().stream()
-                .filter(line -> !line.asExpected() && !line.operation().equals("notify"))
-                .max(Comparator.comparingLong(OperationRecord::call));
+                .filter(line -> !line.asExpected() && !line.operation().equals("notify"));
     }
 
     /** Whether nothing has happened to the resource on that node since. */

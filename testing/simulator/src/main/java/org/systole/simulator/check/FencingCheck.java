@@ -8,6 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Demand;
+import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.Observation;
@@ -40,6 +42,29 @@ public final class FencingCheck implements Check {
         this.facts = facts;
         this.cluster = facts.cluster;
         suspects.addAll(cluster.setup.machines());
+        cluster.log.listen((before, entry, after) -> {
+            if (entry instanceof Entry.FenceRequest request
+                    && Demand.isCluster(request.who())
+                    && before.node(request.node()).hasLeftResources()) {
+                requireNothingBlocked(cluster.machine(request.node()));
+            }
+        });
+    }
+
+    /** A node that has shut down is not fenced for a resource that waits for the operator. */
+    private void requireNothingBlocked(Machine machine) {
+        facts.configured().primitives().stream()
+                .filter(primitive -> machine.runs(primitive.id())
+                        && !primitive.onFail("stop").isEmpty())
+                .filter(primitive -> facts.failures
+                        .of(primitive)
+                        .anyMatch(failure -> failure.detail().equals("stop")
+                                && failure.node().equals(machine.node)))
+                .findFirst()
+                .ifPresent(primitive -> cluster.report(
+                        "fenced-despite-block",
+                        machine.node + " is fenced for " + primitive.id()
+                                + ", whose stop has failed with on-fail=block"));
     }
 
     /** The node that a fence command names, if the step is such a command. */
