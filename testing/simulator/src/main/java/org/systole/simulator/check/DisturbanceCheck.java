@@ -3,6 +3,7 @@ package org.systole.simulator.check;
 import java.util.List;
 import java.util.Optional;
 import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.SimulatedAgent;
 import org.systole.simulator.story.Step;
 
 /** A healthy service is left alone: nothing stops without a reason, and nothing stops only to come back. */
@@ -88,10 +89,15 @@ public final class DisturbanceCheck implements Check {
         if (resource.top().descendants().anyMatch(part -> reason.words().contains(part.id()))) {
             return true;
         }
-        return configured
-                .needsOf(resource)
-                .filter(need -> need.kind() != Dependency.Kind.PREFERENCE)
-                .anyMatch(need -> hasChanged(need.primary()));
+        boolean pingChanged = configured.primitives().stream()
+                .anyMatch(ping -> ping.agent().equals(SimulatedAgent.PING) && hasChanged(ping));
+        return (pingChanged
+                        && configured.constraintsOn(resource, "rsc_location").anyMatch(location -> location.toString()
+                                .contains("pingd")))
+                || configured
+                        .needsOf(resource)
+                        .filter(need -> need.kind() != Dependency.Kind.PREFERENCE)
+                        .anyMatch(need -> hasChanged(need.primary()));
     }
 
     /** As in Pacemaker, a group or clone stops and starts as a whole when one of its members migrates. */

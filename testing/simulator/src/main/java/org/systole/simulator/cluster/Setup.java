@@ -31,16 +31,18 @@ public record Setup(long seed, SortedMap<String, String> settings) {
     /**
      * A setting is a number if it counts machines, or if its name ends with the unit {@code -s} or {@code -ms}.
      *
-     * @throws IllegalArgumentException if such a setting has another value, or one out of range
+     * @throws IllegalArgumentException if there is no such setting, or a number is malformed or out of range
      */
     public static void requireValid(String name, String value) {
         switch (name) {
             case "voters" -> requireNumber(name, value, 1, FIRST_WORKER - 1);
             case "workers" -> requireNumber(name, value, 0, FIRST_SPARE - FIRST_WORKER);
             case "spares" -> requireNumber(name, value, 0, MOST_SPARES);
+            case "agent-ms", "boot-ms", "deadtime-ms", "plan-ms", "switch-ms", "watchdog-s" -> requireNumber(
+                    name, value, 1, MOST_TIME_UNITS);
             default -> {
-                if (name.matches(".*-m?s")) {
-                    requireNumber(name, value, 1, MOST_TIME_UNITS);
+                if (!name.matches("scopes|slow-agents|witness|workers-key")) {
+                    throw new IllegalArgumentException("there is no setting '" + name + "'; see SetupGenerator");
                 }
             }
         }

@@ -3,6 +3,7 @@ package org.systole.simulator.search;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,6 +79,9 @@ public final class Search {
         Story story;
         try {
             story = Story.parse(Files.readAllLines(file));
+        } catch (NoSuchFileException e) {
+            err.println("search: the story " + file + " does not exist");
+            return USAGE;
         } catch (IOException | IllegalArgumentException e) {
             err.println(
                     "search: cannot read the story " + file + ": " + (e instanceof IOException ? e : e.getMessage()));

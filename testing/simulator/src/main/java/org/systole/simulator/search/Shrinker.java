@@ -23,6 +23,9 @@ final class Shrinker {
     }
 
     static Run.Outcome shrink(Run.Outcome failed, String kind) {
+        if (failed.violations().stream().noneMatch(violation -> violation.kind().equals(kind))) {
+            return failed;
+        }
         Shrinker shrinker = new Shrinker(failed, kind);
         for (Story before = null; !shrinker.story().equals(before); ) {
             before = shrinker.story();

@@ -107,16 +107,18 @@ public final class Faults {
     }
 
     private static void agentFaults() {
+        String actions = "probe|start|stop|monitor|promote|demote|migrate_to|migrate_from|reload-agent|notify";
         add("crash NODE RESOURCE TIMES", (cluster, given) -> {
             if (given.number(2) > 1) {
                 cluster.machine(given.node()).faults.fail(given.text(1), AgentFaults.CRASH, given.number(2) - 1);
             }
             cluster.endService(given.node(), given.text(1), "crashed");
         });
-        add("fail NODE RESOURCE ACTION TIMES", (cluster, given) -> cluster.machine(given.node())
-                .faults
-                .fail(given.text(1), given.text(2), given.number(3)));
-        add("slow NODE RESOURCE ACTION MILLISECONDS", (cluster, given) -> cluster.machine(given.node())
+        add(
+                "fail NODE RESOURCE " + actions + "|" + AgentFaults.HALF_STOP + " TIMES",
+                (cluster, given) ->
+                        cluster.machine(given.node()).faults.fail(given.text(1), given.text(2), given.number(3)));
+        add("slow NODE RESOURCE " + actions + " MILLISECONDS", (cluster, given) -> cluster.machine(given.node())
                 .faults
                 .delay(given.text(1), given.text(2), given.number(3)));
         add(

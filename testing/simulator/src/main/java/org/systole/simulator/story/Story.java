@@ -33,7 +33,7 @@ public record Story(Setup setup, List<String> configuration, List<Step> steps) {
         List<String> configuration = new ArrayList<>();
         SortedMap<Integer, Step> steps = new TreeMap<>();
         for (int number = 1; number <= lines.size(); number++) {
-            String line = lines.get(number - 1).strip();
+            String line = lines.get(number - 1).replace("\uFEFF", "").strip();
             try {
                 if (line.matches("seed -?\\d{1,18}")) {
                     seed = Long.parseLong(line.substring("seed ".length()));

@@ -49,6 +49,9 @@ public record Timing(Trigger trigger, int count, long delayMillis) {
         Optional<Trigger> trigger = Stream.of(Trigger.values())
                 .filter(one -> parts.matches() && one.name().equalsIgnoreCase(parts.group(1)))
                 .findFirst();
+        if (trigger.equals(Optional.of(Trigger.IDLE)) && !text.equals("idle")) {
+            throw new IllegalArgumentException("'idle' takes no number and no delay; use the step 'wait SECONDS'");
+        }
         return new Timing(
                 trigger.orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a timing; write idle, or"
                         + " then, operation, probe, fencing or join, as in 'operation #2 +30ms'")),

@@ -32,15 +32,17 @@ class StoryTest {
         return values.get(random.nextInt(values.size()));
     }
 
+    private static Timing timing(Random random) {
+        Timing.Trigger trigger = pick(random, List.of(Timing.Trigger.values()));
+        return trigger == Timing.Trigger.IDLE
+                ? Timing.IDLE
+                : new Timing(trigger, 1 + random.nextInt(3), random.nextInt(3) * 50L);
+    }
+
     private static Story draw(long seed) {
         Random random = new Random(seed);
         StoryGenerator generator = new StoryGenerator(seed);
-        List<Step> steps = Stream.generate(() -> new Step(
-                        new Timing(
-                                pick(random, List.of(Timing.Trigger.values())),
-                                1 + random.nextInt(3),
-                                random.nextInt(3) * 50L),
-                        pick(random, EVENTS)))
+        List<Step> steps = Stream.generate(() -> new Step(timing(random), pick(random, EVENTS)))
                 .limit(20)
                 .toList();
         return new Story(generator.setup(), generator.configuration(), steps);
@@ -92,6 +94,9 @@ class StoryTest {
             quoteCharacter = '"',
             textBlock =
                     """
+                    setup voter 3; there is no setting 'voter'
+                    idle +30ms: wait 1; takes no number and no delay
+                    idle: fail node1 web halfstop 1; 'halfstop' is not valid
                     setup voters many; voters must be a number from 1 to 5
                     setup voters 0; voters must be a number from 1 to 5
                     setup workers 5; workers must be a number from 0 to 4
