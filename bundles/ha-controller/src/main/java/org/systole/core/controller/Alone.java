@@ -37,6 +37,7 @@ final class Alone {
     private final TicketLeases leases;
     private final SortedSet<String> revokedTickets = new TreeSet<>();
     private final SortedMap<IntentId, Intent> running = new TreeMap<>();
+    private final LastRunning lastRan = new LastRunning();
     private SortedSet<ResourceId> ours = new TreeSet<>();
     private SortedSet<String> agentsInFork = new TreeSet<>();
     private ClusterState fork;
@@ -162,6 +163,7 @@ final class Alone {
     }
 
     void decide() {
+        lastRan.update(known.me());
         if (away) {
             beginAnew("this node is responding again after it left the cluster; it will rejoin and its resources"
                     + " will be probed");
@@ -291,7 +293,7 @@ final class Alone {
         if (!frozen
                 && planned != fork
                 && underWay.isEmpty()
-                && !known.me().resources().isEmpty()
+                && !(known.me().resources().isEmpty() && lastRan.isEmpty())
                 && !isInGracePeriod()) {
             ask();
         }
@@ -412,10 +414,12 @@ final class Alone {
     }
 
     private boolean allowed(Intent intent) {
+        // A cleanup just before the loss of quorum may have erased the record of a resource that runs here.
+        boolean probe = intent.isProbe() && !keepsResources && lastRan.contains(intent.resource());
         boolean recovery = intent.operation().equals("start")
                 && ours.contains(intent.resource())
                 && known.me().online();
-        return intent.operation().equals("stop") || intent.operation().equals("demote") || recovery;
+        return intent.operation().equals("stop") || intent.operation().equals("demote") || recovery || probe;
     }
 
     private void begin(List<Intent> intents, long index) {
