@@ -114,6 +114,7 @@ public final class FenceResultCheck implements Check {
                 && facts.episode().steps.stream().anyMatch(step -> step.startsWith("shut-down|systole (drain|reboot)"));
         return mayStayOff.contains(node)
                 || !cluster.nodes().contains(node)
+                || cluster.machine(node).broken
                 || facts.episode().configurations.stream()
                         .anyMatch(configured ->
                                 configured.option("stonith-action", "").equals("off"))
