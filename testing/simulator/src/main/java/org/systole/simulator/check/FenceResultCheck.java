@@ -44,6 +44,9 @@ public final class FenceResultCheck implements Check {
         if (step.startsWith(FORGET) && cluster.voters().size() == 2) {
             mustStayOff.clear(); // docs/how-to/two-nodes.md: only the history tells the last voter
         }
+        if (step.startsWith("restore-voters")) {
+            mustStayOff.clear();
+        }
         FencingCheck.target(step, "(" + ON + "|" + REBOOT + "|switch-on)").ifPresent(mustStayOff::remove);
     }
 

@@ -61,10 +61,13 @@ final class ResourceEvents {
                                 "systole resource disable " + id,
                                 "crm_resource -r " + id + " --meta -p target-role -v Stopped"))
                         .times(2),
-                onResource((moment, id) ->
-                        moment.dice.oneOf("systole resource unmanage " + id, "systole maintenance on " + id)),
-                EventKind.of(moment ->
-                        moment.change("systole maintenance on" + moment.dice.maybe(0.5, " " + moment.node()))));
+                onResource((moment, id) -> moment.dice.oneOf(
+                        "systole resource unmanage " + id,
+                        "systole maintenance on " + qualified(moment, "resource", id))),
+                EventKind.of(moment -> moment.change("systole maintenance on"
+                        + moment.dice.maybe(
+                                0.5,
+                                " " + qualified(moment, "node", moment.node().value())))));
     }
 
     static List<EventKind> edits() {
@@ -118,7 +121,10 @@ final class ResourceEvents {
         for (NodeId node : moment.cluster.nodes()) {
             configured.attributes(node).forEach((name, value) -> {
                 if (value.matches("on|true") && name.matches("standby|maintenance")) {
-                    lines.add((name.equals("standby") ? "systole online " : "systole maintenance off ") + node);
+                    lines.add(
+                            name.equals("standby")
+                                    ? "systole online " + node
+                                    : "systole maintenance off " + qualified(moment, "node", node.value()));
                 }
             });
         }
@@ -135,7 +141,10 @@ final class ResourceEvents {
                     .stream()
                     .filter(hold -> own.entrySet().stream()
                             .anyMatch(pair -> pair.toString().equals(hold.getKey())))
-                    .map(hold -> "systole " + hold.getValue() + " " + resource.id())
+                    .map(hold -> "systole " + hold.getValue() + " "
+                            + (hold.getKey().startsWith("maintenance")
+                                    ? qualified(moment, "resource", resource.id())
+                                    : resource.id()))
                     .sorted()
                     .forEach(lines::add);
         }
@@ -147,6 +156,11 @@ final class ResourceEvents {
             lines.add("systole maintenance off");
         }
         return moment.dice.any(lines).map(moment::change);
+    }
+
+    /** A resource can have the name of a worker. */
+    private static String qualified(Moment moment, String kind, String name) {
+        return name.matches("node\\d+") && moment.configured.resource(name).isPresent() ? kind + "=" + name : name;
     }
 
     private static EventKind onResource(BiFunction<Moment, String, String> line) {
