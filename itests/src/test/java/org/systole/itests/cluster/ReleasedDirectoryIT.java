@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -40,16 +39,18 @@ class ReleasedDirectoryIT {
     }
 
     /** The later directories contain what this release stored, so the gate leaves it out. */
-    @Test
+    @ParameterizedTest
     @Tag("extended")
-    void theDirectoryOfLogFormat3IsOpenedWhole() throws Exception {
-        aDirectoryThatWasLeftIsOpenedWhole(Released.LOG_FORMAT_3);
+    @EnumSource(names = "LOG_FORMAT_3")
+    void theDirectoryOfLogFormat3IsOpenedWhole(Released release) throws Exception {
+        aDirectoryThatWasLeftIsOpenedWhole(release);
     }
 
-    @Test
+    @ParameterizedTest
     @Tag("extended")
-    void aBackupOfLogFormat5IsRestored() throws IOException {
-        aBackupIsRestoredOnAnEmptyMachine(Released.LOG_FORMAT_5);
+    @EnumSource(names = "LOG_FORMAT_5")
+    void aBackupOfLogFormat5IsRestored(Released release) throws IOException {
+        aBackupIsRestoredOnAnEmptyMachine(release);
     }
 
     @ParameterizedTest
