@@ -174,7 +174,7 @@ final class RequiredActions {
             } else {
                 work.requireStop(BlockReason.NONE);
             }
-        } else if (ending(state, snapshot)) {
+        } else if (ending(work, state, snapshot)) {
             work.requireStop(BlockReason.NONE); // and start it again after that
         } else if (state.leftover() || !work.instance.orphan() && state.otherAgent(work.instance.primitive())) {
             work.requireStop(BlockReason.NONE);
@@ -196,10 +196,16 @@ final class RequiredActions {
         }
     }
 
-    /** Whether an operation in progress takes the resource off the node. */
-    private static boolean ending(ResourceState state, ClusterSnapshot snapshot) {
+    /**
+     * Whether an operation in progress takes the resource off the node. An anonymous clone's instance is shown as being
+     * sent until the controller has completed its migration, so the plan must not stop it.
+     */
+    private static boolean ending(ResourceActions work, ResourceState state, ClusterSnapshot snapshot) {
         String operation = state.busy() ? state.pending().operation() : "";
-        return operation.equals("stop") || operation.equals("migrate_to") && snapshot.origin().systole();
+        boolean anonymous =
+                work.instance.primitive().cloned() && !work.instance.primitive().unique();
+        return operation.equals("stop")
+                || (operation.equals("migrate_to") && snapshot.origin().systole() && !anonymous);
     }
 
     /** A guest that must be fenced is fenced by stopping what contains it, and what runs in it goes with it. */
