@@ -30,8 +30,10 @@ final class Moving {
      * wait until that has left, and an optional order is kept by what is sent on.
      */
     static boolean passes(Ordering relation, Steps first, Steps then) {
-        boolean starts = relation.firstAct() == Act.START && relation.thenAct() == Act.START;
-        boolean restarts = !first.starts.isEmpty() && !first.stops.isEmpty() && first.moves.isEmpty();
-        return starts && !then.moves.isEmpty() && (restarts || !relation.mandatory());
+        boolean restarts = relation.firstAct() == Act.START
+                && !first.starts.isEmpty()
+                && !first.stops.isEmpty()
+                && first.moves.isEmpty();
+        return relation.thenAct() == Act.START && !then.moves.isEmpty() && (restarts || !relation.mandatory());
     }
 }
