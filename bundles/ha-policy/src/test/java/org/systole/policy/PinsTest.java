@@ -78,12 +78,12 @@ class PinsTest {
     }
 
     @Test
-    void capacityGoesOnlyToAHigherPriority() {
+    void capacityIsKeptEvenFromAHigherPriority() {
         String higher = FULL.replace("other uses.cpu=1", "other uses.cpu=1 priority=1");
 
         assertThat(operations(FULL, false)).contains("stop app n1", "start other n1");
         assertThat(operations(FULL, true)).isEmpty();
-        assertThat(operations(higher, true)).contains("stop app n1", "start other n1");
+        assertThat(operations(higher, true)).isEmpty();
     }
 
     @Test

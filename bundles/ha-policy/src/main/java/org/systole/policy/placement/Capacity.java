@@ -11,8 +11,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Resource;
 import org.systole.cib.view.Score;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
@@ -44,13 +42,13 @@ final class Capacity {
     }
 
     private final Strategy strategy;
-    private final Configuration configuration;
+
     private final Pins pins;
     private final List<SortedMap<String, Integer>> left = new ArrayList<>();
     private final Map<ResourceId, SortedMap<String, Integer>> needs = new LinkedHashMap<>();
 
     Capacity(ClusterSnapshot snapshot, Instances instances, NodeStatuses health, Pins pins) {
-        this.configuration = snapshot.configuration();
+
         this.pins = pins;
         this.strategy = Strategy.of(snapshot.configuration().options().get("placement-strategy", "default"));
         for (NodeStatus node : health.nodes()) {
@@ -123,23 +121,14 @@ final class Capacity {
         if (pins.all().isEmpty()) {
             return need;
         }
-        int priority = claimants.stream().mapToInt(this::priority).max().orElseThrow();
+
         SortedMap<String, Integer> sum = new TreeMap<>(need);
         pins.all().stream()
                 .filter(pinned -> pins.holds(pinned, node))
-                .filter(pinned -> !table.decided(pinned) && !claimants.contains(pinned) && priority(pinned) >= priority)
+                .filter(pinned -> !table.decided(pinned) && !claimants.contains(pinned))
                 .forEach(pinned -> need(pinned)
                         .forEach((name, kept) -> sum.computeIfPresent(name, (key, own) -> own > 0 ? own + kept : own)));
         return sum;
-    }
-
-    /** A pinned instance leaves its node to make room for its company only if that has a higher priority. */
-    private boolean staysAlone(Instance instance, Set<Instance> company, NodeStatus node) {
-        return pins.holds(instance, node) && company.stream().allMatch(other -> priority(other) <= priority(instance));
-    }
-
-    private int priority(Instance instance) {
-        return configuration.resource(instance.top()).map(Resource::priority).orElse(0);
     }
 
     private boolean fits(SortedMap<String, Integer> need, NodeStatus node) {
@@ -190,7 +179,7 @@ final class Capacity {
         boolean together = health.nodes().stream()
                 .anyMatch(n -> n.canRun() && scores[n.index()] >= 0 && fits(plusPinned(all, company, n, table), n));
         for (NodeStatus node : health.nodes()) {
-            SortedMap<String, Integer> needed = together && !staysAlone(instance, company, node)
+            SortedMap<String, Integer> needed = together && !pins.holds(instance, node)
                     ? plusPinned(all, company, node, table)
                     : plusPinned(need(instance), Set.of(instance), node, table);
             if (scores[node.index()] > Score.MINUS_INFINITY && !fits(needed, node)) {

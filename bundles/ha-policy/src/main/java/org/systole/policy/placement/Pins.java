@@ -17,7 +17,7 @@ import org.systole.policy.state.Prerequisites;
 /**
  * Placement depends on what runs, so a start can cause a plan that undoes it. The coordinator ends such a cycle with a
  * transient node attribute that pins the resource. Then the healthy instances of that resource and of its
- * prerequisites keep their node and role against ordinary preferences, and their capacity against equal priorities.
+ * prerequisites keep their node and role against ordinary preferences, and their capacity.
  */
 public final class Pins {
     /** Precedes a primitive's ID without an instance number. The value is a {@link PinConditions#digest}. */
