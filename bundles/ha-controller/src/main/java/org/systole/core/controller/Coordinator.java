@@ -36,7 +36,7 @@ import org.systole.policy.Plan;
  */
 final class Coordinator {
     /** Within this time all nodes have seen a new member, and the parts of a split network have found each other. */
-    private static final long VIEWS_APART_MILLIS = 3000;
+    static final long VIEWS_APART_MILLIS = 3000;
 
     private final Knowledge known;
     private final FencingDecisions fencing;

@@ -50,6 +50,11 @@ final class NodeChanges {
     /** The third node of a former pair, once both voters know that it has joined. */
     private Optional<Incarnation> announced = Optional.empty();
 
+    /** The node that is to vote next. */
+    private Optional<Incarnation> candidate = Optional.empty();
+
+    private long candidateSince;
+
     NodeChanges(Knowledge known) {
         this.known = known;
     }
@@ -287,6 +292,8 @@ final class NodeChanges {
                 && !isAnnounced(come.get())) {
             announce(next, known.state.node(come.get()));
             return;
+        } else if (come.isPresent() && awaitsViews(voters, come.get())) {
+            return;
         } else if (come.isPresent()) {
             next.add(come.get());
         } else if (surplus.isPresent()) {
@@ -320,6 +327,18 @@ final class NodeChanges {
                 .map(NodeRecord::node)
                 .filter(node -> !voters.contains(node))
                 .findFirst();
+    }
+
+    /** If the larger majority needs the new vote, a voter that does not see that node yet would lose quorum. */
+    private boolean awaitsViews(Collection<NodeId> voters, NodeId added) {
+        long present = voters.stream().filter(known.view.members()::containsKey).count();
+        if (!candidate.equals(known.state.node(added).incarnation())) {
+            candidate = known.state.node(added).incarnation();
+            candidateSince = known.nowMillis;
+        }
+        return present > 1
+                && 2 * present <= voters.size() + 1
+                && known.nowMillis - candidateSince < Coordinator.VIEWS_APART_MILLIS;
     }
 
     private boolean isAnnounced(NodeId node) {
