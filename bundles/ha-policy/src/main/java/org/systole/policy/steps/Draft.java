@@ -10,6 +10,7 @@ import java.util.NavigableSet;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.systole.policy.Action;
@@ -85,6 +86,11 @@ final class Draft {
         if (first != then) {
             rather.get(then).add(first);
         }
+    }
+
+    /** Withdraws the optional orders before a step whose first step matches. */
+    void dropOptional(int then, Predicate<Integer> first) {
+        rather.get(then).removeIf(first);
     }
 
     /** The steps that this one is to wait for so far, including optional orders. */

@@ -71,6 +71,7 @@ public final class Sequence {
         new RemoteOrder(health, draft, decisions, byWork).apply();
         if (snapshot.origin().stopsAfterProbes() && health.quorate()) {
             toAssumeRunning = new StopsAfterProbes(instances, draft, byWork).add(snapshot.configuration(), probes);
+            RecoveryStops.skipRemoteProbes(draft, byWork, probes);
             DependentProbes dependents = new DependentProbes(snapshot, draft, probes, decisions.works(), byWork);
             decisions.relations().wholes().forEach(dependents::add);
         }

@@ -55,6 +55,8 @@ final class OperationExecutor {
             millis = Math.min(
                     intent.timeoutMillis() - 1,
                     agent.durationMillis(intent.resource().value(), action));
+            long now = cluster.agenda.now();
+            cluster.calls.add(new AgentCall(process.node(), intent.resource().value(), action, now, now + millis));
         }
         boolean timesOut = action.equals("start")
                 && definition.filter(Definition::fencing).isPresent()

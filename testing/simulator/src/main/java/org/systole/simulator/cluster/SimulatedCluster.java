@@ -32,6 +32,9 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
     /** The requests that commands have submitted, in order. */
     public final List<Verb> requests = new ArrayList<>();
 
+    /** The calls to agents, in order. */
+    public final List<AgentCall> calls = new ArrayList<>();
+
     public final CommandRecords records = new CommandRecords();
 
     private final SortedMap<NodeId, Machine> machines = new TreeMap<>();
@@ -102,7 +105,7 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         return halted;
     }
 
-    /** When a machine or the Raft log last changed. */
+    /** When a machine or the Raft log last changed, or something in progress ended. */
     public long lastActivity() {
         return lastActivity;
     }
@@ -281,6 +284,7 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         pendingTasks++;
         agenda.within(low, high, () -> {
             pendingTasks--;
+            lastActivity = agenda.now();
             task.run();
         });
     }
