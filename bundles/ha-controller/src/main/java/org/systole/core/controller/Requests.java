@@ -327,11 +327,29 @@ final class Requests {
     }
 
     private void fail(long ticket, Verb.Fail v) {
-        FailureReport.of(known.state, v, known.at())
-                .ifPresentOrElse(
-                        entry -> put(ticket, entry, v.resource() + " is marked as failed on " + v.node()),
-                        () -> known.effect(NodeController.refuse(
-                                ticket, NO_SUCH_OBJECT, v.resource() + " is not active on " + v.node())));
+        Optional<Entry> report = FailureReport.of(known.state, v, known.at());
+        Effect busy = NodeController.refuse(
+                ticket, NOT_NOW, "an operation of " + v.resource() + " is in progress on " + v.node());
+        if (report.isEmpty()) {
+            known.effect(NodeController.refuse(ticket, NO_SUCH_OBJECT, v.resource() + " is not active on " + v.node()));
+        } else if (known.state
+                .node(v.node())
+                .resources()
+                .get(v.resource())
+                .pending()
+                .isPresent()) {
+            known.effect(busy);
+        } else {
+            // An accepted entry has a text if an operation has overtaken the report.
+            known.submit(
+                    report.get(),
+                    s -> known.effect(
+                            s.how() == Event.Submission.How.ACCEPTED
+                                            && !s.text().isEmpty()
+                                    ? busy
+                                    : new Effect.Reply(
+                                            ticket, answer(s, v.resource() + " is marked as failed on " + v.node()))));
+        }
     }
 
     private void put(long ticket, Entry entry, String sentence) {

@@ -20,11 +20,25 @@ public final class OutcomeCheck implements Check {
     @Override
     public void afterCommand(Step step, Shell.Result result) {
         if (result.succeeded()
+                && step.startsWith("systole resource fail \\S+ \\S+")
+                && !step.words().contains("--dry-run")
+                && !isMarked(step.words())) {
+            facts.cluster.report("not-done", "'" + step.text() + "' has exited with 0, and no failure is counted");
+        }
+        if (result.succeeded()
                 && facts.episode().steps.size() == 1
                 && !step.words().contains("--dry-run")
                 && !isDoneAtOnce(step)) {
             facts.cluster.report("not-done", "'" + step.text() + "' has exited with 0 without its effect");
         }
+    }
+
+    private boolean isMarked(List<String> words) {
+        return facts.episode().hasNodeFault()
+                || facts.episode().steps.stream()
+                        .anyMatch(step -> step.text().matches(".*(cleanup|refresh|crm_failcount).*"))
+                || facts.attributes(new NodeId(words.get(4))).keySet().stream()
+                        .anyMatch(name -> name.startsWith("fail-count-" + words.get(3) + "#"));
     }
 
     private boolean isDoneAtOnce(Step step) {
