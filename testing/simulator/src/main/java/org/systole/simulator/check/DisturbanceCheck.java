@@ -92,8 +92,9 @@ public final class DisturbanceCheck implements Check {
         boolean pingChanged = configured.primitives().stream()
                 .anyMatch(ping -> ping.agent().equals(SimulatedAgent.PING) && hasChanged(ping));
         return (pingChanged
-                        && configured.constraintsOn(resource, "rsc_location").anyMatch(location -> location.toString()
-                                .contains("pingd")))
+                        && configured.related(resource).stream()
+                                .flatMap(related -> configured.constraintsOn(related, "rsc_location"))
+                                .anyMatch(location -> location.toString().contains("pingd")))
                 || configured
                         .needsOf(resource)
                         .filter(need -> need.kind() != Dependency.Kind.PREFERENCE)

@@ -22,11 +22,23 @@ public final class Facts {
     final FailureHistory failures;
     private Episode episode;
 
+    /** The migrations whose source has not had its stop. */
+    private final List<Observation> sources = new ArrayList<>();
+
     public Facts(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.failures = new FailureHistory(cluster);
+        this.failures = new FailureHistory(cluster, () -> configured().hasFencing());
         this.episode = new Episode(new Configured(cluster.log.committed().configuration()), false);
-        cluster.observe(seen -> episode.observations.add(seen));
+        cluster.observe(seen -> {
+            episode.observations.add(seen);
+            sources.removeIf(arrival -> arrival.detail().equals(seen.node().value())
+                    && (seen.kind() == Observation.Kind.POWER_LOST
+                            || (seen.is(Observation.Kind.CALLED, "stop")
+                                    && seen.resource().equals(arrival.resource()))));
+            if (seen.kind() == Observation.Kind.MIGRATED) {
+                sources.add(seen);
+            }
+        });
         cluster.log.listen((before, entry, after) -> {
             if (!before.configuration().equals(after.configuration())) {
                 episode.configurations.add(new Configured(after.configuration()));
@@ -167,9 +179,13 @@ public final class Facts {
                 || configured().related(resource).stream().anyMatch(this::isItselfHeld);
     }
 
-    /** A lost ticket with {@code loss-policy=freeze} has the same effect as the meta attributes. */
+    /** A lost ticket with {@code loss-policy=freeze} has the effect of the meta attributes, and so has maintenance on the source of an unfinished migration. */
     boolean mayBeUnmanaged(Resource primitive) {
-        return primitive.mayBeUnmanaged() || lacksTicket(primitive, "freeze");
+        return primitive.mayBeUnmanaged()
+                || lacksTicket(primitive, "freeze")
+                || sources.stream()
+                        .anyMatch(arrival -> arrival.resource().equals(primitive.id())
+                                && isSet(new NodeId(arrival.detail()), "maintenance"));
     }
 
     private boolean lacksTicket(Resource primitive, String lossPolicy) {

@@ -2,6 +2,7 @@ package org.systole.simulator.check;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.systole.core.state.Entry;
 import org.systole.simulator.cluster.Observation;
@@ -17,7 +18,10 @@ final class FailureHistory {
     private final List<Observation> marks = new ArrayList<>();
     private final List<Observation> deaths = new ArrayList<>();
 
-    FailureHistory(SimulatedCluster cluster) {
+    private final BooleanSupplier hasFencing;
+
+    FailureHistory(SimulatedCluster cluster, BooleanSupplier hasFencing) {
+        this.hasFencing = hasFencing;
         cluster.observe(seen -> {
             if (seen.kind() == Observation.Kind.FAILED) {
                 failures.add(seen);
@@ -65,11 +69,13 @@ final class FailureHistory {
         return all().filter(failure -> failure.resource().equals(primitive.id()));
     }
 
-    /** Whether the primitive has had a failure for which one of these responses is configured. */
+    /** Whether the primitive has had a failure that gets one of these responses. Without fencing, fence means stop. */
     Stream<Observation> answeredWith(Resource primitive, String responses) {
         return of(primitive)
                 .filter(failure ->
                         primitive.onFail(failure.detail().equals("probe") ? "monitor" : failure.detail()).stream()
+                                .map(response ->
+                                        response.equals("fence") && !hasFencing.getAsBoolean() ? "stop" : response)
                                 .anyMatch(response -> response.matches(responses)));
     }
 }

@@ -90,6 +90,10 @@ public final class OrderCheck implements Check {
         return resource.primitives().stream()
                 .anyMatch(primitive -> disturbed.contains(primitive.id())
                         || facts.mayBeUnmanaged(primitive)
+                        || facts.failures
+                                .answeredWith(primitive, "block")
+                                .findAny()
+                                .isPresent()
                         || facts.places(primitive.id(), false).stream()
                                 .anyMatch(node -> !facts.isMember(node) || facts.isSet(node, "maintenance")));
     }

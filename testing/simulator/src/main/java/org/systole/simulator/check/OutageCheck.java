@@ -54,7 +54,8 @@ public final class OutageCheck implements Check {
                     && !service.isCloned()
                     && facts.isMembershipSettled()
                     && !facts.isHeld(service)
-                    && !isMarkedAsFailed(service)) {
+                    && !isMarkedAsFailed(service)
+                    && !hasFailedStop(service, places.get(0))) {
                 now.put(service.id(), places.get(0));
                 compare(service, places.get(0));
             }
@@ -68,6 +69,14 @@ public final class OutageCheck implements Check {
         return service.primitives().stream()
                 .flatMap(primitive -> facts.failures.answeredWith(primitive, "ignore"))
                 .anyMatch(facts.failures::isMark);
+    }
+
+    /** Such a service counts as down while it waits for its node's fencing, which the circuit breaker can hold. */
+    private boolean hasFailedStop(Resource service, NodeId node) {
+        return service.primitives().stream()
+                .flatMap(facts.failures::of)
+                .anyMatch(failure ->
+                        failure.detail().equals("stop") && failure.node().equals(node));
     }
 
     private void compare(Resource service, NodeId node) {
