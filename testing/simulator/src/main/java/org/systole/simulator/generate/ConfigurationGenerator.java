@@ -1,9 +1,11 @@
 package org.systole.simulator.generate;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.systole.simulator.cluster.Setup;
 import org.systole.simulator.cluster.SimulatedAgent;
 
@@ -24,7 +26,7 @@ final class ConfigurationGenerator {
         RULES,
         LOOSE_CONSTRAINTS,
         SETS,
-        CLONE_OPTIONS,
+        CLONE_OPTIONS, INSTANCE_LIMITS,
         THRESHOLDS
     }
 
@@ -108,7 +110,8 @@ final class ConfigurationGenerator {
     }
 
     private Top resource(String id) {
-        Feature shape = dice.pick(List.of(Feature.GROUPS, Feature.CLONES, Feature.PROMOTABLE));
+        Feature shape = dice.pick(Stream.of(Feature.GROUPS, Feature.CLONES, Feature.PROMOTABLE)
+.flatMap(one -> Collections.nCopies(features.contains(one) && dominant.contains(one) ? 4 : 1, one).stream()).toList());
         if (!uses(shape, 0.6)) {
             primitive(id, SimulatedAgent.SERVICE, "");
             return new Top(id, false, false);
@@ -132,12 +135,10 @@ final class ConfigurationGenerator {
     }
 
     private String cloneOptions() {
-        return dice.maybe(0.5, " interleave=true")
-                + (features.contains(Feature.CLONE_OPTIONS)
-                        ? dice.maybe(0.5, " ordered=true")
-                                + dice.maybe(0.15, " notify=true")
-                                + dice.maybe(0.5, " clone-max=" + dice.between(1, 2))
-                        : "");
+        return dice.maybe(0.6, " interleave=true")
++ (uses(Feature.CLONE_OPTIONS, 0.6) ? " ordered=true" : "")
++ (uses(Feature.CLONE_OPTIONS, 0.3) ? dice.maybe(0.25, " notify=true") : "")
++ (uses(Feature.INSTANCE_LIMITS, 0.5) ? " clone-max=" + dice.oneOf("1", "1", "2") : "");
     }
 
     private void primitive(String id, String agent, String placement) {

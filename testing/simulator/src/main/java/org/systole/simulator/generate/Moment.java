@@ -9,11 +9,14 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.simulator.check.Configured;
 import org.systole.simulator.check.Resource;
+import org.systole.simulator.cluster.AgentCall;
 import org.systole.simulator.cluster.SimulatedCluster;
 
 /** The cluster at the moment of a step, from which an {@link EventKind} picks its nodes and resources. */
 final class Moment {
-    final SimulatedCluster cluster;
+    private static final long RECENT_MILLIS = 100;
+
+final SimulatedCluster cluster;
     final Dice dice;
     final Configured configured;
     private final Collection<String> recent;
@@ -63,7 +66,12 @@ final class Moment {
                 .orElseGet(this::node);
     }
 
-    Optional<String> top() {
+    /** Mostly a node on which an agent has just been called, such as the target of a move in progress. */
+NodeId involved() {
+return dice.any(cluster.calls.stream().filter(call -> call.end() >= cluster.agenda.now() - RECENT_MILLIS).map(AgentCall::node).toList()).filter(any -> dice.chance(0.7)).orElseGet(this::victim);
+}
+
+Optional<String> top() {
         return resource(resource -> resource.path().size() == 1);
     }
 

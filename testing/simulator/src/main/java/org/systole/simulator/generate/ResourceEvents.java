@@ -44,15 +44,13 @@ final class ResourceEvents {
                         .inSequence(),
                 onTop((moment, id) -> moment.dice.oneOf(
                                         "systole resource ban " + id + " ", "crm_resource -r " + id + " --ban -N ")
-                                + moment.victim())
-                        .times(2),
++ moment.involved()).times(2).inSequence(),
                 onTop((moment, id) -> "systole resource ban " + id + " " + moment.victim() + " lifetime=30s"),
                 EventKind.of(moment -> moment.change("systole rebalance")),
                 EventKind.of(moment ->
                         moment.change("systole drain " + (moment.dice.chance(0.15) ? "--all" : moment.victim()))),
                 EventKind.of(moment -> moment.change(moment.dice.oneOf(
-                                "systole standby " + moment.victim(), "crm_standby -v on -N " + moment.victim())))
-                        .times(3));
+                                "systole standby ", "crm_standby -v on -N ") + moment.involved())).times(3));
     }
 
     static List<EventKind> holds() {
