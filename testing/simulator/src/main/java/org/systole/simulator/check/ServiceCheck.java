@@ -65,7 +65,8 @@ public final class ServiceCheck implements Check {
 
     private boolean hasPromotionScore(Resource primitive, NodeId node) {
         return facts.cluster.machine(node).runs(primitive.id())
-                && primitive.agent().equals(SimulatedAgent.STATEFUL)
+                && (primitive.agent().equals(SimulatedAgent.STATEFUL)
+                        || facts.configured().attributes(node).containsKey("master-" + primitive.id()))
                 && primitive.top().primitives().size() == 1;
     }
 

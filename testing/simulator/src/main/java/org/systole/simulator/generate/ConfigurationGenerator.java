@@ -26,7 +26,8 @@ final class ConfigurationGenerator {
         RULES,
         LOOSE_CONSTRAINTS,
         SETS,
-        CLONE_OPTIONS, INSTANCE_LIMITS,
+        CLONE_OPTIONS,
+        INSTANCE_LIMITS,
         THRESHOLDS
     }
 
@@ -111,7 +112,9 @@ final class ConfigurationGenerator {
 
     private Top resource(String id) {
         Feature shape = dice.pick(Stream.of(Feature.GROUPS, Feature.CLONES, Feature.PROMOTABLE)
-.flatMap(one -> Collections.nCopies(features.contains(one) && dominant.contains(one) ? 4 : 1, one).stream()).toList());
+                .flatMap(one ->
+                        Collections.nCopies(features.contains(one) && dominant.contains(one) ? 4 : 1, one).stream())
+                .toList());
         if (!uses(shape, 0.6)) {
             primitive(id, SimulatedAgent.SERVICE, "");
             return new Top(id, false, false);
@@ -130,21 +133,27 @@ final class ConfigurationGenerator {
             primitive(id, SimulatedAgent.SERVICE, " clone" + cloneOptions());
             return new Top(id + "-clone", true, false);
         }
-        primitive(id, SimulatedAgent.STATEFUL, " promotable" + cloneOptions());
+        boolean writesScores = dice.chance(0.6);
+        primitive(id, writesScores ? SimulatedAgent.STATEFUL : SimulatedAgent.SERVICE, " promotable" + cloneOptions());
+        if (!writesScores) {
+            setup.members()
+                    .forEach(node ->
+                            lines.add("systole attribute set " + node + " master-" + id + "=" + dice.between(1, 100)));
+        }
         return new Top(id + "-clone", true, true);
     }
 
     private String cloneOptions() {
         return dice.maybe(0.6, " interleave=true")
-+ (uses(Feature.CLONE_OPTIONS, 0.6) ? " ordered=true" : "")
-+ (uses(Feature.CLONE_OPTIONS, 0.3) ? dice.maybe(0.25, " notify=true") : "")
-+ (uses(Feature.INSTANCE_LIMITS, 0.5) ? " clone-max=" + dice.oneOf("1", "1", "2") : "");
+                + (uses(Feature.CLONE_OPTIONS, 0.6) ? " ordered=true" : "")
+                + (uses(Feature.CLONE_OPTIONS, 0.3) ? dice.maybe(0.25, " notify=true") : "")
+                + (uses(Feature.INSTANCE_LIMITS, 0.5) ? " clone-max=" + dice.oneOf("1", "1", "2") : "");
     }
 
     private void primitive(String id, String agent, String placement) {
         StringBuilder line = new StringBuilder("resource create " + id + " " + agent);
         line.append(" op monitor interval=4s").append(onFail("restart", "ignore", "block", "stop", "standby", "fence"));
-        if (agent.equals(SimulatedAgent.STATEFUL)) {
+        if (placement.startsWith(" promotable")) {
             line.append(" op monitor interval=3s role=Promoted").append(onFail("demote", "demote", "restart", "block"));
         }
         if (uses(Feature.ON_FAIL, 0.3)) {

@@ -16,7 +16,7 @@ import org.systole.simulator.cluster.SimulatedCluster;
 final class Moment {
     private static final long RECENT_MILLIS = 100;
 
-final SimulatedCluster cluster;
+    final SimulatedCluster cluster;
     final Dice dice;
     final Configured configured;
     private final Collection<String> recent;
@@ -67,11 +67,16 @@ final SimulatedCluster cluster;
     }
 
     /** Mostly a node on which an agent has just been called, such as the target of a move in progress. */
-NodeId involved() {
-return dice.any(cluster.calls.stream().filter(call -> call.end() >= cluster.agenda.now() - RECENT_MILLIS).map(AgentCall::node).toList()).filter(any -> dice.chance(0.7)).orElseGet(this::victim);
-}
+    NodeId involved() {
+        return dice.any(cluster.calls.stream()
+                        .filter(call -> call.end() >= cluster.agenda.now() - RECENT_MILLIS)
+                        .map(AgentCall::node)
+                        .toList())
+                .filter(any -> dice.chance(0.7))
+                .orElseGet(this::victim);
+    }
 
-Optional<String> top() {
+    Optional<String> top() {
         return resource(resource -> resource.path().size() == 1);
     }
 

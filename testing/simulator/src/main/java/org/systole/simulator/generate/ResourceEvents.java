@@ -44,13 +44,16 @@ final class ResourceEvents {
                         .inSequence(),
                 onTop((moment, id) -> moment.dice.oneOf(
                                         "systole resource ban " + id + " ", "crm_resource -r " + id + " --ban -N ")
-+ moment.involved()).times(2).inSequence(),
+                                + moment.involved())
+                        .times(2)
+                        .inSequence(),
                 onTop((moment, id) -> "systole resource ban " + id + " " + moment.victim() + " lifetime=30s"),
                 EventKind.of(moment -> moment.change("systole rebalance")),
                 EventKind.of(moment ->
                         moment.change("systole drain " + (moment.dice.chance(0.15) ? "--all" : moment.victim()))),
-                EventKind.of(moment -> moment.change(moment.dice.oneOf(
-                                "systole standby ", "crm_standby -v on -N ") + moment.involved())).times(3));
+                EventKind.of(moment -> moment.change(
+                                moment.dice.oneOf("systole standby ", "crm_standby -v on -N ") + moment.involved()))
+                        .times(3));
     }
 
     static List<EventKind> holds() {

@@ -30,8 +30,8 @@ final class SetupGenerator {
             settings.put("deadtime-ms", dice.oneOf("1000", "7000", "10000", "20000"));
         }
         if (dice.chance(0.55)) {
-// While a slow plan is made, the coordinator continues the previous one.
-settings.put("plan-ms", dice.oneOf("4", "300", "300"));
+            // While a slow plan is made, the coordinator continues the previous one.
+            settings.put("plan-ms", dice.oneOf("4", "300", "300"));
         }
         if (dice.chance(0.4)) {
             settings.put("agent-ms", dice.oneOf("200", "1500"));

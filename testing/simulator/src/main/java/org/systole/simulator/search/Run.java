@@ -72,6 +72,9 @@ public final class Run {
     private static final Pattern BATCH_LINE =
             Pattern.compile("(resource|group|clone|constraint|stonith|alert|property) .*");
 
+    /** These are set before the resources exist, so that they affect the first start. */
+    private static final Pattern NODE_ATTRIBUTE = Pattern.compile("systole attribute set .*");
+
     private final SimulatedCluster cluster;
     private final List<String> configuration;
     private final Script script;
@@ -184,12 +187,18 @@ public final class Run {
         cluster.advanceUntil(
                 LIMIT_MILLIS, () -> facts.members().containsAll(cluster.setup.founders()) && isQuiet(1000));
         startWorkers();
+        configuration.stream().filter(NODE_ATTRIBUTE.asMatchPredicate()).forEach(this::configure);
         List<String> batch =
                 configuration.stream().filter(BATCH_LINE.asMatchPredicate()).toList();
         if (!batch.isEmpty()) {
             configure("systole batch --force <<< " + String.join(" ;; ", batch));
         }
-        configuration.stream().filter(BATCH_LINE.asMatchPredicate().negate()).forEach(this::configure);
+        configuration.stream()
+                .filter(BATCH_LINE
+                        .asMatchPredicate()
+                        .or(NODE_ATTRIBUTE.asMatchPredicate())
+                        .negate())
+                .forEach(this::configure);
         cluster.records.configuredEpoch = cluster.log.committed().version().epoch();
     }
 
