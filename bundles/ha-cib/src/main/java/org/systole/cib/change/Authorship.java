@@ -29,8 +29,7 @@ public final class Authorship {
         USER,
         /** An option that Systole sets for a new cluster. */
         INITIAL_OPTION,
-        /** The option without which the ACLs have no effect. */
-        ACCESS_CONTROL,
+
         /** A move, a ban, an acknowledgement or a promotion score. It is not exported, but a file may set it. */
         TEMPORARY,
         /** What an agent, a fence handler or Systole has observed. It is not exported, and no file changes it. */
@@ -69,7 +68,7 @@ public final class Authorship {
     private static Kind ofProperty(String name) {
         return switch (name) {
             case "two-node", "no-quorum-grace", "failure-retry" -> Kind.INITIAL_OPTION;
-            case "enable-acl" -> Kind.ACCESS_CONTROL;
+
             case "acknowledged-problems" -> Kind.TEMPORARY;
             case "plugin-crashes" -> Kind.RECORD;
             default -> AgentRecords.isProperty(name) ? Kind.RECORD : Kind.USER;

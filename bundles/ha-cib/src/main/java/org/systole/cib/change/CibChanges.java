@@ -86,6 +86,28 @@ public final class CibChanges {
     }
 
     private static Edit edit(Element cib, CibRequest request) {
+        Edit edit = requested(cib, request);
+        return edit instanceof Edit.Done done
+                ? AclReferences.withoutEnded(cib, withAclsInForce(cib, done, request))
+                : edit;
+    }
+
+    /** Deleting the pair itself is the only omission that ends the ACLs. */
+    private static Edit.Done withAclsInForce(Element before, Edit.Done edit, CibRequest request) {
+        Element current = before.childOrEmpty("configuration");
+        Element wanted = edit.cib().childOrEmpty("configuration");
+        boolean deletes =
+                switch (request.operation()) {
+                    case DELETE, DELETE_ALL, PATCH -> true;
+                    case CREATE, MODIFY, MODIFY_OR_CREATE, REPLACE, ERASE, BUMP, UPGRADE -> false;
+                };
+        return ProtectiveOptions.omitted(current, wanted).isEmpty()
+                        || (deletes && ProtectiveOptions.keepsSets(current, wanted))
+                ? edit
+                : withRetainedSettings(before, edit.cib(), SettingRetention.Source.PART);
+    }
+
+    private static Edit requested(Element cib, CibRequest request) {
         if (needsPayload(request) && request.payload().isEmpty()) {
             return Edit.bad(
                     request.operation() + " requires XML: specify it with --xml-text, --xml-file or --xml-pipe");
@@ -101,7 +123,7 @@ public final class CibChanges {
         Placing placing = new Placing(cib, payload);
         UnaryOperator<Edit> retaining =
                 edit -> payload.name().matches("cib|configuration|crm_config|nodes|node|constraints")
-                        ? edit.then(next -> withRetainedSettings(cib, next))
+                        ? edit.then(next -> withRetainedSettings(cib, next, SettingRetention.Source.CIBADMIN))
                         : edit;
         // A command sets an attribute by merging one <node>, and means exactly that.
         UnaryOperator<Edit> merging = payload.name().equals("node") ? UnaryOperator.identity() : retaining;
@@ -112,18 +134,16 @@ public final class CibChanges {
             case REPLACE -> retaining.apply(placing.replace(request.target()));
             case DELETE -> delete(cib, request, true);
             case DELETE_ALL -> delete(cib, request, false);
-            case ERASE -> erase(cib).then(next -> withRetainedSettings(cib, next));
+            case ERASE -> erase(cib).then(next -> withRetainedSettings(cib, next, SettingRetention.Source.CIBADMIN));
             case PATCH -> patch(cib, payload);
             case BUMP -> new Edit.Done(cib);
             case UPGRADE -> upgrade(cib);
         };
     }
 
-    private static Edit withRetainedSettings(Element before, Element after) {
-        SettingRetention retention = new SettingRetention(
-                before.childOrEmpty("configuration"),
-                after.childOrEmpty("configuration"),
-                SettingRetention.Source.CIBADMIN);
+    private static Edit.Done withRetainedSettings(Element before, Element after, SettingRetention.Source source) {
+        SettingRetention retention =
+                new SettingRetention(before.childOrEmpty("configuration"), after.childOrEmpty("configuration"), source);
         return retention
                 .summary()
                 .map(summary -> new Edit.Done(after.replacing(retention.configuration()), "\n  " + summary))

@@ -16,7 +16,8 @@ import org.systole.cib.change.Authorship.Kind;
 
 /**
  * Carries the settings that no user wrote from a {@code <configuration>} into the one that replaces it. They keep their
- * positions, so a repeated replacement changes nothing. They are removed with their resource or node.
+ * positions, so a repeated replacement changes nothing. They are removed with their resource or node. It also carries
+ * the {@link ProtectiveOptions}.
  */
 public final class SettingRetention {
     private static final int MAX_NAMED = 12;
@@ -27,24 +28,26 @@ public final class SettingRetention {
         FILE,
         /** The edited XML of a version, from which a user may have deleted a move. */
         EDITOR,
-        /** A stored version, which undoes all that users have done since. */
+        /** A stored version, which undoes all that users have done since, except switching on ACLs or fencing. */
         HISTORY,
         /** Pacemaker's tools, which agents and fence handlers use too, and which do not know Systole's options. */
-        CIBADMIN;
+        CIBADMIN,
+        /** A request that replaces or deletes less than a section. */
+        PART;
 
         private Set<Kind> retained() {
             return switch (this) {
-                case FILE -> EnumSet.of(
-                        Kind.INITIAL_OPTION, Kind.ACCESS_CONTROL, Kind.TEMPORARY, Kind.RECORD, Kind.TURN);
-                case EDITOR -> EnumSet.of(Kind.INITIAL_OPTION, Kind.ACCESS_CONTROL, Kind.RECORD, Kind.TURN);
-                case HISTORY -> EnumSet.of(Kind.INITIAL_OPTION, Kind.RECORD, Kind.TURN);
+                case FILE -> EnumSet.of(Kind.INITIAL_OPTION, Kind.TEMPORARY, Kind.RECORD, Kind.TURN);
+                case EDITOR, HISTORY -> EnumSet.of(Kind.INITIAL_OPTION, Kind.RECORD, Kind.TURN);
                 case CIBADMIN -> EnumSet.of(Kind.INITIAL_OPTION, Kind.TURN);
+                case PART -> EnumSet.noneOf(Kind.class);
             };
         }
     }
 
     private final Set<Kind> retained;
     private final Authorship authorship;
+    private final SortedSet<String> protection;
     private final Map<String, Element> currentOwners = new TreeMap<>();
     private final Set<String> targets = new TreeSet<>();
     private final SortedSet<String> kept = new TreeSet<>();
@@ -55,6 +58,9 @@ public final class SettingRetention {
     public SettingRetention(Element current, Element wanted, Source source) {
         this.retained = source.retained();
         this.authorship = new Authorship(current, wanted);
+        this.protection = source == Source.HISTORY
+                ? ProtectiveOptions.ended(current, wanted)
+                : ProtectiveOptions.omitted(current, wanted);
         current.descendants()
                 .filter(element -> element.name().equals("constraints")
                         || sets(element).findAny().isPresent())
@@ -62,7 +68,22 @@ public final class SettingRetention {
         Stream.of("resources", "tags")
                 .flatMap(section -> wanted.childOrEmpty(section).descendants())
                 .forEach(element -> targets.add(element.id()));
-        this.configuration = retain(wanted);
+        this.configuration = retain(withoutProtectiveOptions(wanted));
+    }
+
+    private Element withoutProtectiveOptions(Element wanted) {
+        if (protection.isEmpty()) {
+            return wanted;
+        }
+        return wanted.replacing(wanted.childOrEmpty("crm_config")
+                .mapChildren(set -> set.mapChildren(pair -> {
+                    String name = pair.attribute("name", "");
+                    if (!protection.contains(name)) {
+                        return pair;
+                    }
+                    noteKept(name);
+                    return null;
+                })));
     }
 
     /** The wanted configuration with the retained settings. */
@@ -76,6 +97,10 @@ public final class SettingRetention {
         if (!kept.isEmpty()) {
             sentences.add("Kept, because only an explicit command removes them: " + names(kept) + ".");
         }
+        protection.stream()
+                .filter(kept::contains)
+                .forEach(name ->
+                        sentences.add("To switch " + name + " off, run: systole property set " + name + "=false."));
         if (!ignored.isEmpty()) {
             sentences.add("Not written, because an agent, a fence handler or Systole maintains them: " + names(ignored)
                     + ".");
@@ -153,7 +178,9 @@ public final class SettingRetention {
         for (Element set : sets(current).toList()) {
             for (Element pair : set.children()) {
                 Kind kind = authorship.ofPair(current, pair);
-                if (retained.contains(kind)
+                boolean protects =
+                        current.name().equals("crm_config") && protection.contains(pair.attribute("name", ""));
+                if ((protects || retained.contains(kind))
                         && namesakes(wanted, set, pair).noneMatch(given -> !kind.isRecord() || given.equals(pair))) {
                     result = insert(result, indexOf(current, set), set, pair);
                     noteKept(pair.attribute("name", pair.id()));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.core.request.Verb;
@@ -33,6 +34,7 @@ public final class RightsCheck implements Check, CommandRecords.Listener {
         facts.cluster.log.listen((before, entry, after) -> {
             if (!before.configuration().equals(after.configuration())) {
                 changed(before, after);
+                requireProtection(new Configured(before.configuration()), new Configured(after.configuration()));
             }
         });
     }
@@ -53,6 +55,39 @@ public final class RightsCheck implements Check, CommandRecords.Listener {
     @Override
     public void settled() {
         rights.clear();
+    }
+
+    /** ACLs and fencing end only by a statement that names them, and a granted reference ends with its resource. */
+    private void requireProtection(Configured before, Configured after) {
+        Map.of("enable-acl", "false", "stonith-enabled", "true").forEach((option, unset) -> {
+            if (Resource.isTrue(before.option(option, unset))
+                    && !Resource.isTrue(after.option(option, unset))
+                    && !isStated(option)) {
+                facts.cluster.report("protection-ended", option + " has ended, although no command has named it");
+            }
+        });
+        after.xml()
+                .childOrEmpty("acls")
+                .descendants()
+                .filter(permission -> !permission.attribute("kind", "").equals("deny"))
+                .flatMap(permission -> permission.attribute("reference").stream())
+                .filter(id ->
+                        before.resource(id).isPresent() && after.resource(id).isEmpty())
+                .findFirst()
+                .ifPresent(id ->
+                        facts.cluster.report("right-gained/leftover", "a permission outlives its resource " + id));
+    }
+
+    private boolean isStated(String option) {
+        Pattern disabled = Pattern.compile(option + "\\W+(value\\W+)?false");
+        return facts.episode().steps.isEmpty()
+                || facts.episode().steps.stream()
+                        .anyMatch(step -> (step.text().contains(option)
+                                        && !step.text().contains(option + "=true"))
+                                || step.words().stream()
+                                        .map(facts.cluster.records.files::get)
+                                        .anyMatch(file -> file != null
+                                                && disabled.matcher(file).find()));
     }
 
     private void changed(ClusterState before, ClusterState after) {

@@ -86,12 +86,32 @@ final class AccessEvents {
         if (!moment.configured.is("enable-acl")) {
             return Optional.of(moment.command("systole property set enable-acl=true"));
         }
+        if (dice.chance(moment.follows("enable-acl=true") ? 0.4 : 0.1)) {
+            return Optional.of(replacement(moment));
+        }
         return dice.chance(0.6)
                 ? restricted(moment, commands)
                 : dice.any(acls.descendants()
                                 .flatMap(permission -> permission.attribute("reference").stream())
                                 .toList())
                         .map(name -> onName(moment, name));
+    }
+
+    /** A change that may omit {@code enable-acl}, or delete a resource that a permission refers to. */
+    private static String replacement(Moment moment) {
+        return switch (moment.dice.between(0, 5)) {
+            case 0, 1 -> EditEvents.rollback(moment);
+            case 2 -> moment.cluster.records.files.containsKey("cib.xml")
+                    ? moment.change("cibadmin --replace --scope configuration --xml-file cib.xml")
+                    : moment.command("cibadmin --query --scope configuration > cib.xml");
+            case 3 -> moment.command(
+                    "systole property " + moment.dice.oneOf("unset enable-acl", "set enable-acl=false"));
+            default -> moment.dice
+                    .any(namesakes(moment))
+                    .or(moment::primitive)
+                    .map(id -> moment.change("systole resource delete " + id + " --force"))
+                    .orElseGet(() -> EditEvents.rollback(moment));
+        };
     }
 
     /** The resources that have the name of a node or of an account. */

@@ -190,7 +190,7 @@ class SettingAuthorsTest {
         user("systole config rollback " + version + " --yes");
 
         assertThat(user("crm_attribute -n leader -Gq")).isEqualTo("node1\n");
-        assertThat(xml()).contains("memory", "drbd").doesNotContain("cli-ban", "enable-acl");
+        assertThat(xml()).contains("memory", "drbd", "enable-acl").doesNotContain("cli-ban");
     }
 
     @Test
