@@ -57,6 +57,7 @@ record BackupCommand(Path base, Terminal terminal) {
         restorer.restore(BackupArchive.read(file))
                 .forEach(kept -> terminal.out("Kept the existing " + kept + ", which differs from the backup.\n"));
         restorer.warnings().forEach(warning -> terminal.err("Warning: " + warning + "\n"));
+        restorer.missingSecrets().forEach(missing -> terminal.err("Warning: " + missing + "\n"));
         if (BackupRestorer.hasWorkerSettings(base)) {
             terminal.err("Warning: ha.cf is that of a worker. " + BackupRestorer.WORKER_REMEDY + "\n");
         }

@@ -40,11 +40,17 @@ public final class ClusterSnapshot {
     private final SortedSet<NodeId> beingFenced = new TreeSet<>();
     private final SortedSet<NodeId> beingSwitchedOn = new TreeSet<>();
     private final SortedSet<NodeId> witnesses = new TreeSet<>();
+    private final List<String> withoutSecret;
     private final SortedMap<NodeId, SortedSet<String>> missing = new TreeMap<>();
 
     private ClusterSnapshot(SnapshotInput input, ClusterSnapshot before) {
         this.input = input;
         this.origin = Origin.of(input.cib());
+        this.withoutSecret = input.cib()
+                .childOrEmpty("status")
+                .attribute("missing-secrets")
+                .map(ids -> List.of(ids.split(" ", -1)))
+                .orElse(List.of());
         boolean same = before != null && before.holds(input);
         this.configuration = same ? before.configuration : read();
         this.timeless = same ? before.timeless : timeless(input.cib());
@@ -115,6 +121,7 @@ public final class ClusterSnapshot {
                 && beingFenced.equals(before.beingFenced)
                 && beingSwitchedOn.equals(before.beingSwitchedOn)
                 && missing.equals(before.missing)
+                && withoutSecret.equals(before.withoutSecret)
                 && tickets.alike(before.tickets);
     }
 
@@ -261,6 +268,11 @@ public final class ClusterSnapshot {
     public boolean offers(NodeId node, Primitive primitive) {
         SortedSet<String> lacking = missing.get(node);
         return lacking == null || !lacking.contains(primitive.agent());
+    }
+
+    /** Whether the primitive refers to a secret that the cluster has not stored. */
+    public boolean lacksSecret(Primitive primitive) {
+        return withoutSecret.contains(primitive.id().value());
     }
 
     /** Whether some node is known to lack an agent. */

@@ -80,7 +80,7 @@ class SecretsFromInputIT {
                             "start indigo",
                             "stop indigo");
             assertThat(cluster.require("node1", "systole " + create.replace("=-", "=lrm://") + " --dry-run 2>&1"))
-                    .contains("not stored; set it with: systole resource update app password=-");
+                    .contains("cannot start; set it with: systole secret set app password");
         }
     }
 

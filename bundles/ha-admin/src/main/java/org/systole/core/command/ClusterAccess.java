@@ -28,6 +28,8 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.MissingSecrets;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.status.AssumedCluster;
@@ -320,6 +322,24 @@ public interface ClusterAccess {
                     .flatMap(node -> node.resources().values().stream())
                     .flatMap(record -> record.pending().stream())
                     .anyMatch(pending -> pending.intent().notice().isPresent());
+        }
+
+        /** The stored secrets; none for a snapshot that is not from a running cluster, or that ACLs restrict. */
+        public KeptSecrets secrets() {
+            return state().map(ClusterState::secrets).findFirst().orElse(KeptSecrets.NONE);
+        }
+
+        /** Those that would be missing with this CIB and these further secrets; empty where they are not known. */
+        public Optional<MissingSecrets> missingSecrets(Element proposed, KeptSecrets given) {
+            return state().findFirst()
+                    .map(state -> MissingSecrets.after(state, proposed.childOrEmpty("configuration"), given));
+        }
+
+        /** The proposed CIB, with the status that the scheduler needs of {@link #missingSecrets}. */
+        public Element withMissingSecrets(Element proposed, KeptSecrets given) {
+            return missingSecrets(proposed, given)
+                    .map(missing -> proposed.replacing(missing.markedIn(proposed.childOrEmpty("status"))))
+                    .orElse(proposed);
         }
 
         private Stream<ClusterState> state() {

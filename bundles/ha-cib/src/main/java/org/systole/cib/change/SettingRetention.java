@@ -98,7 +98,7 @@ public final class SettingRetention {
             sentences.add("Kept, because only an explicit command removes them: " + names(kept) + ".");
         }
         protection.stream()
-                .filter(kept::contains)
+                .filter(name -> kept.contains(name))
                 .forEach(name ->
                         sentences.add("To switch " + name + " off, run: systole property set " + name + "=false."));
         if (!ignored.isEmpty()) {

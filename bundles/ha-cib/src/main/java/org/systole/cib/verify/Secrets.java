@@ -119,7 +119,7 @@ public final class Secrets {
             return given;
         }
         Map<String, String> values = new TreeMap<>();
-        collect(stored, "", values);
+        collect(Renames.applied(stored, given), "", values);
         return restored(given, "", values);
     }
 

@@ -68,12 +68,14 @@ class SecretsTest {
                         .contains("passwd (copy-p)", "specify the actual secret"));
     }
 
-    /** Another object must not get the secret, whatever it is called. */
+    /** Another object must not get the secret, unless it is the same one under a new name. */
     @Test
     void aSecretStaysWithItsObject() {
-        Element renamed = Samples.parse(Xml.compact(shown).replace("id=\"strip\"", "id=\"thief\""));
+        String renamed = Xml.compact(shown).replace("id=\"strip\"", "id=\"other\"");
 
-        assertThat(apply(Operation.REPLACE, renamed)).isInstanceOf(Outcome.Refused.class);
+        assertThat(text(apply(Operation.REPLACE, Samples.parse(renamed)))).contains("hunter2");
+        assertThat(apply(Operation.REPLACE, Samples.parse(renamed.replace("10.99.0.1", "10.99.0.2"))))
+                .isInstanceOf(Outcome.Refused.class);
     }
 
     @Test

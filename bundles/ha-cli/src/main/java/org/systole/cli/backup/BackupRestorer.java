@@ -16,9 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.systole.api.text.FileText;
+import org.systole.cib.Element;
+import org.systole.cib.Xml;
+import org.systole.core.model.Problem;
 import org.systole.core.settings.BadSettings;
 import org.systole.core.settings.HaCf;
 import org.systole.core.state.BackupState;
+import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.MissingSecrets;
 import org.systole.support.InputLimit;
 
 /** Writes the files of a backup to a machine that has no cluster data. It overwrites nothing. */
@@ -75,6 +80,23 @@ public final class BackupRestorer {
             throw e;
         }
         return kept;
+    }
+
+    /** The secrets that the restored configuration refers to and the backup lacks, one sentence each. */
+    public List<String> missingSecrets() throws IOException {
+        Element configuration = restored(CIB).childOrEmpty("configuration");
+        KeptSecrets secrets =
+                KeptSecrets.read(restored("base/" + BackupState.FILE).children("secret"));
+        return Problem.causes(MissingSecrets.of(configuration, secrets).problems());
+    }
+
+    private Element restored(String name) throws IOException {
+        Path file = target(name);
+        try {
+            return Files.exists(file) ? Xml.parseStored(file.toString(), Files.readString(file)) : Element.of("absent");
+        } catch (Xml.Malformed e) {
+            return Element.of("malformed"); // the node reports that when it starts
+        }
     }
 
     /** The files whose user or group could not be restored, one sentence each. */

@@ -62,6 +62,27 @@ class BackupArchiveTest {
     }
 
     @Test
+    void namesTheSecretsThatTheBackupLacks() throws IOException {
+        String cib =
+                """
+                <cib><configuration><resources><primitive id="app" class="ocf" provider="x" type="Y">
+                <instance_attributes id="set"><nvpair id="a" name="password" value="lrm://"/>
+                <nvpair id="b" name="pin" value="lrm://"/></instance_attributes>
+                </primitive></resources></configuration></cib>
+                """;
+        String state = "<backup-state><secret resource='app' name='password' value='kept'/></backup-state>";
+        BackupWriter archive = new BackupWriter();
+        archive.add("base/cib.xml", "rw-------", cib.getBytes(UTF_8));
+        archive.add("base/var/restored.xml", "rw-------", state.getBytes(UTF_8));
+        archive.write(directory.resolve("backup"));
+        BackupRestorer restorer = new BackupRestorer(directory.resolve("node"), directory);
+
+        restorer.restore(BackupArchive.read(directory.resolve("backup")));
+
+        assertThat(restorer.missingSecrets()).singleElement().asString().endsWith("systole secret set app pin");
+    }
+
+    @Test
     void aFailedRestoreLeavesNothing() {
         assertThatThrownBy(() -> restore("base/cib.xml", "root/backup/x")).isInstanceOf(IOException.class);
         assertThat(directory.resolve("node")).doesNotExist();

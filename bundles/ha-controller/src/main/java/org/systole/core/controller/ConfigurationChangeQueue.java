@@ -23,6 +23,7 @@ import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.OptionCompatibility;
 import org.systole.core.state.RenderedCib;
+import org.systole.core.state.SecretReferences;
 
 /**
  * Evaluates and commits configuration changes one at a time, in the order of arrival. A change is logged as a patch to
@@ -105,7 +106,10 @@ final class ConfigurationChangeQueue {
         Element patch = patch(known.state, edited.cib());
         long term = known.leadership.term();
         busyTerm = term;
-        KeptSecrets secrets = change.verb().secrets();
+        KeptSecrets secrets = SecretReferences.withRenamed(
+                known.state,
+                edited.cib().childOrEmpty("configuration"),
+                change.verb().secrets());
         boolean onlySecrets = !secrets.all().isEmpty()
                 && base.child("configuration").equals(edited.cib().child("configuration"));
         String sentence = onlySecrets ? "the new secret is stored in the cluster" : edited.sentence();

@@ -27,6 +27,7 @@ import org.systole.core.model.ClusterHealth;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
+import org.systole.core.state.MissingSecrets;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.state.TargetChecks.Finding;
 
@@ -127,6 +128,8 @@ public final class StatusModel {
                 report, input.votes(), configuration, input.time().instant()));
         all.addAll(input.reported());
         live.ifPresent(readiness -> all.addAll(readiness.blockedResources()));
+        live.ifPresent(
+                readiness -> all.addAll(MissingSecrets.of(readiness.state()).problems()));
         if (outage(all, unclean -> !WorkerDeclarations.registered(input.cib()).contains(unclean))
                 .isEmpty()) {
             live.ifPresent(readiness -> all.addAll(readiness.problems(true)));

@@ -72,6 +72,7 @@ final class Preferences {
             circumstances.remotes(instance, scores); // the container has chosen already
             circumstances.tickets(instance, scores);
             failures.rule(instance, scores);
+            secrets(instance, scores);
             return scores;
         }
         base(instance, scores);
@@ -93,6 +94,7 @@ final class Preferences {
         circumstances.locks(instance, scores);
         failures.rule(instance, scores);
         agents(instance, scores);
+        secrets(instance, scores);
         return scores;
     }
 
@@ -315,6 +317,25 @@ final class Preferences {
         boolean free =
                 instance.primitive().stickiness() == 0 && !instance.primitive().cloned();
         return free && sticky ? 1 : 0;
+    }
+
+    /** Without its secret, an instance can only stay where it runs and has not failed. */
+    private void secrets(Instance instance, int[] scores) {
+        if (!snapshot.lacksSecret(instance.primitive())) {
+            return;
+        }
+        for (NodeStatus node : health.nodes()) {
+            if (instance.active().stream().noneMatch(state -> state.node().equals(node.id()) && !state.failed())) {
+                scores[node.index()] = Score.MINUS_INFINITY;
+            }
+        }
+        String id = instance.primitive().id().value();
+        causes.note(
+                instance,
+                null,
+                "SECRET-MISSING",
+                id,
+                id + " cannot start, because a secret of it is not stored; systole diagnose names it");
     }
 
     private void agents(Instance instance, int[] scores) {

@@ -40,6 +40,8 @@ public final class Removal {
             case "UTILIZATION", "NODE-HEALTH" -> document(Documents.option(input.cib(), object));
             case "NO-QUORUM" -> quorate();
             case "AGENT-MISSING" -> document(Histories.equipped(input.cib(), cause.node()));
+            case "SECRET-MISSING" -> document(
+                    input.cib().replacing(input.cib().childOrEmpty("status").without("missing-secrets")));
             case "ORPHAN" -> document(Histories.forgotten(input.cib(), object, ""));
             case "MULTIPLE-ACTIVE", "MIGRATION" -> document(
                     Histories.forgotten(input.cib(), Fate.name(cause.resource()), object));

@@ -67,6 +67,9 @@ public enum Definitions {
     /** Compares digests; the history has one of its own for the parameters that only a restart takes over. */
     public static Definitions compare(
             Primitive primitive, HistoryEntry entry, NodeStatus node, ClusterSnapshot snapshot) {
+        if (snapshot.lacksSecret(primitive)) {
+            return SAME; // it could not start with the configured parameters
+        }
         Operation operation = primitive.operation(entry.operation(), entry.interval());
         if (primitive.implied() && primitive.connection()) {
             return SAME; // its address follows the container, with which it restarts

@@ -176,7 +176,10 @@ final class RequiredActions {
             }
         } else if (ending(work, state, snapshot)) {
             work.requireStop(BlockReason.NONE); // and start it again after that
-        } else if (state.leftover() || !work.instance.orphan() && state.otherAgent(work.instance.primitive())) {
+        } else if (state.leftover()
+                || !work.instance.orphan()
+                        && state.otherAgent(work.instance.primitive())
+                        && !snapshot.lacksSecret(work.instance.primitive())) {
             work.requireStop(BlockReason.NONE);
         } else {
             switch (change(work, state, work.assignment.node(), snapshot)) {

@@ -30,6 +30,7 @@ public enum ProblemCode {
     SHARED_OUTLET(true, "Correct pcmk_host_map, or the address of the device."),
     SHARED_FILE_CONFLICT(true, "Put one version of the file on all nodes, and restart the resources that read it."),
     STATUS_INCOMPLETE(false, "If this lasts, read the status on another node."),
+    SECRET_MISSING(false, "Store it with systole secret set."),
     REBOOT_HALTED(false, "Repair NODE. Then run systole reboot there again, or run: systole reboot release NODE"),
     NODE_OFFLINE(false, "If this lasts, see the log file of the node."),
     NODE_STOPPING(false, "It exits when its managed resources have stopped. To see what blocks that: systole diagnose"),

@@ -37,13 +37,23 @@ public final class Admission {
 
     /** Why the intent must not be carried out in this state; empty if it may. */
     public static Optional<String> refusal(ClusterState state, Intent intent) {
+        return refusalByActivity(state, intent)
+                .or(() -> MissingSecrets.refusal(state, intent).flatMap(why -> because(intent, why)));
+    }
+
+    private static Optional<String> refusalByActivity(ClusterState state, Intent intent) {
         return refusalByRecords(state, intent)
                 .or(() -> UnrecordedActivity.refusal(state, intent).flatMap(why -> because(intent, why)));
     }
 
     /** The same by the rules that all nodes know. A coordinator follows the newer ones at every level. */
     static Optional<String> refusalAtLevel(ClusterState state, Intent intent) {
-        return state.level() >= LogLevel.UNRECORDED_ACTIVITY ? refusal(state, intent) : refusalByRecords(state, intent);
+        if (state.level() >= LogLevel.SECRETS_END) {
+            return refusal(state, intent);
+        }
+        return state.level() >= LogLevel.UNRECORDED_ACTIVITY
+                ? refusalByActivity(state, intent)
+                : refusalByRecords(state, intent);
     }
 
     private static Optional<String> refusalByRecords(ClusterState state, Intent intent) {

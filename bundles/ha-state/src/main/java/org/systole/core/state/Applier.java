@@ -318,7 +318,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                         document.childOrEmpty("configuration"),
                         CibVersion.of(document),
                         entry.user() + "\t" + entry.client() + "\t" + entry.at() + "\t" + entry.reason());
-        next = SecretLifetimes.store(next, entry.secrets());
+        next = SecretLifetimes.store(SecretLifetimes.endWithOwners(state, next), entry.secrets());
         return new Applied(
                 Orphans.forgotten(NewResources.configured(state, ShutdownLocks.configured(next))), Verdict.DONE);
     }
@@ -351,8 +351,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
 
     @Override
     public Applied secret(Entry.Secret entry) {
-        return changed(
-                state.withSecrets(state.secrets().with(entry.resource(), entry.name(), entry.value())), entry.at());
+        return changed(SecretLifetimes.set(state, entry), entry.at());
     }
 
     @Override

@@ -55,11 +55,13 @@ public final class CibRendering {
     private final Map<String, Element> earlier = new TreeMap<>();
 
     private final ClusterState before;
+    private final Element earlierStatus;
 
     private CibRendering(ClusterState state, ClusterState before, Element rendered) {
         this.state = state;
         this.beingFenced = state.beingFenced();
         this.before = before;
+        this.earlierStatus = before == null ? Element.of("status") : rendered.childOrEmpty("status");
         boolean alike = before != null && before.clusterId().equals(state.clusterId());
 
         if (alike) {
@@ -114,9 +116,21 @@ public final class CibRendering {
                     WorkerDeclarations.STATUS_ATTRIBUTE,
                     EntryCodec.names(state.roll().workers()));
         }
+        status = withMissingSecrets(status);
         boolean copiesStay = state.level() < LogLevel.COPIES_MIGRATE; // some nodes would refuse to send one
         return cib.withChildren(
                 List.of(state.configuration(), copiesStay ? status.with("copies-stay", "true") : status));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // only saves work
+    private Element withMissingSecrets(Element status) {
+        if (before == null || before.configuration() != state.configuration() || before.secrets() != state.secrets()) {
+            return MissingSecrets.of(state).markedIn(status);
+        }
+        return earlierStatus
+                .attribute(MissingSecrets.STATUS_ATTRIBUTE)
+                .map(ids -> status.with(MissingSecrets.STATUS_ATTRIBUTE, ids))
+                .orElse(status);
     }
 
     /** In the form Pacemaker writes, but of no node's own zone: the same on every node. */

@@ -14,7 +14,7 @@ import org.systole.cib.Element;
  * rendered into a document. Text forms tell none.
  *
  * @param all by resource or alert, then parameter
- * @param lifetimes of those that came with a configuration change; the others stay until {@code cibsecret} deletes them
+ * @param lifetimes of those that came with a configuration change; the others stay as long as their owner
  */
 public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, SortedMap<Key, Lifetime> lifetimes) {
     /** What the configuration has in place of such a value. */
@@ -49,9 +49,11 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
      * How long a secret stays; see {@link SecretLifetimes}.
      *
      * @param expiresAt cluster time in seconds
+     * @param ended whether it or its owner was deleted, so that only running instances and a rollback may use it
      */
-    public record Lifetime(long expiresAt) {
-        static final Lifetime REFERENCED = new Lifetime(Long.MAX_VALUE);
+    public record Lifetime(long expiresAt, boolean ended) {
+        static final Lifetime REFERENCED = new Lifetime(Long.MAX_VALUE, false);
+        static final Lifetime DELETED = new Lifetime(0, true);
     }
 
     /** The instances of a clone share their secrets. */
@@ -65,8 +67,32 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
                 .toList();
     }
 
+    /** Empty also for a secret that has ended. */
     public Optional<String> value(ResourceId resource, String name) {
-        return Optional.ofNullable(all.getOrDefault(resource, new TreeMap<>()).get(name));
+        Key key = new Key(resource, name);
+        return stored(key).filter(any -> !hasEnded(key));
+    }
+
+    private Optional<String> stored(Key key) {
+        return Optional.ofNullable(
+                all.getOrDefault(key.owner(), new TreeMap<>()).get(key.name()));
+    }
+
+    public boolean has(Key key) {
+        return value(key.owner(), key.name()).isPresent();
+    }
+
+    boolean hasEnded(Key key) {
+        return lifetimes.getOrDefault(key, Lifetime.REFERENCED).ended();
+    }
+
+    /** The value that ended with its owner, and that a rollback can still restore. */
+    public Optional<String> retained(Key key) {
+        return stored(key).filter(any -> hasEnded(key) && !lifetimes.get(key).equals(Lifetime.DELETED));
+    }
+
+    KeptSecrets includingEnded() {
+        return lifetimes.values().stream().anyMatch(Lifetime::ended) ? new KeptSecrets(all) : this;
     }
 
     /** Whether the secret is only retained for a while, because the configuration does not refer to it. */
@@ -89,14 +115,15 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         return new KeptSecrets(next, nextLifetimes);
     }
 
-    /** Parameters as an agent or a device needs them. A reference to what nobody has set stays. */
+    /** Parameters as an agent or a device needs them. The reference to a missing secret stays. */
     public SortedMap<String, String> revealed(ResourceId resource, SortedMap<String, String> parameters) {
-        SortedMap<String, String> values = all.get(owner(resource));
-        if (values == null) {
+        ResourceId owner = owner(resource);
+        if (!all.containsKey(owner)) {
             return parameters;
         }
         TreeMap<String, String> revealed = new TreeMap<>(parameters);
-        revealed.replaceAll((name, value) -> value.equals(REFERENCE) ? values.getOrDefault(name, value) : value);
+        revealed.replaceAll(
+                (name, value) -> value.equals(REFERENCE) ? value(owner, name).orElse(value) : value);
         return revealed;
     }
 
@@ -104,9 +131,11 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         return keys().stream().map(key -> {
             String value = all.get(key.owner()).get(key.name());
             Element secret = Element.of("secret", "resource", key.owner().value(), "name", key.name(), "value", value);
-            return lifetimes.containsKey(key)
-                    ? secret.with("lifetime", String.valueOf(lifetimes.get(key).expiresAt()))
-                    : secret;
+            if (lifetimes.containsKey(key)) {
+                secret = secret.with(
+                        "lifetime", String.valueOf(lifetimes.get(key).expiresAt()));
+            }
+            return hasEnded(key) ? secret.with("ended", "true") : secret;
         });
     }
 
@@ -116,7 +145,12 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         written.forEach(e -> {
             Key key = new Key(new ResourceId(e.attribute("resource", "")), e.attribute("name", ""));
             all.computeIfAbsent(key.owner(), r -> new TreeMap<>()).put(key.name(), e.attribute("value", ""));
-            e.attribute("lifetime").ifPresent(lifetime -> lifetimes.put(key, new Lifetime(Long.parseLong(lifetime))));
+            e.attribute("lifetime")
+                    .ifPresent(lifetime -> lifetimes.put(
+                            key,
+                            new Lifetime(
+                                    Long.parseLong(lifetime),
+                                    e.attribute("ended").isPresent())));
         });
         return new KeptSecrets(all, lifetimes);
     }

@@ -237,6 +237,9 @@ public final class LogLevel {
     /** The cluster's level is a minimum: older nodes are refused, so a node that has never joined does not lower it. */
     public static final int ENFORCED_MINIMUM = 7;
 
+    /** A secret ends with its owner, a deleted one serves running instances, and nothing starts without its secret. */
+    public static final int SECRETS_END = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

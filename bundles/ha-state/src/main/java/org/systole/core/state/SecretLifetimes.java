@@ -4,8 +4,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -20,6 +23,47 @@ final class SecretLifetimes {
     static final Duration RETENTION = Duration.ofDays(7);
 
     private SecretLifetimes() {}
+
+    /**
+     * Ends the secrets whose owner is absent before or after a configuration change, so that no later resource of that
+     * name gets them.
+     */
+    static ClusterState endWithOwners(ClusterState before, ClusterState after) {
+        if (before.level() < LogLevel.SECRETS_END || after.secrets().all().isEmpty()) {
+            return after;
+        }
+        Set<String> owners = objects(before);
+        owners.retainAll(objects(after));
+        KeptSecrets secrets = after.secrets();
+        SortedMap<KeptSecrets.Key, Lifetime> lifetimes = new TreeMap<>(secrets.lifetimes());
+        secrets.keys().stream()
+                .filter(key -> !owners.contains(key.owner().value()))
+                .forEach(key -> lifetimes.put(
+                        key, new Lifetime(expiry(after, lifetimes.getOrDefault(key, Lifetime.REFERENCED)), true)));
+        return after.withSecrets(new KeptSecrets(secrets.all(), lifetimes));
+    }
+
+    private static Set<String> objects(ClusterState state) {
+        return Stream.of("resources", "alerts")
+                .flatMap(section -> state.configuration().childOrEmpty(section).descendants())
+                .map(Element::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static long expiry(ClusterState state, Lifetime previous) {
+        return Math.min(previous.expiresAt(), state.time() + RETENTION.toSeconds());
+    }
+
+    /** Sets or deletes one secret. A deleted one remains until the instances that run with it have stopped. */
+    static ClusterState set(ClusterState state, Entry.Secret entry) {
+        KeptSecrets secrets = state.secrets();
+        KeptSecrets.Key key = new KeptSecrets.Key(entry.resource(), entry.name());
+        Optional<String> current = secrets.includingEnded().value(key.owner(), key.name());
+        return state.withSecrets(
+                entry.value().isEmpty() && current.isPresent() && state.level() >= LogLevel.SECRETS_END
+                        ? secrets.with(key, current, Optional.of(Lifetime.DELETED))
+                        : secrets.with(key, entry.value(), Optional.empty()));
+    }
 
     /** Adds the given secrets to which the state's configuration refers. */
     static ClusterState store(ClusterState state, KeptSecrets given) {
@@ -62,10 +106,10 @@ final class SecretLifetimes {
         SortedMap<ResourceId, Element> owners = SecretReferences.owners(state.configuration());
         SortedMap<KeptSecrets.Key, Lifetime> lifetimes =
                 new TreeMap<>(state.secrets().lifetimes());
-        lifetimes.replaceAll(
-                (key, previous) -> owners.containsKey(key.owner()) && mayRefer(owners.get(key.owner()), key)
+        lifetimes.replaceAll((key, previous) ->
+                !previous.ended() && owners.containsKey(key.owner()) && mayRefer(owners.get(key.owner()), key)
                         ? Lifetime.REFERENCED
-                        : new Lifetime(Math.min(previous.expiresAt(), state.time() + RETENTION.toSeconds())));
+                        : new Lifetime(expiry(state, previous), previous.ended()));
         return new KeptSecrets(state.secrets().all(), lifetimes);
     }
 
@@ -94,6 +138,15 @@ final class SecretLifetimes {
     }
 
     private static boolean isInUse(ClusterState state, KeptSecrets.Key key) {
+        // No definition has the parameters of single operations.
+        boolean byOperation = state.secrets().hasEnded(key)
+                && state.view()
+                        .primitive(key.owner())
+                        .filter(primitive -> SecretReferences.in(
+                                        primitive.element().childOrEmpty("operations"), key.name())
+                                .findAny()
+                                .isPresent())
+                        .isPresent();
         return state.nodes().values().stream()
                 .flatMap(node -> node.resources().entrySet().stream())
                 .filter(entry -> KeptSecrets.owner(entry.getKey()).equals(key.owner()))
@@ -102,7 +155,7 @@ final class SecretLifetimes {
                 .flatMap(record -> Stream.concat(
                         record.definition().stream(),
                         record.pending().flatMap(ResourceRecord.Pending::definition).stream()))
-                .anyMatch(definition ->
-                        KeptSecrets.REFERENCE.equals(definition.parameters().get(key.name())));
+                .anyMatch(definition -> byOperation
+                        || KeptSecrets.REFERENCE.equals(definition.parameters().get(key.name())));
     }
 }

@@ -5,8 +5,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.verify.Renames;
 
 /** Finds the parameters of primitives and alerts in a {@code <configuration>} that refer to stored secrets. */
 public final class SecretReferences {
@@ -38,6 +40,37 @@ public final class SecretReferences {
         return pair.name().equals("nvpair") && pair.attribute("value", "").equals(KeptSecrets.REFERENCE);
     }
 
+    /** The secrets that come with a change to this configuration, and those of the objects that it renames. */
+    public static KeptSecrets withRenamed(ClusterState state, Element configuration, KeptSecrets given) {
+        KeptSecrets stored = state.secrets();
+        if (stored.all().isEmpty() || state.level() < LogLevel.SECRETS_WITH_CHANGES) {
+            return given;
+        }
+        Map<String, String> renames = Renames.between(state.configuration(), configuration);
+        KeptSecrets all = given;
+        for (KeptSecrets.Key key : stored.keys()) {
+            Optional<ResourceId> owner = Optional.ofNullable(
+                            renames.get(key.owner().value()))
+                    .map(ResourceId::new)
+                    .filter(renamed -> given.value(renamed, key.name()).isEmpty());
+            if (owner.isPresent()) {
+                all = all.with(owner.get(), key.name(), stored.value(key.owner(), key.name()));
+            }
+        }
+        return all;
+    }
+
+    /** The secrets for a call to an agent. A started instance also gets those that have ended. */
+    public static KeptSecrets forInstance(ClusterState state, NodeId node, ResourceId resource) {
+        ResourceRecord record = state.node(node).resources().get(resource);
+        boolean started = record != null
+                && (record.definition().isPresent()
+                        || record.pending()
+                                .filter(pending -> !pending.intent().isProbe())
+                                .isPresent());
+        return started || state.facts().of(resource).isEmpty() ? state.secrets().includingEnded() : state.secrets();
+    }
+
     /** The configuration with the secrets of its alerts filled in. Use it only to deliver alerts. */
     public static Element withAlertSecrets(ClusterState state) {
         Element configuration = state.configuration();
@@ -45,15 +78,15 @@ public final class SecretReferences {
         if (alerts.isEmpty() || in(alerts.get()).findAny().isEmpty()) {
             return configuration;
         }
-        return configuration.replacing(alerts.get().mapChildren(alert -> {
-            Map<String, String> values = state.secrets().all().get(new ResourceId(alert.id()));
-            return values == null ? alert : revealed(alert, values);
-        }));
+        return configuration.replacing(
+                alerts.get().mapChildren(alert -> revealed(alert, new ResourceId(alert.id()), state.secrets())));
     }
 
-    private static Element revealed(Element element, Map<String, String> values) {
+    private static Element revealed(Element element, ResourceId owner, KeptSecrets secrets) {
         return isReference(element)
-                ? element.with("value", values.getOrDefault(element.attribute("name", ""), KeptSecrets.REFERENCE))
-                : element.mapChildren(child -> revealed(child, values));
+                ? element.with(
+                        "value",
+                        secrets.value(owner, element.attribute("name", "")).orElse(KeptSecrets.REFERENCE))
+                : element.mapChildren(child -> revealed(child, owner, secrets));
     }
 }

@@ -11,13 +11,15 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
+import org.systole.cib.view.Primitive;
 import org.systole.core.model.Incarnation;
 
 class SecretLifetimesTest {
     private static final ResourceId APP = new ResourceId("app");
+    private static final KeptSecrets.Key KEY = new KeptSecrets.Key(APP, "password");
     private static final KeptSecrets GIVEN = KeptSecrets.NONE.with(APP, "password", Optional.of("s3cret <&"));
 
-    private final StateBuilder cluster = StateBuilder.cluster("n1").joined("n1").knowing(LogLevel.NEWEST);
+    private StateBuilder cluster = StateBuilder.cluster("n1").joined("n1").knowing(LogLevel.NEWEST);
 
     private static Element withPassword(Element owner, String value) {
         return owner.and(Element.of("instance_attributes", "id", "set")
@@ -54,7 +56,8 @@ class SecretLifetimesTest {
 
         cluster.apply(change(KeptSecrets.NONE, "resources"));
         waitFor(SecretLifetimes.RETENTION.minusSeconds(1));
-        assertThat(stored()).isPresent();
+        assertThat(stored()).isEmpty();
+        assertThat(cluster.state().secrets().retained(KEY)).isPresent();
         cluster.knowing(LogLevel.ENFORCED_MINIMUM - 1);
         assertThat(LogLevel.inUse(cluster.state())).noneMatch(use -> use.level() == LogLevel.SECRETS_WITH_CHANGES);
         waitFor(Duration.ofSeconds(1));
@@ -66,7 +69,43 @@ class SecretLifetimesTest {
     }
 
     @Test
-    void aRollbackFindsTheSecretAgain() {
+    void aNewResourceDoesNotGetTheSecretOfADeletedOne() {
+        cluster.apply(new Entry.Secret(APP, "password", Optional.of("left over"), 100));
+        cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://")));
+        assertThat(stored()).isEmpty();
+        cluster.apply(change(GIVEN, "resources", app("lrm://")));
+        cluster.apply(change(KeptSecrets.NONE, "resources"));
+        cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://"))).intent("monitor", "app", "n1");
+        assertThat(stored()).isEmpty();
+        assertThat(ofTheInstance()).isEmpty();
+        assertThat(cluster.state().secrets().retained(KEY)).contains("s3cret <&");
+    }
+
+    private Optional<String> ofTheInstance() {
+        return SecretReferences.forInstance(cluster.state(), new NodeId("n1"), APP)
+                .value(APP, "password");
+    }
+
+    @Test
+    void aDeletedSecretServesOnlyTheRunningInstance() {
+        cluster.apply(change(GIVEN, "resources", app("lrm://")))
+                .absent("app", "n1")
+                .started("app", "n1");
+        cluster.apply(new Entry.Secret(APP, "password", Optional.empty(), 100));
+        assertThat(stored()).isEmpty();
+        assertThat(cluster.state().secrets().retained(KEY)).isEmpty();
+        assertThat(ofTheInstance()).contains("s3cret <&");
+        cluster.intent("stop", "app", "n1").result("app", "n1", 0);
+        assertThat(cluster.state().secrets()).isEqualTo(KeptSecrets.NONE);
+    }
+
+    private static StateBuilder ofRelease030() {
+        return StateBuilder.ofEarlierVersion("n1").joined("n1").knowing(LogLevel.SECRETS_END - 1);
+    }
+
+    @Test
+    void beforeLevel7AnyReferenceFindsTheSecretAgain() {
+        cluster = ofRelease030();
         cluster.apply(change(GIVEN, "resources", app("lrm://")));
         cluster.apply(change(KeptSecrets.NONE, "resources"));
         cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://")));
@@ -113,20 +152,45 @@ class SecretLifetimesTest {
 
         cluster.apply(change(KeptSecrets.NONE, "resources")).intent("stop", "app", "n1");
         waitFor(SecretLifetimes.RETENTION);
-        assertThat(stored()).isPresent();
-
+        assertThat(ofTheInstance()).isPresent();
         cluster.result("app", "n1", 0);
-        assertThat(stored()).isEmpty();
+        assertThat(cluster.state().secrets()).isEqualTo(KeptSecrets.NONE);
     }
 
     @Test
-    void aSecretOfCibsecretOutlivesItsResource() {
+    void beforeLevel7ASecretOfCibsecretOutlivesItsResource() {
+        cluster = ofRelease030();
         cluster.apply(new Entry.Secret(APP, "password", Optional.of("kept"), 100));
         cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://")));
 
         cluster.apply(change(KeptSecrets.NONE, "resources"));
 
         assertThat(stored()).contains("kept");
+    }
+
+    @Test
+    void noStartIsAdmittedWithoutTheSecret() {
+        cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://"))).absent("app", "n1");
+        Intent start = new Intent(
+                "start",
+                APP,
+                new NodeId("n1"),
+                cluster.node("n1").incarnation().orElseThrow(),
+                1000,
+                0,
+                "",
+                100,
+                "",
+                Optional.empty(),
+                cluster.state().view().primitive(APP).map(Primitive::definition));
+        assertThat(Admission.refusalAtLevel(cluster.state(), start).orElseThrow())
+                .contains("secret password");
+        assertThat(CibRendering.cib(cluster.state(), true)
+                        .childOrEmpty("status")
+                        .attribute(MissingSecrets.STATUS_ATTRIBUTE))
+                .contains("app");
+        cluster.apply(new Entry.Secret(APP, "password", Optional.of("set"), 100));
+        assertThat(Admission.refusalAtLevel(cluster.state(), start)).isEmpty();
     }
 
     @Test

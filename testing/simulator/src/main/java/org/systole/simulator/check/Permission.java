@@ -47,7 +47,8 @@ final class Permission {
         forbidIf(facts.configured().is("stop-all-resources"), "all resources are to stop");
         forbidIf(facts.isSet(node, "standby"), "the node is in standby");
         doubtful |=
-                SecretCheck.rejection(facts.cluster.log.committed(), primitive).isPresent();
+                SecretCheck.rejection(facts.cluster.log.committed(), primitive).isPresent()
+                        || SecretCheck.isLost(facts.cluster.log.committed(), primitive);
         forbidIf(facts.attributes(node).containsKey("systole-reboot"), "the node has the turn to reboot");
         forbidIf(facts.cluster.isWitness(node), "the node is a witness");
         doubtful |= facts.isSet(node, "maintenance")

@@ -45,7 +45,9 @@ public final class PlacementCheck implements Check {
                 .map(as.apply("misplaced/forbidden"))
                 .or(() -> brokenDependency(machine, primitive.get()).map(as.apply("misplaced/dependency")))
                 .or(() -> overload(machine, primitive.get()).map(as.apply("misplaced/capacity")))
-                .or(() -> outdated(machine, primitive.get()).map(as.apply("misplaced/parameters")));
+                .or(() -> outdated(machine, primitive.get())
+                        .filter(any -> !SecretCheck.isLost(facts.cluster.log.committed(), primitive.get()))
+                        .map(as.apply("misplaced/parameters")));
     }
 
     /** A lease also ends on a node without quorum, if that node has seen it. */

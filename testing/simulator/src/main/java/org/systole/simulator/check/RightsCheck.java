@@ -85,7 +85,7 @@ public final class RightsCheck implements Check, CommandRecords.Listener {
                         .anyMatch(step -> (step.text().contains(option)
                                         && !step.text().contains(option + "=true"))
                                 || step.words().stream()
-                                        .map(facts.cluster.records.files::get)
+                                        .map(word -> facts.cluster.records.files.get(word))
                                         .anyMatch(file -> file != null
                                                 && disabled.matcher(file).find()));
     }

@@ -17,6 +17,7 @@ import org.systole.cib.Element;
 import org.systole.core.state.ClusterState;
 import org.systole.simulator.cluster.AgentValidation;
 import org.systole.simulator.cluster.CommandRecords;
+import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Shell;
 import org.systole.simulator.story.CommandLine;
 import org.systole.simulator.story.Step;
@@ -91,9 +92,14 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
     @Override
     public void beforeStep(Step step) {
 
-        if (step.startsWith("(systole secret|cibsecret) (delete|unstash)")) {
-            deleted.add(step.words().get(step.words().indexOf("password") - 1));
-        }
+        deletedOwner(step).ifPresent(deleted::add);
+    }
+
+    /** The resource whose secret the step removes from the store. */
+    static Optional<String> deletedOwner(Step step) {
+        return Optional.of(step.words())
+                .filter(any -> step.startsWith("(systole secret|cibsecret) (delete|unstash)"))
+                .map(words -> words.get(words.indexOf("password") - 1));
     }
 
     @Override
@@ -104,7 +110,7 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
     private void requireUsable(ClusterState before, ClusterState after) {
         // A rollback needs a secret for a week after its resource was deleted.
         before.secrets().keys().stream()
-                .filter(key -> after.secrets().value(key.owner(), key.name()).isEmpty()
+                .filter(key -> !after.secrets().keys().contains(key)
                         && !deleted.contains(key.owner().value()))
                 .findFirst()
                 .ifPresent(key -> facts.cluster.report("secret-lost", "the password of " + key.owner() + " is gone"));
@@ -117,10 +123,11 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
                 .filter(primitive -> rejection(after, primitive).isPresent()
                         && !isLost(after, primitive)
                         && !facts.isHeld(primitive))
-                .filter(primitive -> facts.places(primitive.id(), false).stream()
-                        .anyMatch(node -> new Permission(facts, primitive, node, false)
-                                .prohibition()
-                                .isEmpty()))
+                .filter(primitive -> isRestarting(before, after, primitive)
+                        || facts.places(primitive.id(), false).stream()
+                                .anyMatch(node -> new Permission(facts, primitive, node, false)
+                                        .prohibition()
+                                        .isEmpty()))
                 .filter(primitive -> new Configured(before.configuration())
                         .resource(primitive.id())
                         .filter(old -> rejection(before, old).isEmpty())
@@ -129,6 +136,16 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
                 .ifPresent(primitive -> facts.cluster.report(
                         "invalid-value-accepted",
                         "the running " + primitive.id() + " has got a value that its agent rejects"));
+    }
+
+    /** Whether only its secret has changed, between the two halves of a restart. */
+    private boolean isRestarting(ClusterState before, ClusterState after, Resource primitive) {
+        return before.configuration().equals(after.configuration())
+                && facts.episode().steps.stream()
+                        .anyMatch(step -> step.startsWith("systole resource restart (" + primitive.id() + "|"
+                                + primitive.top().id() + ")"))
+                && facts.episode().seen(Observation.Kind.STOPPED).anyMatch(stop -> stop.resource()
+                        .equals(primitive.id()));
     }
 
     /** Why the agent does not start it. */
@@ -140,7 +157,7 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
         return AgentValidation.rejection(parameters);
     }
 
-    private static boolean isLost(ClusterState state, Resource owner) {
+    static boolean isLost(ClusterState state, Resource owner) {
         return STORED.equals(
                         Resource.pairs(owner.element(), "instance_attributes").get("password"))
                 && state.secrets().value(new ResourceId(owner.id()), "password").isEmpty();

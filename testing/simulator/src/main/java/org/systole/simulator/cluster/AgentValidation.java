@@ -25,8 +25,7 @@ public final class AgentValidation implements LocalCheck.Runner {
         if (!size.matches("\\d+")) {
             return Optional.of("the size " + size + " is not a number");
         }
-        return Optional.of("the password " + password + " is invalid")
-                .filter(any -> password.startsWith("wrong") || password.equals("lrm://"));
+        return Optional.of("the password " + password + " is invalid").filter(any -> password.startsWith("wrong"));
     }
 
     /** A check of the parameters alone ends at once, because its caller blocks. */

@@ -16,6 +16,7 @@ import org.systole.core.controller.Event;
 import org.systole.core.state.Intent;
 import org.systole.core.state.OperationRecord;
 import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.SecretReferences;
 
 /** Runs the operations and the recurring monitors of one process, one at a time for each resource. */
 final class OperationExecutor {
@@ -96,10 +97,9 @@ final class OperationExecutor {
         if (process.machine().faults.undeployed) {
             return new Event.Execution(true, OperationRecord.Ended.NOT_INSTALLED, 5, "the agent is not deployed", 0);
         }
-        SortedMap<String, String> revealed = new TreeMap<>(process.controller()
-                .state()
-                .secrets()
-                .revealed(resource, definition.get().parameters()));
+        SortedMap<String, String> revealed =
+                new TreeMap<>(SecretReferences.forInstance(process.controller().state(), process.node(), resource)
+                        .revealed(resource, definition.get().parameters()));
         return agent.call(new SimulatedAgent.Call(resource.value(), definition.get(), revealed, action, peer));
     }
 

@@ -41,7 +41,7 @@ public record Setup(long seed, SortedMap<String, String> settings) {
             case "agent-ms", "boot-ms", "deadtime-ms", "plan-ms", "switch-ms", "watchdog-s" -> requireNumber(
                     name, value, 1, MOST_TIME_UNITS);
             default -> {
-                if (!name.matches("scopes|slow-agents|witness|workers-key")) {
+                if (!name.matches("scopes|script-agents|slow-agents|witness|workers-key")) {
                     throw new IllegalArgumentException("there is no setting '" + name + "'; see SetupGenerator");
                 }
             }

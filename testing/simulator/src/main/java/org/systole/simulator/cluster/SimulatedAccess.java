@@ -73,10 +73,11 @@ public final class SimulatedAccess implements ClusterAccess {
         this.own = new OwnChanges(OwnChanges.PATIENCE, timer);
         // NodeProcess proposes the entries, so the dispatcher needs no Raft log.
         Dispatch dispatch = new Dispatch(self, null, process.link().messenger(services::answer));
+        // Only stories set script-agents. The findings of a script refuse fewer changes.
         LocalCheck agents = services.add(new LocalCheck(
                         self,
                         new AgentValidation(cluster, process),
-                        type -> false,
+                        type -> cluster.setup.has("script-agents"),
                         SimulatedAccess::driver,
                         timer,
                         timer)

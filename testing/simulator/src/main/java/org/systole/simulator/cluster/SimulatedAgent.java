@@ -3,8 +3,10 @@ package org.systole.simulator.cluster;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.Definition;
 import org.systole.core.controller.Event;
@@ -40,6 +42,7 @@ public final class SimulatedAgent {
     private final NodeProcess process;
     private final Machine machine;
     private final SortedMap<String, Integer> lastFailedMonitors = new TreeMap<>();
+    private final Set<String> adoptedWithoutSecret = new TreeSet<>();
 
     /** @param parameters those of the definition, with the values of secrets */
     record Call(
@@ -79,6 +82,7 @@ public final class SimulatedAgent {
 
     Event.Execution call(Call call) {
         boolean fails = machine.faults.takeFailure(call.resource(), call.action());
+        requireSecret(call);
         int code = machine.faults.withoutProgram.contains(call.resource()) ? NOT_INSTALLED : execute(call, fails);
         boolean expected = code == OK
                 || code == PROMOTED
@@ -99,6 +103,19 @@ public final class SimulatedAgent {
         return code == ERROR && cluster.agenda.chance(0.3)
                 ? new Event.Execution(false, OperationRecord.Ended.TIMEOUT, ERROR, "simulated timeout", 10)
                 : exit(code);
+    }
+
+    /** Like an agent that sets a password, it accepts any. A service that a probe has adopted is not judged. */
+    private void requireSecret(Call call) {
+        if (!"lrm://".equals(call.parameters().get("password"))) {
+            adoptedWithoutSecret.remove(call.resource());
+        } else if (call.action().equals("probe")) {
+            adoptedWithoutSecret.add(call.resource());
+        } else if (call.action().matches("start|reload-agent") || !adoptedWithoutSecret.contains(call.resource())) {
+            cluster.report(
+                    "secret-missing/" + call.action(),
+                    call.resource() + " has got the password lrm:// on " + machine.node);
+        }
     }
 
     /** A monitor that keeps failing in the same way is no new event. */

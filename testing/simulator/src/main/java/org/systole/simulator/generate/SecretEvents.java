@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.simulator.check.Resource;
 import org.systole.simulator.cluster.FenceDevices;
+import org.systole.simulator.cluster.SimulatedAgent;
 
 /** The commands that store, change and remove passwords. The agents accept those that begin with {@code right}. */
 final class SecretEvents {
@@ -22,7 +23,7 @@ final class SecretEvents {
                         .inSequence(),
                 EventKind.ifPossible(moment -> owner(moment)
                                 .map(owner -> moment.follows("delete")
-                                        ? EditEvents.rollback(moment)
+                                        ? moment.dice.chance(0.6) ? EditEvents.rollback(moment) : recreate(moment)
                                         : hasPassword(owner) ? remove(moment, owner) : set(moment, owner)))
                         .times(3)
                         .inSequence());
@@ -72,7 +73,37 @@ final class SecretEvents {
         };
     }
 
+    /** A new resource, mostly with the name of a deleted one whose secret is retained. */
+    private static String recreate(Moment moment) {
+        String id = moment.dice
+                .any(moment.cluster.log.committed().secrets().all().keySet().stream()
+                        .map(Object::toString)
+                        .filter(name -> name.matches("[rn]\\d+b*")
+                                && moment.configured.resource(name).isEmpty())
+                        .toList())
+                .orElse("n1");
+        return moment.change("systole resource create " + id + " " + SimulatedAgent.SERVICE
+                + " password=lrm:// op monitor interval=4s");
+    }
+
+    private static String rename(Moment moment, Resource owner) {
+        return moment.change("systole batch --force") + " <<< resource delete " + owner.id() + " ;; resource create "
+                + owner.id() + "b " + owner.agent()
+                + Resource.pairs(owner.element(), "instance_attributes").entrySet().stream()
+                        .map(pair -> " " + pair)
+                        .collect(Collectors.joining())
+                + " op monitor interval=4s";
+    }
+
     private static String change(Moment moment, Resource owner) {
+        if (!owner.isDevice() && moment.dice.chance(0.3)) {
+            return moment.follows("restart")
+                    ? set(moment, owner)
+                    : moment.dice.oneOf(
+                            moment.command("cibsecret delete " + owner.id() + " password --no-cib"),
+                            moment.change("systole resource update " + owner.id() + " password=lrm://"),
+                            moment.command("systole resource restart " + owner.id()));
+        }
         if (moment.dice.chance(0.6)) {
             return set(moment, owner);
         }
@@ -97,6 +128,9 @@ final class SecretEvents {
                             .map(Object::toString)
                             .collect(Collectors.joining(" "))
                     + " --store-secrets";
+        }
+        if (owner.agent().equals(SimulatedAgent.SERVICE) && owner.path().size() == 1 && moment.dice.chance(0.3)) {
+            return rename(moment, owner);
         }
         return moment.dice.chance(0.6) ? moment.change("systole " + delete + " --force") : EditEvents.rollback(moment);
     }

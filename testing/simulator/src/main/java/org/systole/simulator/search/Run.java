@@ -33,6 +33,7 @@ import org.systole.simulator.check.QuorumLossCheck;
 import org.systole.simulator.check.RecoveryCheck;
 import org.systole.simulator.check.RightsCheck;
 import org.systole.simulator.check.SecretCheck;
+import org.systole.simulator.check.SecretLifeCheck;
 import org.systole.simulator.check.ServiceCheck;
 import org.systole.simulator.check.WorkerCheck;
 import org.systole.simulator.cluster.Observation;
@@ -131,6 +132,7 @@ public final class Run {
                 new ProcedureCheck(facts),
                 new RightsCheck(facts),
                 new SecretCheck(facts),
+                new SecretLifeCheck(facts),
                 new PreviewCheck(facts),
                 new ForecastCheck(facts));
         cluster.observe(this::observed);

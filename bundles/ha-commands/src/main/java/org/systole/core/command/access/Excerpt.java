@@ -17,6 +17,7 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
+import org.systole.core.state.MissingSecrets;
 import org.systole.core.status.AssumedCluster;
 import org.systole.core.status.StatusModel;
 
@@ -107,7 +108,9 @@ final class Excerpt {
     }
 
     private Element withoutTraces(Element cib) {
-        return cib.mapChildren(section -> section.name().equals("status") ? withoutTrace(section) : section);
+        return cib.mapChildren(section -> section.name().equals("status")
+                ? withoutTrace(section).without(MissingSecrets.STATUS_ATTRIBUTE)
+                : section);
     }
 
     private Element withoutTrace(Element element) {

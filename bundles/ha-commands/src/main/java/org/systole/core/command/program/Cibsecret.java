@@ -88,7 +88,11 @@ final class Cibsecret implements Command {
     private static boolean isLeftOver(Session session, String owner, String name) {
         return Values.isId(owner)
                 && session.cib().childOrEmpty("configuration").descendants().noneMatch(e -> e.id().equals(owner))
-                && session.cluster().secret(new ResourceId(owner), name).isPresent();
+                && (session.cluster().secret(new ResourceId(owner), name).isPresent()
+                        || session.snapshot()
+                                .secrets()
+                                .retained(new KeptSecrets.Key(new ResourceId(owner), name))
+                                .isPresent());
     }
 
     /** Whoever is on the machine can read a command line, and nobody the standard input. */
@@ -160,7 +164,7 @@ final class Cibsecret implements Command {
                     && resource.name().equals("primitive")
                     && session.secrets().add(session.cluster(), resource.id(), name, value, false)) {
                 configure(KeptSecrets.REFERENCE);
-                keep(Optional.of(value)); // so it outlives its resource
+
                 return ExitCode.OK;
             }
             // First the nodes know it, then they need it.

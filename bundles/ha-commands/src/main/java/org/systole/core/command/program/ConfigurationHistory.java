@@ -86,8 +86,9 @@ final class ConfigurationHistory {
 
     ExitCode rollback() throws Refusal, UsageError {
         Element current = session.cib().childOrEmpty("configuration");
-        ConfigurationEdit.make(
-                session, ChangeReview.Policy.EARLIER_VERSION, current, restorable(session, configuration(2)));
+        Element wanted = restorable(session, configuration(2));
+        session.secrets().addRetained(session.cluster(), wanted);
+        ConfigurationEdit.make(session, ChangeReview.Policy.EARLIER_VERSION, current, wanted);
         return ExitCode.OK;
     }
 

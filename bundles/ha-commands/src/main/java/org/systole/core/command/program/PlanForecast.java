@@ -71,7 +71,7 @@ public final class PlanForecast implements Session.Forecast {
                     + (now.status().readiness().resetsWithoutQuorum() ? "Their watchdogs would reset them.\n" : "");
         }
         Plan before = plan(now, now.cib());
-        Plan after = plan(now, change.cib());
+        Plan after = planAfter(now, verb, change);
         Set<String> anyway = new LinkedHashSet<>(Steps.inOrder(before));
         anyway.removeAll(releasedSteps(before, after));
         List<String> caused =
@@ -96,6 +96,14 @@ public final class PlanForecast implements Session.Forecast {
                 .append(" has shut down and left resources running. They move only when it has rejoined or is off."
                         + " Once all of them are managed, it would be fenced after 30 s.\n"));
         return out.toString();
+    }
+
+    private Plan planAfter(Snapshot now, Verb verb, Change change) {
+        return plan(
+                now,
+                (verb instanceof Verb.OnBehalf other ? other.verb() : verb) instanceof Verb.ChangeConfiguration request
+                        ? now.withMissingSecrets(change.cib(), request.secrets())
+                        : change.cib());
     }
 
     /** The steps that wait for a fencing which the request makes unnecessary. That fencing may never succeed. */
@@ -169,7 +177,8 @@ public final class PlanForecast implements Session.Forecast {
         }
         ResourceTree resources = new ResourceTree(now.cib());
         return Outage.between(
-                        plan(now, now.cib()), plan(now, planned.edit().apply().cib()))
+                        plan(now, now.cib()),
+                        planAfter(now, verb, planned.edit().apply()))
                 .stream()
                 .filter(o -> !(o.moves() && named.contains(o.where())))
                 .filter(o -> resources.path(o.primitive()).stream()

@@ -83,7 +83,7 @@ final class SetAsideCommand {
         return resolve(session, log);
     }
 
-    /** Returns the requests for permanent secrets. The others go with the change, so that they can expire. */
+    /** Returns the requests for the secrets without a reference. The others go with the change. */
     private static List<Verb> secrets(Session session, ClusterState wanted, List<String> overwritten) {
         List<Verb> requests = new ArrayList<>();
         KeptSecrets secrets = wanted.secrets();
@@ -95,8 +95,7 @@ final class SetAsideCommand {
                 continue;
             }
             current.ifPresent(replaced -> overwritten.add("secret " + key.name() + " of " + key.owner()));
-            boolean withChange = secrets.lifetimes().containsKey(key)
-                    && owners.containsKey(key.owner())
+            boolean withChange = owners.containsKey(key.owner())
                     && SecretReferences.in(owners.get(key.owner()), key.name())
                             .findAny()
                             .isPresent()

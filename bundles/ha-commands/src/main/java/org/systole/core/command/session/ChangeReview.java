@@ -20,7 +20,9 @@ import org.systole.core.command.check.Mistakes;
 import org.systole.core.command.check.Outage;
 import org.systole.core.command.check.ProposedChange;
 import org.systole.core.command.check.ServiceImpact;
+import org.systole.core.model.Problem;
 import org.systole.core.request.NotAllowed;
+import org.systole.core.state.KeptSecrets;
 
 /**
  * The checks and the preview that every change of the configuration passes. The policy only decides whether a finding
@@ -76,12 +78,21 @@ public record ChangeReview(Session session, Policy policy) {
     /** The same, without refusing the mistakes with these keys, or the deletion of these resources. */
     public Session approve(ProposedChange change, Set<String> forced) throws Refusal {
         List<Mistake> mistakes = refuseMistakes(change, forced);
+
         Optional<ServiceImpact> impact = impact(session.snapshot(), change);
         if (policy.needsYes()) {
             printDifference(change);
             warn(session, warnings(mistakes, impact, false));
+            List<String> missing = announceMissingSecrets(change);
             confirm(impact.orElseThrow(
                     () -> new NotAllowed("permission denied: this requires read access to the whole configuration.")));
+            if (!missing.isEmpty()
+                    && !session.words().has("yes")
+                    && !session.words().has("dry-run")) {
+                throw new Refusal(
+                        ExitCode.UNSAFE,
+                        "Nothing was changed, because secrets would be missing. To set them afterwards, add --yes.");
+            }
             return session.reviewed(List::of);
         }
         if (impact.isPresent() && !session.words().has("force")) {
@@ -92,6 +103,21 @@ public record ChangeReview(Session session, Policy policy) {
         }
         // No plan is made for a configuration that the cluster has not found valid.
         return session.reviewed(() -> warnings(mistakes, impact, true));
+    }
+
+    /** Prints and returns those that the change would leave missing, and that are not missing now. */
+    private List<String> announceMissingSecrets(ProposedChange change) {
+        Snapshot now = session.snapshot();
+        List<String> missing = now.missingSecrets(
+                        change.after(), session.secrets().values())
+                .flatMap(after ->
+                        now.missingSecrets(change.before(), KeptSecrets.NONE).map(after::since))
+                .map(added -> Problem.causes(added.problems()))
+                .orElse(List.of());
+        if (!missing.isEmpty()) {
+            session.println("After this change, secrets are missing:\n  " + String.join("\n  ", missing));
+        }
+        return missing;
     }
 
     /** In one piece, because the client is woken for each. */

@@ -2,9 +2,11 @@ package org.systole.core.command.session;
 
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.request.NotAllowed;
 import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.SecretReferences;
 
 /** The secrets that a command has read. They are stored in the same log entry as its configuration change. */
 public final class PendingSecrets {
@@ -26,6 +28,15 @@ public final class PendingSecrets {
         values = values.with(
                 id, name, Optional.of(value).filter(given -> !referenced || !isStored(cluster, id, name, given)));
         return true;
+    }
+
+    /** Adds the secrets that ended with their owners, if this earlier {@code <configuration>} refers to them. */
+    public void addRetained(ClusterAccess cluster, Element earlier) {
+        KeptSecrets stored = cluster.snapshot().secrets();
+        SecretReferences.owners(earlier).forEach((id, owner) -> SecretReferences.in(owner)
+                .map(pair -> new KeptSecrets.Key(id, pair.attribute("name", "")))
+                .forEach(key -> stored.retained(key)
+                        .ifPresent(value -> values = values.with(id, key.name(), Optional.of(value)))));
     }
 
     private static boolean isStored(ClusterAccess cluster, ResourceId owner, String name, String value) {

@@ -296,7 +296,8 @@ public final class Session {
 
     /** The plan the cluster would make if its document were this one. */
     public Plan planFor(Element cib) {
-        return surroundings.forecast().plan(snapshot(), cib);
+        ClusterAccess.Snapshot now = snapshot();
+        return surroundings.forecast().plan(now, now.withMissingSecrets(cib, secrets.values()));
     }
 
     /** Who asks, for a verb. */
@@ -328,6 +329,7 @@ public final class Session {
     public ExitCode change(Operation operation, String target, Optional<Element> payload, String reason)
             throws Refusal {
         CibRequest request = new CibRequest(operation, target, payload, terminal.user(), program(), reason);
+
         return submit(new Verb.ChangeConfiguration(request, origin(), words.has("force"), secrets.values()));
     }
 

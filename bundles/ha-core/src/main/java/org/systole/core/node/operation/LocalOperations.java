@@ -31,6 +31,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Notice;
 import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.Restart;
+import org.systole.core.state.SecretReferences;
 
 /**
  * Operations on this node's resources: services through their agents, with what they were started with, fencing devices
@@ -161,7 +162,7 @@ public final class LocalOperations {
     /** Cancelling the answer cancels the call. */
     private CompletableFuture<Execution> service(
             Definition definition, ResourceAgent.Request request, SortedMap<String, String> own) {
-        Map<String, String> ownRevealed = state.get().secrets().revealed(request.resource(), own);
+        Map<String, String> ownRevealed = revealed(request.resource(), own);
         CompletableFuture<OperationRunner.Outcome> outcome = runner.submit(definition.agent(), request, ownRevealed);
         CompletableFuture<Execution> execution = outcome.thenApply(o -> {
             if (request.operation() == Operation.MONITOR && !request.probe()) {
@@ -176,6 +177,10 @@ public final class LocalOperations {
             }
         });
         return execution;
+    }
+
+    private SortedMap<String, String> revealed(ResourceId resource, SortedMap<String, String> parameters) {
+        return SecretReferences.forInstance(state.get(), self, resource).revealed(resource, parameters);
     }
 
     private void watch(ResourceId resource, OperationRunner.Outcome outcome) {
@@ -209,7 +214,7 @@ public final class LocalOperations {
                 kind,
                 call.resource(),
                 self,
-                state.get().secrets().revealed(call.resource(), definition.parameters()),
+                revealed(call.resource(), definition.parameters()),
                 call.timeout(),
                 checkLevel,
                 call.probe(),

@@ -21,6 +21,7 @@ import org.systole.core.node.operation.LocalOperations;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.SecretReferences;
 
 /** Tries a new agent on one resource, with operations that change nothing. It may succeed where the old one fails. */
 record AgentTrial(
@@ -86,7 +87,8 @@ record AgentTrial(
 
     private Result run(Offers<ResourceAgent> agents, Operation operation, ResourceId id, Definition definition)
             throws InterruptedException {
-        Map<String, String> parameters = state.secrets().revealed(id, definition.parameters());
+        Map<String, String> parameters =
+                SecretReferences.forInstance(state, self, id).revealed(id, definition.parameters());
         Map<String, String> meta = CallMeta.of(
                 state.view(),
                 self,

@@ -52,6 +52,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.RenderedCib;
+import org.systole.core.state.SecretReferences;
 import org.systole.support.DaemonThreads;
 
 /**
@@ -176,7 +177,8 @@ public final class ChangeCheck implements NodeServices.Service {
         return CompletableFuture.supplyAsync(
                         () -> CibChanges.draft(cib(now), request).childOrEmpty("configuration"), threads)
                 .thenComposeAsync(
-                        draft -> ask(sheets(now, request, draft, secrets))
+                        draft -> ask(sheets(
+                                        now, request, draft, SecretReferences.withRenamed(now.state(), draft, secrets)))
                                 .thenCombine(checkAlerts(now, draft), (verdict, alerts) -> alerts.apply(verdict))
                                 .thenApply(verdict -> withLockedOutUsers(verdict, now, draft))
                                 .thenApply(verdict -> verdict.warning(SecretWarnings.of(now.state(), draft, secrets))),
@@ -306,7 +308,9 @@ public final class ChangeCheck implements NodeServices.Service {
                         primitive.agent(),
                         is,
                         was.orElse(new TreeMap<>()),
-                        was.isPresent() && wouldRestart(primitive, after, online),
+                        was.isPresent()
+                                && (secrets.all().containsKey(primitive.id())
+                                        || wouldRestart(primitive, after, online)),
                         released.apply(node)));
     }
 

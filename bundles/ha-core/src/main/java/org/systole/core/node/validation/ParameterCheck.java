@@ -22,7 +22,8 @@ public final class ParameterCheck {
      * @param agent {@code class:provider:type}
      * @param is the parameters as they are to be
      * @param was the parameters as they are, of the same agent; empty for a new resource
-     * @param active whether the cluster runs the resource, and would restart it with the new parameters
+     * @param active whether the cluster runs the resource and would restart it with the new parameters, or the
+     *     change replaces a secret, whose previous value no rollback restores
      * @param released the directories that the change frees on the node, one on each line
      */
     record Question(

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.SortedMap;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.core.model.Problem;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.MissingSecrets;
 import org.systole.core.state.SecretReferences;
 
 /** Warns of a new reference to a secret that is not stored, and of a new value that needs a restart. */
@@ -24,17 +26,16 @@ final class SecretWarnings {
         if (SecretReferences.in(draft).findAny().isEmpty()) {
             return warnings;
         }
+        warnings.addAll(Problem.causes(MissingSecrets.after(state, draft, given)
+                .since(MissingSecrets.of(state))
+                .problems()));
         SortedMap<ResourceId, Element> before = SecretReferences.owners(state.configuration());
         SecretReferences.owners(draft).forEach((id, owner) -> {
             for (Element pair : SecretReferences.in(owner).toList()) {
                 String name = pair.attribute("name", "");
                 boolean known = before.containsKey(id)
                         && SecretReferences.in(before.get(id), name).findAny().isPresent();
-                boolean isGiven = given.value(id, name).isPresent();
-                if (!known && !isGiven && state.secrets().value(id, name).isEmpty()) {
-                    warnings.add(name + " of " + id + " refers to a secret that is not stored; set it with: systole "
-                            + subcommand(owner) + " update " + id + " " + name + "=-");
-                } else if (known && isGiven && subcommand(owner).equals("resource") && isActive(state, id)) {
+                if (known && given.value(id, name).isPresent() && isService(owner) && isActive(state, id)) {
                     warnings.add(id + " is not restarted for the new value of " + name
                             + "; if it reads the value only when it starts, run: systole resource restart " + id);
                 }
@@ -43,11 +44,8 @@ final class SecretWarnings {
         return warnings;
     }
 
-    private static String subcommand(Element owner) {
-        if (owner.name().equals("alert")) {
-            return "alert";
-        }
-        return owner.attribute("class", "").equals("stonith") ? "stonith" : "resource";
+    private static boolean isService(Element owner) {
+        return owner.name().equals("primitive") && !owner.attribute("class", "").equals("stonith");
     }
 
     private static boolean isActive(ClusterState state, ResourceId id) {

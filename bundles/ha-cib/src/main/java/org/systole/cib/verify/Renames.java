@@ -1,0 +1,86 @@
+package org.systole.cib.verify;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.cib.Element;
+
+/**
+ * Recognizes the primitives and alerts that a change renames: it deletes one, and creates one with the same agent and
+ * parameters. With any other difference, or several candidates, a secret could reach the wrong server.
+ */
+public final class Renames {
+    private Renames() {}
+
+    /** The new id for each old one. Takes two {@code <cib>} or {@code <configuration>} elements. */
+    public static SortedMap<String, String> between(Element before, Element after) {
+        SortedMap<String, String> renames = new TreeMap<>();
+        if (sections(before).equals(sections(after))) {
+            return renames;
+        }
+        Map<String, List<String>> deleted = idsByDefinition(before, after);
+        if (!deleted.isEmpty()) {
+            idsByDefinition(after, before).forEach((definition, created) -> {
+                List<String> old = deleted.getOrDefault(definition, List.of());
+                if (old.size() == 1 && created.size() == 1) {
+                    renames.put(old.get(0), created.get(0));
+                }
+            });
+        }
+        return renames;
+    }
+
+    /** The first document with the new ids of the second. */
+    static Element applied(Element before, Element after) {
+        Map<String, String> renames = between(before, after);
+        return renames.isEmpty() ? before : renamed(before, renames);
+    }
+
+    private static Element renamed(Element element, Map<String, String> renames) {
+        return isObject(element) && renames.containsKey(element.id())
+                ? element.with("id", renames.get(element.id()))
+                : element.mapChildren(child -> renamed(child, renames));
+    }
+
+    private static boolean isObject(Element element) {
+        return element.name().equals("primitive") || element.name().equals("alert");
+    }
+
+    private static Map<String, List<String>> idsByDefinition(Element document, Element other) {
+        Set<String> others = objects(other).map(Element::id).collect(Collectors.toCollection(TreeSet::new));
+        return objects(document)
+                .filter(object -> !object.id().isEmpty() && !others.contains(object.id()))
+                .collect(Collectors.groupingBy(
+                        Renames::definition, TreeMap::new, Collectors.mapping(Element::id, Collectors.toList())));
+    }
+
+    private static List<Element> sections(Element document) {
+        Element configuration = document.child("configuration").orElse(document);
+        return List.of(configuration.childOrEmpty("resources"), configuration.childOrEmpty("alerts"));
+    }
+
+    private static Stream<Element> objects(Element document) {
+        return sections(document).stream().flatMap(Element::descendants).filter(Renames::isObject);
+    }
+
+    /** Secrets count as masked, because an exported file has them so. */
+    private static String definition(Element object) {
+        Element masked = Secrets.masked(object);
+        Stream<String> agent =
+                Stream.of("class", "provider", "type", "template", "path").map(name -> masked.attribute(name, ""));
+        Stream<String> settings = masked.children().stream()
+                .filter(part ->
+                        part.name().equals("instance_attributes") || part.name().equals("recipient"))
+                .flatMap(Element::descendants)
+                .filter(part -> part.attribute("value").isPresent()
+                        || part.attribute("id-ref").isPresent())
+                .map(part -> part.attribute("name", "") + "=" + part.attribute("value", part.attribute("id-ref", "")))
+                .sorted();
+        return Stream.concat(agent, settings).collect(Collectors.joining("\0"));
+    }
+}

@@ -1,0 +1,147 @@
+package org.systole.core.state;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Derived;
+import org.systole.cib.Element;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Definition;
+import org.systole.cib.view.Primitive;
+import org.systole.cib.view.Resource;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+
+/**
+ * The parameters of resources and alerts that refer to a secret which is not stored. Such a resource does not start,
+ * and the scheduler leaves it as it is where it runs.
+ */
+public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> keys) {
+    /** The attribute of {@code <status>} that lists their owners for the scheduler. */
+    public static final String STATUS_ATTRIBUTE = "missing-secrets";
+
+    private static final Derived<Boolean> IN_OBJECT =
+            new Derived<>(object -> SecretReferences.in(object).findAny().isPresent());
+    private static final Derived<Boolean> IN_CONFIGURATION =
+            new Derived<>(configuration -> configuration.children().stream()
+                    .flatMap(section -> section.children().stream())
+                    .anyMatch(IN_OBJECT::of));
+
+    /** Those of a running cluster. */
+    public static MissingSecrets of(ClusterState state) {
+        return of(state.configuration(), state::view, state.secrets()::has);
+    }
+
+    /** Those of a {@code <configuration>} that comes with these secrets. */
+    public static MissingSecrets of(Element configuration, KeptSecrets secrets) {
+        return of(configuration, () -> read(configuration), secrets::has);
+    }
+
+    /** Those after a change to this {@code <configuration>}, which brings the given secrets. */
+    public static MissingSecrets after(ClusterState state, Element configuration, KeptSecrets given) {
+        KeptSecrets added = SecretReferences.withRenamed(state, configuration, given);
+        boolean same =
+                configuration.child("resources").equals(state.configuration().child("resources"));
+        return of(
+                configuration,
+                () -> same ? state.view() : read(configuration),
+                key -> added.has(key) || state.secrets().has(key));
+    }
+
+    private static Configuration read(Element configuration) {
+        return Configuration.of(Element.of("cib").and(configuration));
+    }
+
+    private static MissingSecrets of(
+            Element configuration, Supplier<Configuration> view, Predicate<KeptSecrets.Key> isStored) {
+        SortedSet<KeptSecrets.Key> keys = new TreeSet<>();
+        if (IN_CONFIGURATION.of(configuration)) {
+            view.get().resources().stream().flatMap(Resource::primitives).forEach(primitive -> needed(primitive)
+                    .forEach(name -> keys.add(new KeptSecrets.Key(primitive.id(), name))));
+            configuration.childOrEmpty("alerts").children("alert").forEach(alert -> names(alert)
+                    .forEach(name -> keys.add(new KeptSecrets.Key(new ResourceId(alert.id()), name))));
+            keys.removeIf(isStored);
+        }
+        return new MissingSecrets(configuration, Collections.unmodifiableSortedSet(keys));
+    }
+
+    /** Includes the parameters that are inherited, that a rule selects, and those of single operations. */
+    private static Stream<String> needed(Primitive primitive) {
+        Stream<Element> parts = primitive.element().children().stream()
+                .filter(part -> part.name().equals("operations")
+                        ? !primitive.fencing()
+                        : part.name().equals("instance_attributes") && primitive.parametersVary());
+        return Stream.concat(
+                references(primitive.parameters()), parts.filter(IN_OBJECT::of).flatMap(MissingSecrets::names));
+    }
+
+    private static Stream<String> names(Element parent) {
+        return SecretReferences.in(parent).map(pair -> pair.attribute("name", ""));
+    }
+
+    private static Stream<String> references(Map<String, String> parameters) {
+        return parameters.keySet().stream().filter(name -> parameters.get(name).equals(KeptSecrets.REFERENCE));
+    }
+
+    /** Without those that were missing already. */
+    public MissingSecrets since(MissingSecrets earlier) {
+        SortedSet<KeptSecrets.Key> added = new TreeSet<>(keys);
+        added.removeAll(earlier.keys);
+        return new MissingSecrets(configuration, Collections.unmodifiableSortedSet(added));
+    }
+
+    /** One for each secret. The cause has the command too, because a warning and the short status show no remedy. */
+    public List<Problem> problems() {
+        return keys.stream().map(this::problem).toList();
+    }
+
+    private Problem problem(KeptSecrets.Key key) {
+        String owner = key.owner().value();
+        boolean isAlert = configuration.childOrEmpty("alerts").children("alert").anyMatch(alert -> alert.id()
+                .equals(owner));
+        String command = isAlert
+                ? "systole alert update " + owner + " " + key.name() + "=-"
+                : "systole secret set " + owner + " " + key.name();
+        return ProblemCode.SECRET_MISSING
+                .of(
+                        owner,
+                        "the secret " + key.name() + " of " + owner + " is not stored"
+                                + (isAlert ? "" : ", so " + owner + " cannot start") + "; set it with: " + command)
+                .withRemedy("To store it: " + command);
+    }
+
+    /** The {@code <status>} with {@link #STATUS_ATTRIBUTE}, which is absent if nothing is missing. */
+    public Element markedIn(Element status) {
+        return keys.isEmpty()
+                ? status.without(STATUS_ATTRIBUTE)
+                : status.with(
+                        STATUS_ATTRIBUTE,
+                        keys.stream().map(key -> key.owner().value()).distinct().collect(Collectors.joining(" ")));
+    }
+
+    /** Why the intent must not be executed: the agent would configure its service with the reference as the value. */
+    static Optional<String> refusal(ClusterState state, Intent intent) {
+        Optional<Definition> definition = intent.definition().filter(any -> intent.renews());
+        KeptSecrets secrets = state.secrets();
+        if (intent.operation().equals("promote")) {
+            definition = Optional.ofNullable(
+                            state.node(intent.node()).resources().get(intent.resource()))
+                    .flatMap(ResourceRecord::definition);
+            secrets = secrets.includingEnded();
+        }
+        SortedMap<String, String> parameters =
+                definition.map(Definition::parameters).orElse(Collections.emptySortedMap());
+        return references(secrets.revealed(intent.resource(), parameters))
+                .findFirst()
+                .map(name -> "its secret " + name + " is not stored");
+    }
+}
