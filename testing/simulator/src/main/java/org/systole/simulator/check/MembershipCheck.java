@@ -124,6 +124,7 @@ public final class MembershipCheck implements Check {
                 || (facts.cluster.isWorker(node) && mayStayUnfenced(node))
                 || facts.configured().is("maintenance-mode")
                 || facts.isSet(node, "maintenance")
-                || facts.members().stream().allMatch(facts.cluster::isWitness);
+                || facts.members().stream()
+                        .allMatch(other -> facts.cluster.isWitness(other) || facts.cluster.isWorker(other));
     }
 }

@@ -104,7 +104,8 @@ public final class PreviewCheck implements Check {
         String text = predicted.output() + predicted.errors();
         facts.episode()
                 .seen(Observation.Kind.POWER_LOST)
-                .filter(lost -> lost.detail().equals("watchdog") && !text.matches("(?s).*(reset|fenced).*"))
+                .filter(lost -> lost.detail().equals("watchdog")
+                        && !text.matches("(?s).*(reset|fenced|fences " + lost.node() + "\\b).*"))
                 .findFirst()
                 .ifPresent(
                         lost -> facts.cluster.report("dry-run-omits-reset", lost + ", but the dry run said: " + text));

@@ -117,9 +117,17 @@ public final class ProcedureCheck implements Check, CommandRecords.Listener {
                     "unfit-target/" + (target.timedOutChecks.contains(resource) ? "timed-out" : "unfinished"),
                     text + "hangs");
         } else if (target.faults.withoutProgram.contains(resource)
+                && !mayLackAPrerequisite(resource)
                 && !facts.configured().option("acknowledged-problems", "").contains("failover-check")) {
             facts.cluster.report("unfit-target/failed", text + "fails");
         }
+    }
+
+    /** Its failed check is inconclusive then; see docs/reference/problems.md. */
+    private boolean mayLackAPrerequisite(String id) {
+        return facts.configured().resource(id).stream()
+                .flatMap(facts.configured()::needsOf)
+                .anyMatch(dependency -> dependency.kind() != Dependency.Kind.APART);
     }
 
     /** Whether nothing else can have taken the service from the node on which it ran. */

@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
+import org.systole.core.state.TwoNodeMode;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.NodeProcess;
 import org.systole.simulator.cluster.Observation;
@@ -73,11 +74,12 @@ public final class QuorumLossCheck implements Check {
                 .filter(any -> !unharmed.isEmpty() || onlyTheLinkBroke);
     }
 
-    /** One of two nodes and a worker keep their resources. */
+    /** One of two nodes and a worker keep their resources. A third node counts when it has joined. */
     private boolean followsPolicy(NodeProcess process) {
         ClusterState state = process.controller().state();
         return !process.isPaused()
                 && !process.controller().quorate()
+                && !TwoNodeMode.isPair(state)
                 && state.nodes().size() > 2
                 && !state.isWorker(process.node());
     }
@@ -104,7 +106,7 @@ public final class QuorumLossCheck implements Check {
     }
 
     private boolean mayStay(Resource primitive, Machine machine) {
-        return primitive.mayBeUnmanaged()
+        return facts.mayBeUnmanaged(primitive)
                 || primitive.meta("requires", "").equals("nothing")
                 || facts.isSet(machine.node, "maintenance")
                 || facts.failures.answeredWith(primitive, "block").findAny().isPresent()

@@ -198,6 +198,7 @@ public final class NodeProcess implements Effect.Visitor<Void> {
 
     void viewChanged(View view) {
         cluster.trace(() -> node() + " has the view " + view.members().keySet());
+        cluster.viewChanged();
         tell(new Event.ServiceNetwork(machine.carrier));
         tell(new Event.ViewChanged(view));
     }

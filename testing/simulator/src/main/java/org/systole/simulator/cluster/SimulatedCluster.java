@@ -110,6 +110,11 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         return lastActivity;
     }
 
+    /** A worker receives a new view later than the voters, so the cluster is not at rest yet. */
+    void viewChanged() {
+        lastActivity = agenda.now();
+    }
+
     // ---- observations
 
     public void observe(Consumer<Observation> observer) {
