@@ -71,7 +71,7 @@ public final class ClusterSnapshot {
                 missing.put(report.node().id(), report.missingAgents());
             }
         }
-        this.tickets = Tickets.of(input.cib(), configuration, input.now());
+        this.tickets = Tickets.of(input.cib(), configuration, input.now(), canFenceMembers());
     }
 
     private Configuration read() {
@@ -231,6 +231,11 @@ public final class ClusterSnapshot {
                 && configuration.options().fencingEnabled()
                 && !configuration.options().truth("have-watchdog", false)
                 && !device();
+    }
+
+    /** Whether a lost ticket can have a member fenced. If not, its resources are stopped. */
+    public boolean canFenceMembers() {
+        return configuration.options().fencingEnabled() && (input.haveQuorum() || !origin.needsMajority());
     }
 
     private boolean device() {

@@ -310,7 +310,7 @@ final class Alone {
     }
 
     private void begin() {
-        fork = known.state;
+        fork = known.state.withoutFencingOf(known.self());
         agentsInFork = known.me().agents();
         monitorFailed = false;
         revokedTickets.clear();

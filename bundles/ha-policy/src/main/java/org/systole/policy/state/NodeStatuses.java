@@ -88,7 +88,7 @@ public final class NodeStatuses {
                 .filter(i -> demands(i, snapshot))
                 .forEach(instance -> {
                     instance.notable().forEach(t -> demands(t, instance.id(), maintained, fence, standby));
-                    if (snapshot.configuration().options().fencingEnabled()) { // else it is merely stopped
+                    if (snapshot.canFenceMembers()) { // else it is merely stopped
                         snapshot.tickets().condemned(instance).forEach(t -> fence.putIfAbsent(t.node(), Tickets.LOST));
                     }
                 });

@@ -39,9 +39,8 @@ public final class Tickets {
         this.fencing = fencing;
     }
 
-    public static Tickets of(Element cib, Configuration configuration, Instant now) {
-        Tickets tickets =
-                new Tickets(configuration.tickets(), configuration.options().fencingEnabled());
+    public static Tickets of(Element cib, Configuration configuration, Instant now, boolean fencing) {
+        Tickets tickets = new Tickets(configuration.tickets(), fencing);
         cib.childOrEmpty("status")
                 .children("tickets")
                 .flatMap(t -> t.children("ticket_state"))

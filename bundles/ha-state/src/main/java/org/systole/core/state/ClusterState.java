@@ -294,9 +294,18 @@ public record ClusterState(
         return mapNodes(n -> leaving.contains(n.node()) ? n.withAttribute(NodeRecord.SHUTDOWN, Optional.empty()) : n);
     }
 
-    /** The same with what another state records of one node; only for display. */
+    /** The state with which a node without quorum manages its resources. It cannot rely on its own fencing. */
+    public ClusterState withoutFencingOf(NodeId node) {
+        return node(node).life() == Life.UNCLEAN
+                ? withNode(node(node).withLife(Life.ONLINE, "")).withFencing(fencing.without(node))
+                : this;
+    }
+
+    /** The same with what another state records of one node, which stays unclean; only for display. */
     public ClusterState withRecordFrom(ClusterState other, NodeId node) {
-        return withNode(other.node(node));
+        NodeRecord own = node(node);
+        return withNode(
+                own.life() == Life.UNCLEAN ? other.node(node).withLife(own.life(), own.why()) : other.node(node));
     }
 
     ClusterState withNode(NodeRecord record) {

@@ -61,6 +61,14 @@ public record FencingRecords(
         return new FencingRecords(all, pending, history, brake, reports);
     }
 
+    /** The same without the request and the pending attempt for a node. */
+    FencingRecords without(NodeId target) {
+        TreeMap<NodeId, Fencing> others = new TreeMap<>(pending);
+        others.remove(target);
+        return new FencingRecords(demands, others, history, brake, reports)
+                .withoutDemands(demand -> demand.target().equals(target));
+    }
+
     FencingRecords begun(Fencing attempt) {
         TreeMap<NodeId, Fencing> all = new TreeMap<>(pending);
         all.put(attempt.target(), attempt);
