@@ -35,9 +35,6 @@ import org.systole.policy.Plan;
  * kind is under way at a time; whatever becomes of it, the next look at the state decides what is still to do.
  */
 final class Coordinator {
-    /** Within this time all nodes have seen a new member, and the parts of a split network have found each other. */
-    static final long VIEWS_APART_MILLIS = 3000;
-
     private final Knowledge known;
     private final FencingDecisions fencing;
     private final Unfencing unfencing;
@@ -57,6 +54,7 @@ final class Coordinator {
     private final WorkerRegistration workers;
     private final WorkerFencingGuard workerFencing;
     private final OutstandingGrace grace;
+    private final QuorumReturn quorumReturn;
     private final LastVoterStartGuard lastVoter;
     private final HeldFencings heldFencings;
     private final MemberDeadlines deadlines;
@@ -75,11 +73,6 @@ final class Coordinator {
     private boolean seedAsked;
     private boolean intentsUnderWay;
     private long coldStartEnds = -1;
-    private boolean inMajority;
-    private boolean wasInMajority;
-    /** When this node was in a majority again after it had lost it. */
-    private long regained = Long.MIN_VALUE;
-
     private SortedSet<String> said = new TreeSet<>();
 
     Coordinator(Knowledge known) {
@@ -98,6 +91,7 @@ final class Coordinator {
         this.workers = new WorkerRegistration(known);
         this.workerFencing = new WorkerFencingGuard(known);
         this.grace = new OutstandingGrace(known);
+        this.quorumReturn = new QuorumReturn(known);
         this.lastVoter = new LastVoterStartGuard(known);
         this.heldFencings = new HeldFencings(known);
         this.deadlines = new MemberDeadlines(known);
@@ -203,10 +197,6 @@ final class Coordinator {
     void decide() {
         coldStartEnds =
                 coldStartEnds < 0 ? known.nowMillis + known.settings.initdead().toMillis() : coldStartEnds;
-        boolean now = known.inMajority();
-        regained = now && !inMajority && wasInMajority ? known.nowMillis : regained;
-        inMajority = now;
-        wasInMajority |= now;
         seen.putAll(known.view.members());
         known.view.members().forEach((node, incarnation) -> {
             if (known.state.node(node).isLiving(incarnation)) {
@@ -216,6 +206,7 @@ final class Coordinator {
         reboots.observe();
         boolean released = outsiders.decide();
         released |= lastVoter.update();
+        released |= quorumReturn.update();
         if (grace.update() || released) {
             planning.askAgain();
         }
@@ -345,7 +336,7 @@ final class Coordinator {
                 && (over || hasJoinedAndLeft(record))
                 && !expected
                 && !workers.mayReconnect(record.node())
-                && !mayFollow()
+                && !quorumReturn.othersMayFollow()
                 && !absences.isWaitedFor(record)
                 && !(TwoNodeMode.isAwaitedAfterCleanStop(record) && known.state.fencingEnabled())
                 && FenceLoopGuard.pausedUntil(known, record).isEmpty()
@@ -361,15 +352,6 @@ final class Coordinator {
     }
 
     /**
-     * Whether who is missing may just not be back: a network that was split for all comes together piece by piece, and
-     * the first pieces that make a majority must not fence the others.
-     */
-    private boolean mayFollow() {
-        // Beyond five nodes the pieces look for each other less often.
-        return known.voters().size() > 1 && known.nowMillis < regained + known.stretched(VIEWS_APART_MILLIS);
-    }
-
-    /**
      * Whether the member came while another node led, and may just not have reached this node's view: views come to
      * nodes at different times. One that was in view here, in that life or a later one, is really gone.
      */
@@ -381,7 +363,7 @@ final class Coordinator {
         Incarnation newest = seen.get(record.node());
         boolean gone = newest != null && newest.uuid().equals(life.uuid()) && newest.counter() >= life.counter();
         long since = missing.computeIfAbsent(record.node(), n -> known.nowMillis);
-        return !gone && known.nowMillis - since < VIEWS_APART_MILLIS;
+        return !gone && known.nowMillis - since < QuorumReturn.VIEWS_APART_MILLIS;
     }
 
     private void membership(NodeId node, Entry entry) {
@@ -431,11 +413,15 @@ final class Coordinator {
     }
 
     private void begin(List<Intent> wanted) {
-        boolean holdsStarts =
-                !wanted.isEmpty() && (grace.holdsStarts() || workers.holdsStarts() || lastVoter.holdsStarts());
+        boolean holdsStarts = !wanted.isEmpty()
+                && (grace.holdsStarts()
+                        || workers.holdsStarts()
+                        || lastVoter.holdsStarts()
+                        || quorumReturn.holdsStarts());
         List<Intent> due = planning.announced(wanted.stream()
                 .filter(i -> !outsiders.holds(i) && !UnrecordedActivity.isLeftToNode(known.state, i))
-                .filter(i -> !unfencing.holds(i) && !(i.activates() && holdsStarts))
+                .filter(i ->
+                        !unfencing.holds(i) && !(holdsStarts && i.destination().isPresent()))
                 .toList());
         if (!due.isEmpty()) {
             propose(due);

@@ -338,7 +338,7 @@ final class NodeChanges {
         }
         return present > 1
                 && 2 * present <= voters.size() + 1
-                && known.nowMillis - candidateSince < Coordinator.VIEWS_APART_MILLIS;
+                && known.nowMillis - candidateSince < QuorumReturn.VIEWS_APART_MILLIS;
     }
 
     private boolean isAnnounced(NodeId node) {

@@ -172,7 +172,7 @@ final class Outsiders {
     }
 
     boolean holds(Intent intent) {
-        return intent.activates()
+        return intent.destination().isPresent()
                 && (intent.operation().equals("promote") || known.state.facts().exclusive(intent.resource()))
                 && Stream.concat(
                                 unregistered.values().stream(),

@@ -98,9 +98,9 @@ final class Unfencing {
         return before || vain && devices.lacking(node).isEmpty();
     }
 
-    /** Whether the intent has to wait until its node was switched on. */
+    /** Whether the intent has to wait until its destination was switched on. */
     boolean holds(Intent intent) {
-        return intent.activates() && needs(known.state.node(intent.node()));
+        return intent.destination().map(known.state::node).filter(this::needs).isPresent();
     }
 
     private boolean needs(NodeRecord node) {

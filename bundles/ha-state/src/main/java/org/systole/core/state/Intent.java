@@ -188,4 +188,9 @@ public record Intent(
     public boolean activates() {
         return operation.equals("start") || operation.equals("promote") || receives();
     }
+
+    /** The node on which it may make the resource active. A migration does that to its target from the beginning. */
+    public Optional<NodeId> destination() {
+        return sends() ? Optional.of(new NodeId(peer)) : Optional.of(node).filter(any -> activates());
+    }
 }
