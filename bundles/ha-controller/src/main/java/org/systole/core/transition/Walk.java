@@ -232,6 +232,9 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
             ResourceRecord here = node.resources().get(operation.resource());
             boolean probed = here != null && here.known() != Known.UNHEARD;
             boolean firstProbe = operation.operation() == Action.Operation.PROBE && !probed;
+            if (firstProbe && node.witness()) { // planned before the node had published its role
+                return Optional.of(what + " is waiting: the node is a witness");
+            }
             if (!firstProbe && agent.isPresent() && !AgentTemplate.covers(node.agents(), agent.get())) {
                 return Optional.of(what + " is blocked: agent " + agent.get()
                         + " is missing there; copy its bundle to the node's deploy directory");

@@ -240,6 +240,9 @@ public final class LogLevel {
     /** A secret ends with its owner, a deleted one serves running instances, and nothing starts without its secret. */
     public static final int SECRETS_END = 7;
 
+    /** The only voter does not wait for a witness when it starts, and so does not have it fenced. */
+    public static final int UNAWAITED_WITNESSES = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

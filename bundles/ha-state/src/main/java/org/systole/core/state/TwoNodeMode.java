@@ -93,6 +93,9 @@ public final class TwoNodeMode {
             return state;
         }
         NodeRecord peer = peerOf(state, started);
+        if (state.roll().witnesses().contains(peer.node()) && state.level() >= LogLevel.UNAWAITED_WITNESSES) {
+            return state;
+        }
         boolean cleanRestart = beforeStart.cause() == StateCause.DRAINED;
         StateCause cause = StateCause.OTHER;
         if (cleanRestart && peer.drained() && state.level() >= LogLevel.WAIT_AFTER_CLEAN_STOP) {
