@@ -289,6 +289,14 @@ public interface ClusterAccess {
         }
 
         /** The recorded outages of the services; costs nothing. */
+        /** Whether a request to fence the node, or else to unfence it, is outstanding. False if that is hidden. */
+        public boolean hasFencingRequest(NodeId node, boolean cuts) {
+            return source.input()
+                    .readiness()
+                    .filter(live -> live.get().hasFencingRequest(node, cuts))
+                    .isPresent();
+        }
+
         public OutageHistory outages() {
             return source.input().outages();
         }

@@ -51,7 +51,8 @@ final class Executors {
                 || (known.voters().contains(executor.node()) && TwoNodeMode.holdsVote(executor));
     }
 
-    private boolean isOnTarget(Device device) {
+    /** Whether only the target itself can execute the {@code on} of this device. */
+    boolean isOnTarget(Device device) {
         return known.state.nodes().values().stream()
                 .anyMatch(n -> n.capabilities().hasTrait(Trait.ON_TARGET, device.type()));
     }

@@ -189,6 +189,14 @@ public final class FailoverReadiness {
                                         + (resetsWithoutQuorum() ? WATCHDOG_RESETS : "")));
     }
 
+    /** Whether a request to fence the node, or else to unfence it, is outstanding. */
+    public boolean hasFencingRequest(NodeId node, boolean cuts) {
+        return state.fencing()
+                .demand(node)
+                .filter(demand -> demand.cuts() == cuts)
+                .isPresent();
+    }
+
     /** Whether a loss of quorum would make a watchdog reset one of the nodes that are online. */
     public boolean resetsWithoutQuorum() {
         return SelfFencing.isCountedOn(state)

@@ -75,16 +75,33 @@ final class FencingDecisions {
                 .toList();
     }
 
-    /** Whether a device may be about to switch off this node, which is down. It must not get resources meanwhile. */
+    /** Whether a device may be about to switch off this node, which is down, or has just done so. It must not join. */
     boolean isSwitchingOff(NodeId node) {
         Fencing pending = known.state.fencings().get(node);
+        Life life = known.state.node(node).life();
         if (pending != null) {
-            return pending.how().equals(FencingOrder.OFF)
-                    && known.state.node(node).life() == Life.DOWN;
+            return pending.how().equals(FencingOrder.OFF) && life == Life.DOWN;
         }
-        return known.state.beingSwitchedOff(node)
+        if (life == Life.DOWN && mayBeInViewAlthoughOff(node)) {
+            return true;
+        }
+        // When the last voter of two starts, its peer counts as unseen, which ends the request.
+        return (known.state.beingSwitchedOff(node) || life == Life.UNSEEN)
                 && known.state.fencingHistory().stream()
                         .anyMatch(attempt -> attempt.target().equals(node) && mayStillSwitchOff(attempt));
+    }
+
+    /** A node that was waiting to join when it lost power stays in the view until its silence is noticed. */
+    private boolean mayBeInViewAlthoughOff(NodeId node) {
+        long noticedSeconds = 2 * known.me().deadtime().toSeconds() + 1;
+        return known.state.fencingHistory().stream()
+                .filter(attempt -> attempt.target().equals(node))
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.outcome() == Fencing.Outcome.CONFIRMED
+                        && last.how().equals(FencingOrder.OFF)
+                        && last.order().effect() == FencingEffect.POWER_CUT
+                        && known.at() <= last.ended() + noticedSeconds)
+                .isPresent();
     }
 
     /** A device carries out a command that it has accepted, even if the executor has left since. */
@@ -166,6 +183,22 @@ final class FencingDecisions {
         return watchdog.map(w -> devices.thenWatchdog(known.self(), w)).orElse(devices);
     }
 
+    /** Why no attempt to fence a member could begin until an operator acts. A missing driver may be about to load. */
+    Optional<String> lastingObstacle(NodeId target) {
+        if (watchdogs.covers(target)) {
+            return Optional.empty();
+        }
+        if (levels(target, Kind.OFF).levels().isEmpty()) {
+            return Optional.of(target + " cannot be fenced, because no device covers it. Add it to pcmk_host_list or"
+                    + " pcmk_host_map of a device, or stop it with: systole drain " + target);
+        }
+        return known.view.members().keySet().stream()
+                        .allMatch(node -> node.equals(target) || known.state.isWorker(node))
+                ? Optional.of(target + " cannot be fenced, because no other voter is running, and a node cannot confirm"
+                        + " its own fencing. Start another voter, or stop it with: systole drain " + target)
+                : Optional.empty();
+    }
+
     private String whyWaiting(NodeId target, FencingRound round) {
         String busy = round.tries().stream()
                 .flatMap(this::busyDevices)
@@ -189,18 +222,46 @@ final class FencingDecisions {
             List<Device> devices = interrupted.devices(known.state.node(target));
             return new Levels(devices.isEmpty() ? List.of() : List.of(new Level(devices)), List.of());
         }
-        boolean needed = kind == Kind.ON
-                && known.state
+        NodeRecord node = known.state.node(target);
+        List<Device> lacking = kind == Kind.ON && isAutomatic(node) ? unfencing.lacking(node) : List.of();
+        if (!lacking.isEmpty()) {
+            return new Levels(List.of(new Level(lacking)), List.of());
+        }
+        Levels all = FencingTopology.of(
+                        known.fencingDevices(), known.state.fencing().reports())
+                .of(target);
+        return kind == Kind.ON && !node.online()
+                ? new Levels(all.levels().stream().map(this::withoutOnTarget).toList(), all.unusable())
+                : all;
+    }
+
+    /** The cluster makes no request beside that of an operator, so it continues one whose whole round has failed. */
+    private boolean isAutomatic(NodeRecord node) {
+        Levels all = FencingTopology.of(
+                        known.fencingDevices(), known.state.fencing().reports())
+                .of(node.node());
+        return known.state
                         .fencing()
-                        .demand(target)
+                        .demand(node.node())
                         .filter(Demand::byCluster)
-                        .isPresent();
-        List<Device> lacking = needed ? unfencing.lacking(known.state.node(target)) : List.of();
-        return lacking.isEmpty()
-                ? FencingTopology.of(
-                                known.fencingDevices(), known.state.fencing().reports())
-                        .of(target)
-                : new Levels(List.of(new Level(lacking)), List.of());
+                        .isPresent()
+                || (needsUnfencing(node)
+                        && vain(node.node())
+                                >= round(node.node(), all, Kind.ON, FencingOrder.ON)
+                                        .tries()
+                                        .size());
+    }
+
+    private boolean needsUnfencing(NodeRecord node) {
+        return node.online() && !unfencing.lacking(node).isEmpty() && !Unfencing.mayStillUseStorage(known.state, node);
+    }
+
+    /** A node that is off cannot unfence itself. It gets power first, and is unfenced when it has joined. */
+    private Level withoutOnTarget(Level level) {
+        List<Device> others = level.devices().stream()
+                .filter(device -> !executors.isOnTarget(device))
+                .toList();
+        return others.isEmpty() ? level : new Level(others);
     }
 
     /** A pause only when all levels were tried: the next level has its turn at once. */
@@ -217,12 +278,8 @@ final class FencingDecisions {
 
     /** What an operator asked for is tried once all round; what the cluster needs is tried for ever. */
     private boolean isGivenUp(NodeId target, FencingRound round) {
-        NodeRecord node = known.state.node(target);
-        // The cluster makes no request of its own while that of an operator stands.
-        boolean needed =
-                node.online() && !unfencing.lacking(node).isEmpty() && !Unfencing.mayStillUseStorage(known.state, node);
         return vain(target) >= round.tries().size()
-                && !needed
+                && !needsUnfencing(known.state.node(target))
                 && known.state
                         .fencing()
                         .demand(target)

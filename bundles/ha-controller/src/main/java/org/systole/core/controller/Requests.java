@@ -268,7 +268,7 @@ final class Requests {
             known.effect(NodeController.refuse(ticket, NOT_NOW, refusal.get()));
             return;
         }
-        Optional<String> futile = whyCannotSwitchOff(v);
+        Optional<String> futile = whyCannotSwitchOff(v).or(() -> whyCannotFenceMember(v));
         if (futile.isPresent()) {
             known.effect(NodeController.refuse(ticket, UNSAFE, futile.get()));
             return;
@@ -284,6 +284,17 @@ final class Requests {
                 new Entry.FenceRequest(v.node(), v.how(), v.origin(), v.reason(), known.at(), v.delay()),
                 v.node() + (merged ? " already has a fencing request; the requests were merged" : " will be fenced")
                         + " (" + v.how() + ")" + brake);
+    }
+
+    /** The request would only make the member unclean, and no resource is managed there until it is fenced. */
+    private Optional<String> whyCannotFenceMember(Verb.Fence v) {
+        boolean cutsMember = !v.how().equals(FencingOrder.ON)
+                && known.state.fencingEnabled()
+                && known.state.nodes().containsKey(v.node())
+                && known.state.node(v.node()).online()
+                && !known.state.node(v.node()).witness()
+                && known.view.members().containsKey(v.node());
+        return cutsMember ? new FencingDecisions(known).lastingObstacle(v.node()) : Optional.empty();
     }
 
     /** SBD and watchdogs cannot fence a node that is down, so the request would never be fulfilled. */

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.core.command.ExitCode;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Shell;
@@ -61,6 +62,11 @@ public final class FenceResultCheck implements Check {
 
     @Override
     public void afterCommand(Step step, Shell.Result result) {
+        FencingCheck.target(step, ON)
+                .filter(node -> result.code() == ExitCode.TIMEOUT && isOnlyCauseAndOff(node))
+                .filter(node -> !cluster.devices.hasFault() && cluster.devices.canCutPower(node))
+                .ifPresent(
+                        node -> cluster.report("left-off", "'" + step.text() + "' has timed out with working devices"));
         if (!result.succeeded() || step.words().contains("--no-wait")) {
             return;
         }
@@ -76,9 +82,12 @@ public final class FenceResultCheck implements Check {
                 .filter(node -> isUncontested(step, node) && facts.isMember(node) && !wasCut(node))
                 .ifPresent(node -> notDone(step, node + " has not been cut off"));
         FencingCheck.target(step, ON)
-                .filter(node -> facts.episode().onlyCause().isPresent()
-                        && !cluster.devices.suppliesPower(cluster.machine(node)))
+                .filter(this::isOnlyCauseAndOff)
                 .ifPresent(node -> notDone(step, node + " is switched off"));
+    }
+
+    private boolean isOnlyCauseAndOff(NodeId node) {
+        return facts.episode().onlyCause().isPresent() && !cluster.devices.suppliesPower(cluster.machine(node));
     }
 
     /** Whether no later step has named the node. */

@@ -149,12 +149,16 @@ final class FencingOrders {
             NodeId node, String how, List<FencingRecord> before, Duration patience, boolean endsWithJoin)
             throws Refusal {
         long until = session.nanoTime() + patience.toNanos();
+        List<FencingRecord> seen = new ArrayList<>(before);
         while (session.nanoTime() < until) {
             boolean joined = endsWithJoin && isMember(node);
             // The history loses old attempts, so its length shows nothing.
             List<FencingRecord> ended = new ArrayList<>(ended(node, how));
-            before.forEach(ended::remove);
-            if (!ended.isEmpty()) {
+            seen.forEach(ended::remove);
+            // An earlier attempt can have been recorded just before the request, as when quorum returns.
+            if (!ended.isEmpty() && session.snapshot().hasFencingRequest(node, !how.equals("on"))) {
+                seen.addAll(ended);
+            } else if (!ended.isEmpty()) {
                 FencingRecord last = ended.get(ended.size() - 1);
                 session.println(FencingHistory.line(last, FencingHistory.show(session)));
                 return last;
