@@ -48,15 +48,8 @@ final class ConfigurationEdit {
         return change.isPresent();
     }
 
-    /** Only a node with quorum knows that a change is needless. */
     static void reportUnchanged(Session session) throws Refusal {
-        if (!session.cluster().isFile() && !session.snapshot().quorate()) {
-            throw new Refusal(
-                    ExitCode.NO_QUORUM,
-                    "Nothing was changed: this node has no quorum, so its configuration may be outdated. Run the"
-                            + " command on a node with quorum.");
-        }
-        session.println("Nothing to do: the configuration is already up to date.");
+        session.unchanged("Nothing to do: the configuration is already up to date.");
     }
 
     /** Shows and checks the difference like {@link #make}, but does not submit it; empty if nothing is different. */

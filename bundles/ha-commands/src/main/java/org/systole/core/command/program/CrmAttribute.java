@@ -146,8 +146,7 @@ final class CrmAttribute implements Command {
         }
         Optional<Element> pair = selection.pair();
         if (pair.isEmpty()) {
-            session.remark("There is no '" + name + "' in " + section + "; nothing to do.");
-            return ExitCode.OK;
+            return session.unchanged("There is no '" + name + "' in " + section + "; nothing to do.");
         }
         ExitCode code = session.change(
                 Operation.DELETE, Element.of("nvpair", "id", pair.get().id()));

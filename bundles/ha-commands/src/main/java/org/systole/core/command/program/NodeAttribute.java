@@ -63,8 +63,7 @@ final class NodeAttribute {
             session.warn("Warning: " + kept);
         }
         if (!isSet) {
-            session.remark("Node " + standby.uname() + " is not in standby; nothing to do.");
-            return ExitCode.OK;
+            return session.unchanged("Node " + standby.uname() + " is not in standby; nothing to do.");
         }
         ExitCode code = untilReboot ? standby.forget(true) : ExitCode.OK;
         return standby.permanent().isPresent() ? standby.forget(false) : code;
@@ -126,8 +125,7 @@ final class NodeAttribute {
         }
         Optional<Element> pair = selection().pair();
         if (pair.isEmpty()) {
-            session.remark("Node " + uname() + " has no permanent attribute '" + name + "'; nothing to do.");
-            return ExitCode.OK;
+            return session.unchanged("Node " + uname() + " has no permanent attribute '" + name + "'; nothing to do.");
         }
         ExitCode code = session.change(
                 Operation.DELETE, Element.of("nvpair", "id", pair.get().id()));

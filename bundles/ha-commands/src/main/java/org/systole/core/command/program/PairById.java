@@ -58,8 +58,7 @@ final class PairById {
 
     ExitCode delete() throws Refusal {
         if (found().isEmpty()) {
-            session.remark("The configuration has no nvpair with the id '" + id + "'; nothing to do.");
-            return ExitCode.OK;
+            return session.unchanged("The configuration has no nvpair with the id '" + id + "'; nothing to do.");
         }
         return session.change(Operation.DELETE, Element.of("nvpair", "id", id));
     }

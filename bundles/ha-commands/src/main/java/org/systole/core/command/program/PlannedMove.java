@@ -53,8 +53,7 @@ final class PlannedMove {
 
     ExitCode run() throws Refusal, UsageError {
         if (ResourceMoves.runningOn(session, id).equals(List.of(node))) {
-            session.println(id + " is already on " + node + "; nothing to do.");
-            return ExitCode.OK;
+            return session.unchanged(id + " is already on " + node + "; nothing to do.");
         }
         warnOfMissingAgents();
         warnIfNotPlanned();

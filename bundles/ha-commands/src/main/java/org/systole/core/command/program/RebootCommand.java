@@ -163,8 +163,7 @@ final class RebootCommand {
         Optional<RebootTurn> turn =
                 Turns.of(now.cib().childOrEmpty("configuration")).ofNode(node);
         if (turn.isEmpty()) {
-            session.remark("Node " + node + " has no turn to reboot; nothing to do.");
-            return ExitCode.OK;
+            return session.unchanged("Node " + node + " has no turn to reboot; nothing to do.");
         }
         boolean online = now.report().node(node).filter(NodeLine::online).isPresent();
         if (!turn.get().isHalted(session.clock().instant(), online)

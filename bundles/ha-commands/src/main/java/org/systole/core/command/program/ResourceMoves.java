@@ -196,9 +196,8 @@ final class ResourceMoves {
             new ResourceTree(session.cib()).node(node.get());
         }
         if (ids.isEmpty()) {
-            session.remark("No " + (expired ? "expired " : "") + "constraint from --move or --ban refers to "
+            return session.unchanged("No " + (expired ? "expired " : "") + "constraint from --move or --ban refers to "
                     + id.orElse("a resource") + node.map(n -> " and " + n).orElse("") + "; nothing to do.");
-            return ExitCode.OK;
         }
         String xpath = "/cib/configuration/constraints/rsc_location["
                 + String.join(" or ", ids.stream().map(i -> "@id='" + i + "'").toList()) + "]";

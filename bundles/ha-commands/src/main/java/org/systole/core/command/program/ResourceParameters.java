@@ -245,9 +245,8 @@ final class ResourceParameters {
             parameter.in(resource).pair().ifPresent(pairs::add);
         }
         if (pairs.isEmpty()) {
-            session.remark("'" + parameter.resource().id() + "' has no '" + parameter.name + "'; nothing to do."
-                    + parameter.there());
-            return ExitCode.OK;
+            return session.unchanged("'" + parameter.resource().id() + "' has no '" + parameter.name
+                    + "'; nothing to do." + parameter.there());
         }
         Element before = session.cib();
         ExitCode code = pairs.size() == 1

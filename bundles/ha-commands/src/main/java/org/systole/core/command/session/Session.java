@@ -347,6 +347,18 @@ public final class Session {
         return new ChangeSubmitter(this).submit(verb);
     }
 
+    /** Ends a command that has found nothing to change. Only a node with quorum can know that. */
+    public ExitCode unchanged(String sentence) throws Refusal {
+        if (!cluster().isFile() && !snapshot().quorate()) {
+            throw new Refusal(
+                    ExitCode.NO_QUORUM,
+                    "Nothing was changed: this node has no quorum, so its configuration may be outdated. Run the"
+                            + " command on a node with quorum.");
+        }
+        remark(sentence);
+        return ExitCode.OK;
+    }
+
     /** Prints the line by which programs see that a change was made, unless it was only tried. */
     public void done(String line) {
         if (!words.has("dry-run") && !words.has("quiet") && !program().equals("systole")) {
