@@ -28,10 +28,11 @@ final class FencingGenerator {
 
     /** Adds the settings of the switches and watchdogs. */
     static void hardware(Map<String, String> settings, Dice dice) {
-        if (dice.chance(0.4)) {
-            settings.put("switch-ms", dice.oneOf("1500", "4000", "12000"));
+        if (dice.chance(0.5)) {
+            settings.put("switch-ms", dice.oneOf("1500", "4000", "12000", "12000"));
         }
-        if (dice.chance(0.2)) {
+        // Fewer than three voters do not rely on watchdogs.
+        if (dice.chance(Integer.parseInt(settings.get("voters")) > 2 ? 0.3 : 0.1)) {
             settings.put("watchdog-s", dice.oneOf("10", "20"));
         }
     }
@@ -185,12 +186,17 @@ final class FencingGenerator {
     static Optional<String> interference(Moment moment) {
         return moment.dice
                 .any(List.copyOf(moment.cluster.log.committed().fencings().values()))
-                .map(attempt -> moment.dice.oneOf(
-                        "reset " + attempt.executor(),
-                        "kill " + attempt.executor(),
-                        "shut-down " + attempt.executor(),
-                        "repair " + attempt.target(),
-                        moment.command("systole fence off " + attempt.target() + " --no-wait")));
+                .map(attempt -> !moment.cluster.machine(attempt.target()).power
+                                && moment.cluster.devices.suppliesPower(moment.cluster.machine(attempt.target()))
+                                && moment.dice.chance(0.6)
+                        ? "repair " + attempt.target()
+                        : moment.dice.oneOf(
+                                "reset " + attempt.executor(),
+                                "reset " + attempt.executor(),
+                                "kill " + attempt.executor(),
+                                "shut-down " + attempt.executor(),
+                                "repair " + attempt.target(),
+                                moment.command("systole fence off " + attempt.target() + " --no-wait")));
     }
 
     /** Repairs the devices, or switches a node on that was left off. */

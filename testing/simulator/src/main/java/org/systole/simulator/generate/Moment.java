@@ -58,11 +58,17 @@ final class Moment {
         return related(cluster.nodes().stream().filter(wanted).toList(), node -> Stream.of(node.value()));
     }
 
-    /** Mostly a node that leads, or has services. */
+    /** Mostly a node that leads, that has services, or that the others would need: one that the last step spared. */
     NodeId victim() {
+        boolean namedANode = cluster.nodes().stream().anyMatch(node -> follows(node.value()));
+        if (namedANode && dice.chance(0.25)) {
+            return node(node -> !follows(node.value()) && cluster.process(node).isPresent())
+                    .orElseGet(this::node);
+        }
         return (dice.chance(0.25)
                         ? cluster.log.leader()
                         : dice.chance(0.5) ? running().map(Instance::node) : Optional.<NodeId>empty())
+                .or(() -> node(node -> cluster.machine(node).power || dice.chance(0.2)))
                 .orElseGet(this::node);
     }
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 
-/** Drills and reboots, and the checks of failover targets on which they rely. */
+/** Drills, reboots and maintenance, and the checks of failover targets on which they rely. */
 final class ProcedureEvents {
     private ProcedureEvents() {}
 
@@ -26,6 +26,14 @@ final class ProcedureEvents {
                                         "failover check",
                                         "acknowledge resource-stopped",
                                         "unacknowledge resource-stopped")))));
+    }
+
+    /** The holds that precede work on machines. */
+    static List<EventKind> holds() {
+        return List.of(
+                EventKind.ifPossible(moment -> moment.running()
+                        .map(instance -> moment.change("systole maintenance on node=" + instance.node()))),
+                EventKind.of(moment -> moment.change("systole resource defaults is-managed=false")));
     }
 
     /** Something that changes the service's way while a drill is in progress. */

@@ -11,7 +11,7 @@ final class SetupGenerator {
 
     static Setup draw(long seed, Dice dice) {
         SortedMap<String, String> settings = new TreeMap<>();
-        int voters = dice.pick(List.of(1, 2, 2, 2, 3, 3, 3, 3, 3, 3, 4, 5));
+        int voters = dice.pick(List.of(1, 2, 2, 2, 2, 3, 3, 3, 3, 3, 3, 4, 5));
         settings.put("voters", String.valueOf(voters));
         if (voters == 3 && dice.chance(0.2)) {
             settings.put("witness", "node3");

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.systole.simulator.cluster.Setup;
 import org.systole.simulator.cluster.SimulatedCluster;
@@ -20,13 +21,17 @@ public final class StoryGenerator implements Script {
     /** Nothing is pending after these. */
     private static final String ARMS_A_FAULT = "(fail|slow|hang-checks|wait|copy) .*|.*--dry-run";
 
+    private static final List<EventKind> HOLDS = Stream.of(ResourceEvents.holds(), ProcedureEvents.holds())
+            .flatMap(List::stream)
+            .toList();
+
     private static final List<List<EventKind>> FAMILIES = List.of(
             FaultEvents.ofNodes(),
             FaultEvents.ofAgents(),
             MembershipEvents.ofNodes(),
             ResourceEvents.repairs(),
             ResourceEvents.moves(),
-            ResourceEvents.holds(),
+            HOLDS,
             ResourceEvents.edits(),
             EditEvents.events(),
             SecretEvents.events(),
@@ -43,7 +48,13 @@ public final class StoryGenerator implements Script {
     private final Dice dice;
     private final List<EventKind> kinds = new ArrayList<>();
     private final double idleShare;
+    private final double followUpShare;
+    /** How soon the operator repairs a node. Low values keep the cluster degraded for several steps. */
+    private final double repairShare;
+
     private Optional<EventKind> sequence = Optional.empty();
+    private boolean interferes;
+    private boolean hasLeader;
     private int drawn;
     private String previous = "";
 
@@ -53,7 +64,9 @@ public final class StoryGenerator implements Script {
         configuration.addAll(FencingGenerator.configuration(setup, root.split()));
         configuration.addAll(new ConfigurationGenerator(setup, root.split()).draw());
         this.dice = root.split();
-        this.idleShare = dice.pick(List.of(0.1, 0.15, 0.3, 0.75));
+        this.idleShare = dice.pick(List.of(0.03, 0.05, 0.15, 0.7));
+        this.followUpShare = dice.pick(List.of(0.1, 0.4, 0.7));
+        this.repairShare = dice.pick(List.of(0.1, 0.3, 0.3));
         MembershipEvents.ofWorkers().stream()
                 .filter(kind -> !setup.workers().isEmpty() && dice.chance(0.5))
                 .forEach(kind -> kinds.addAll(Collections.nCopies(kind.weight(), kind)));
@@ -68,7 +81,7 @@ public final class StoryGenerator implements Script {
             choose(ResourceEvents.moves());
         }
         if (dice.chance(0.2)) {
-            choose(ResourceEvents.holds());
+            choose(HOLDS);
         }
         if (dice.chance(0.2)) {
             choose(FaultEvents.ofAgents());
@@ -109,13 +122,16 @@ public final class StoryGenerator implements Script {
         if (++drawn > STEPS) {
             return Optional.empty();
         }
+        if (interferes && dice.chance(0.7)) {
+            return Optional.of(new Timing(Timing.Trigger.THEN, 1, dice.spread(3000) - 1));
+        }
         if (drawn == 1 || dice.chance(previous.matches(ARMS_A_FAULT) ? 0.8 : idleShare)) {
             return Optional.of(Timing.IDLE);
         }
-        Timing.Trigger trigger = dice.pick(likelyTriggers());
+        Timing.Trigger trigger = hasLeader || dice.chance(0.3) ? dice.pick(likelyTriggers()) : Timing.Trigger.THEN;
         int count = trigger == Timing.Trigger.THEN || trigger == Timing.Trigger.JOIN
                 ? 1
-                : dice.pick(List.of(1, 1, 1, 2, 3));
+                : dice.pick(List.of(1, 1, 1, 1, 1, 1, 1, 2, 2, 3));
         long limit = trigger == Timing.Trigger.FENCING || trigger == Timing.Trigger.JOIN || !previous.contains("$")
                 ? 6000
                 : trigger == Timing.Trigger.THEN ? 40 : 100;
@@ -125,7 +141,11 @@ public final class StoryGenerator implements Script {
     private List<Timing.Trigger> likelyTriggers() {
         if (previous.matches("(power-cut|isolate|unplug|kill|pause) .*|.* (systole fence|stonith_admin) .*")) {
             return List.of(
-                    Timing.Trigger.THEN, Timing.Trigger.FENCING, Timing.Trigger.FENCING, Timing.Trigger.OPERATION);
+                    Timing.Trigger.THEN,
+                    Timing.Trigger.THEN,
+                    Timing.Trigger.FENCING,
+                    Timing.Trigger.FENCING,
+                    Timing.Trigger.OPERATION);
         }
         if (previous.matches("(reset|repair) .*")) {
             return List.of(Timing.Trigger.THEN, Timing.Trigger.JOIN, Timing.Trigger.PROBE);
@@ -134,7 +154,7 @@ public final class StoryGenerator implements Script {
                 ? List.of(Timing.Trigger.THEN, Timing.Trigger.PROBE)
                 : previous.matches(".*(move|ban|standby|online|drain|drill|restart|disable|enable"
                                 + "|crash|shut-down|reboot|ticket|update|rollback).*")
-                        ? List.of(Timing.Trigger.THEN, Timing.Trigger.OPERATION, Timing.Trigger.OPERATION)
+                        ? List.of(Timing.Trigger.THEN, Timing.Trigger.OPERATION)
                         : List.of(Timing.Trigger.THEN);
     }
 
@@ -142,36 +162,41 @@ public final class StoryGenerator implements Script {
     public String nextEvent(SimulatedCluster cluster) {
         Moment moment = new Moment(
                 cluster, dice, List.of(previous.replaceFirst("^\\S+\\$ ", "").split(" ", -1)));
+        interferes = false;
+        hasLeader = cluster.log.leader().isPresent();
         Optional<String> next = sequence.filter(any -> dice.chance(0.65))
                 .flatMap(kind -> kind.draw().apply(moment));
-        if (next.isPresent()) {
-            previous = next.get();
-            return previous;
+        if (next.isEmpty()) {
+            sequence = Optional.empty();
+            next = reaction(moment);
         }
-        sequence = Optional.empty();
-        // Repairs and releases keep the cluster in states in which something can still go wrong.
-        Optional<String> event =
-                dice.chance(cluster.log.leader().isEmpty() ? 0.6 : previous.matches(ARMS_A_FAULT) ? 0 : 0.3)
-                        ? FaultEvents.repair(moment)
-                        : Optional.empty();
-        if (event.isEmpty() && dice.chance(cluster.log.leader().isEmpty() ? 0.6 : 0.25)) {
-            event = FencingGenerator.repair(moment);
-        }
-        if (event.isEmpty() && dice.chance(0.3)) {
-            event = FencingGenerator.interference(moment);
-        }
-        if (event.isEmpty() && dice.chance(0.3)) {
-            event = ResourceEvents.release(moment);
-        }
-        if (event.isEmpty() && dice.chance(0.2)) {
-            event = ResourceEvents.ticket(moment);
-        }
-        for (int tries = 0; event.isEmpty(); tries++) {
+        for (int tries = 0; next.isEmpty(); tries++) {
             EventKind kind = dice.pick(tries < 10 ? kinds : ALL);
-            event = kind.draw().apply(moment);
+            next = kind.draw().apply(moment);
             sequence = Optional.of(kind).filter(EventKind::continues);
         }
-        previous = event.get();
+        previous = next.get();
         return previous;
+    }
+
+    /** Repairs and releases keep the cluster in states in which something can still go wrong. */
+    private Optional<String> reaction(Moment moment) {
+        boolean requested = moment.cluster.log.committed().fencing().demands().values().stream()
+                .anyMatch(demand -> !demand.byCluster() && !demand.how().isEmpty());
+        Optional<String> interference = sometimes(requested ? 0.6 : 0.25, () -> FencingGenerator.interference(moment));
+        interferes = interference.isPresent();
+        return interference
+                .or(() -> sometimes(hasLeader ? followUpShare : 0, () -> FollowUps.after(previous, moment)))
+                .or(() -> sometimes(
+                        !hasLeader ? 0.6 : previous.matches(ARMS_A_FAULT) ? 0 : repairShare,
+                        () -> FaultEvents.repair(moment)))
+                .or(() -> sometimes(hasLeader ? 0.25 : 0.6, () -> FencingGenerator.repair(moment)))
+                .or(() -> sometimes(0.3, () -> ResourceEvents.release(moment)))
+                .or(() -> sometimes(0.3, () -> FollowUps.manageAgain(moment)))
+                .or(() -> sometimes(0.2, () -> ResourceEvents.ticket(moment)));
+    }
+
+    private Optional<String> sometimes(double probability, Supplier<Optional<String>> event) {
+        return dice.chance(probability) ? event.get() : Optional.empty();
     }
 }

@@ -1,0 +1,49 @@
+package org.systole.simulator.generate;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.systole.api.model.NodeId;
+import org.systole.simulator.check.Resource;
+
+/** What commonly happens next, whichever kinds of event the story uses. */
+final class FollowUps {
+    private static final Pattern HOLD =
+            Pattern.compile(".*\\$ systole (maintenance on|resource unmanage|resource defaults is-managed=false).*");
+    private static final Pattern TAKES_A_NODE_DOWN =
+            Pattern.compile("(power-cut|shut-down) node\\d+|.*\\$ systole drain node.*");
+
+    private FollowUps() {}
+
+    static Optional<String> after(String previous, Moment moment) {
+        if (HOLD.matcher(previous).matches()) {
+            return Optional.of(workOnANode(moment));
+        }
+        return TAKES_A_NODE_DOWN.matcher(previous).matches() ? whileANodeIsDown(moment) : Optional.empty();
+    }
+
+    /** An operator holds resources in order to work on a machine, and that can go wrong. */
+    private static String workOnANode(Moment moment) {
+        NodeId node = moment.victim();
+        return moment.dice.oneOf(
+                "power-cut " + node, "power-cut " + node, "reset " + node, moment.command("systole drain " + node));
+    }
+
+    /** The operator makes sure that the node is off, or goes on to the next one. */
+    private static Optional<String> whileANodeIsDown(Moment moment) {
+        return moment.node(node -> moment.cluster.process(node).isEmpty())
+                .flatMap(down -> moment.dice.chance(0.5) && moment.configured.hasFencing()
+                        ? Optional.of("systole fence off " + down + moment.dice.maybe(0.7, " --no-wait"))
+                        : moment.node(node -> moment.cluster.process(node).isPresent())
+                                .map(next -> "systole drain " + next))
+                .map(moment::command);
+    }
+
+    /** Ends the hold that {@link ProcedureEvents} puts on all resources. */
+    static Optional<String> manageAgain(Moment moment) {
+        String value = Resource.pairs(moment.configured.xml().childOrEmpty("rsc_defaults"), "meta_attributes")
+                .getOrDefault("is-managed", "true");
+        return Optional.of("systole resource defaults is-managed=true")
+                .filter(any -> value.equals("false"))
+                .map(moment::change);
+    }
+}
