@@ -25,3 +25,4 @@ configure crm_attribute -N node1 -z -n cpu -v 6
 configure crm_attribute -N node2 -z -n cpu -v 4
 configure crm_attribute -N node8 -z -n cpu -v 4
 configure systole property set placement-strategy=balanced
+idle: wait 1

@@ -48,6 +48,7 @@ class VoterSelectionTest {
         cluster.members.apply(new Entry.ReleaseBrake("test", "test", 100));
         cluster.cutOff(node(number)).confirmFencings();
         assertThat(cluster.state().node(node(number)).fenced()).isTrue();
+        cluster.runFor(4); // a voter that the majority needs is added when all nodes see it
         return voters();
     }
 
