@@ -103,6 +103,14 @@ public final class FailoverReadiness {
         return state;
     }
 
+    /** Whether a request to fence the node, or else to unfence it, is outstanding. */
+    public boolean hasFencingRequest(NodeId node, boolean cuts) {
+        return state.fencing()
+                .demand(node)
+                .filter(demand -> demand.cuts() == cuts)
+                .isPresent();
+    }
+
     public TargetChecks targetChecks() {
         return new TargetChecks(state);
     }
@@ -187,14 +195,6 @@ public final class FailoverReadiness {
                                 "one more failure would leave fewer than the " + known.majority()
                                         + " votes that quorum needs"
                                         + (resetsWithoutQuorum() ? WATCHDOG_RESETS : "")));
-    }
-
-    /** Whether a request to fence the node, or else to unfence it, is outstanding. */
-    public boolean hasFencingRequest(NodeId node, boolean cuts) {
-        return state.fencing()
-                .demand(node)
-                .filter(demand -> demand.cuts() == cuts)
-                .isPresent();
     }
 
     /** Whether a loss of quorum would make a watchdog reset one of the nodes that are online. */
