@@ -36,6 +36,8 @@ class VoterSelectionTest {
         for (int step = 0; step < 10; step++) {
             int before = cluster.state().roll().voters().size();
             changes.decide();
+            cluster.members.known.nowMillis += QuorumReturn.VIEWS_APART_MILLIS;
+            changes.decide(); // a voter that the majority needs is added when all nodes see it
             if (cluster.members.effects().isEmpty()) {
                 return cluster.state().roll().voters().toString().replaceAll("\\D", "");
             }
@@ -48,7 +50,6 @@ class VoterSelectionTest {
         cluster.members.apply(new Entry.ReleaseBrake("test", "test", 100));
         cluster.cutOff(node(number)).confirmFencings();
         assertThat(cluster.state().node(node(number)).fenced()).isTrue();
-        cluster.runFor(4); // a voter that the majority needs is added when all nodes see it
         return voters();
     }
 
