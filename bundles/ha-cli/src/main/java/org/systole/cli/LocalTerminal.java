@@ -7,13 +7,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.core.command.session.FolderView;
 import org.systole.core.command.session.Terminal;
@@ -26,6 +30,9 @@ final class LocalTerminal implements Terminal, FolderView {
     private final OutputStream err;
     private final InputStream in;
     private long again = -1;
+
+    /** Before the umask is applied. An existing file keeps its mode. */
+    private String newFileMode = "rw-------";
 
     LocalTerminal(InputStream in, OutputStream out, OutputStream err) {
         this.in = in;
@@ -137,6 +144,11 @@ final class LocalTerminal implements Terminal, FolderView {
         return bytes;
     }
 
+    /** For {@code crm_mon}, whose files never hold a secret, and are read by web servers. */
+    void createPublicFiles() {
+        newFileMode = "rw-rw-rw-";
+    }
+
     @Override
     public void write(String path, byte[] content) throws IOException {
         if (path.equals("-")) {
@@ -144,7 +156,12 @@ final class LocalTerminal implements Terminal, FolderView {
             return;
         }
         try {
-            Files.write(Path.of(path), content);
+            try (OutputStream file = Channels.newOutputStream(Files.newByteChannel(
+                    Path.of(path),
+                    Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(newFileMode))))) {
+                file.write(content);
+            }
         } catch (NoSuchFileException e) {
             throw new IOException("The directory of " + path + " does not exist.", e);
         } catch (AccessDeniedException e) {

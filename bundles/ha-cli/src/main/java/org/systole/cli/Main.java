@@ -92,6 +92,9 @@ public final class Main {
             return new SetupCommands(home, Path.of(base).toAbsolutePath().normalize(), hostName(), terminal)
                     .run(setup.get(), line.subList(2, line.size()));
         }
+        if (!line.isEmpty() && line.get(0).equals("crm_mon")) {
+            terminal.createPublicFiles();
+        }
         if (!line.isEmpty() && line.get(0).equals("crm_shadow")) {
             ClusterItself cluster = new ClusterItself(environment, given);
             return new CrmShadow(environment, terminal, cluster)

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +98,28 @@ class QuickClientTest {
     @AfterEach
     void stopNode() throws IOException {
         node.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyCrmMonCreatesFilesForOtherUsers(boolean script) throws Exception {
+        Path usual = Files.createFile(directory.resolve("usual"));
+        Path existing = Files.createFile(directory.resolve("existing"));
+        for (String words : List.of(
+                "systole config xml --output-to=%s/new",
+                "systole config xml --output-to=%s/existing", "crm_mon -1 --output-to=%s/status")) {
+            String[] line = words.formatted(directory).split(" ");
+            LocalTerminal terminal = new LocalTerminal(InputStream.nullInputStream(), System.out, System.err);
+            int code = script
+                    ? run(command(line), new byte[0]).code()
+                    : new Main(Map.of("SYSTOLE_BASE", base.toString()), terminal, false).run(List.of(line));
+            assertThat(code).as(words).isZero();
+        }
+        assertThat(Files.getPosixFilePermissions(directory.resolve("new")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(existing))
+                .isEqualTo(Files.getPosixFilePermissions(directory.resolve("status")))
+                .isEqualTo(Files.getPosixFilePermissions(usual));
     }
 
     /** The script under the name of a command. */

@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.request.Caller;
+import org.systole.support.AtomicFile;
+import org.systole.support.AtomicFile.Durability;
 
 /**
  * A caller inside this process: its output is kept. Its files are what it gives as input, and the archives that the
@@ -95,7 +97,7 @@ final class CapturedTerminal implements Terminal {
         }
         Files.createDirectories(archives, PosixFilePermissions.asFileAttribute(OWNER));
         forgetOld();
-        Files.write(archives.resolve(path), content);
+        AtomicFile.writeOwnerOnly(archives.resolve(path), archives.resolve(path + ".new"), content, Durability.NONE);
     }
 
     /** A few are kept, as nobody else tidies up here. */

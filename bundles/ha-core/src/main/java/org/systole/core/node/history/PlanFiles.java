@@ -121,7 +121,7 @@ public final class PlanFiles implements NodeServices.Service {
     }
 
     private void write(Path file, byte[] content) throws IOException {
-        AtomicFile.write(file, directory.resolve("new.tmp"), content, Durability.NONE);
+        AtomicFile.writeOwnerOnly(file, directory.resolve("new.tmp"), content, Durability.NONE);
     }
 
     private void index(String line) throws IOException {
