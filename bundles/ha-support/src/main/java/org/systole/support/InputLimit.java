@@ -1,5 +1,6 @@
 package org.systole.support;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -27,6 +28,15 @@ public enum InputLimit {
 
     public byte[] read(String name, InputStream in) throws IOException {
         return check(name, in.readNBytes(bytes + 1));
+    }
+
+    /** Does not wait for the end of the input, so that a person can type the line. */
+    public byte[] readLine(String name, InputStream in) throws IOException {
+        ByteArrayOutputStream line = new ByteArrayOutputStream();
+        for (int next = in.read(); next >= 0 && next != '\n' && line.size() <= bytes; next = in.read()) {
+            line.write(next);
+        }
+        return check(name, line.toByteArray());
     }
 
     /** Returns the content if it is within the limit. */

@@ -32,7 +32,7 @@ class ClusterGrowsIT {
     private static final Duration SOON = Duration.ofMinutes(3);
     private static final int MOST = 9;
     private static final int LEAST = 3;
-    private static final Pattern TOKEN = Pattern.compile("systole join (\\S+)");
+    private static final Pattern TOKEN = Pattern.compile("enter this token:\\s+(\\S+)");
     private static final Pattern WRITTEN = Pattern.compile("name=\"written-(\\d+)\"");
 
     private final List<String> members = new ArrayList<>(List.of("node1", "node2", "node3"));

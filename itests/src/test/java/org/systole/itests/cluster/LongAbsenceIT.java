@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,9 +39,7 @@ class LongAbsenceIT {
                     "node5",
                     "ip address add " + bed.addresses().node(3) + "/24 dev eth0"); // no node, and takes its address
 
-            Matcher join = Pattern.compile("systole join \\S+").matcher(cluster.require("node1", "systole invite"));
-            assertThat(join.find()).isTrue();
-            cluster.require("node4", join.group());
+            cluster.require("node4", "systole join " + cluster.require("node1", "systole invite --quiet"));
             bed.startNode("node4");
             await().atMost(SOON)
                     .until(() -> cluster.status().online("node4").equals(Set.of("node1", "node2", "node4")));

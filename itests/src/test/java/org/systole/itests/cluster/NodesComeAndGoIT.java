@@ -28,7 +28,7 @@ import org.systole.testbed.Programs;
 class NodesComeAndGoIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final Pattern STARTS = Pattern.compile("operation=\"start\"");
-    private static final Pattern TOKEN = Pattern.compile("systole join (\\S+)");
+    private static final Pattern TOKEN = Pattern.compile("enter this token:\\s+(\\S+)");
     /**
      * What the reader of docs/how-to/operations.md types: invite, join, remove, replace, join again, witness, timings.
      */
@@ -44,7 +44,12 @@ class NodesComeAndGoIT {
 
     /** As on the page; the node is started by the test, as these machines have no systemd. */
     private static String join(String token) {
-        return "systemctl() { :; }; set -e\n" + PAGE.get(1).replace("TOKEN", token);
+        return withToken(PAGE.get(1), token);
+    }
+
+    private static String withToken(String commands, String token) {
+        return "systemctl() { :; }; set -e\n"
+                + commands.replace("systole join -", "echo " + token + " | systole join -");
     }
 
     private void joins(String node, String by) {
@@ -185,7 +190,7 @@ class NodesComeAndGoIT {
         Matcher token = TOKEN.matcher(printed.get());
         assertThat(token.find()).isTrue();
         cluster.bed().boot("node2");
-        cluster.require("node2", "systemctl() { :; }; set -e\n" + PAGE.get(4).replace("TOKEN", token.group(1)));
+        cluster.require("node2", withToken(PAGE.get(4), token.group(1)));
         assertThat(cluster.require("node5", "cibadmin -Q -o constraints")).contains("node=\"node2\"");
         cluster.bed().startNode("node2");
         await().atMost(SOON).until(() -> cluster.status().online("node5").equals(Set.of("node1", "node2", "node5")));

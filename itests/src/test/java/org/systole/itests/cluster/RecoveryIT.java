@@ -31,7 +31,7 @@ import org.systole.testbed.Programs;
 class RecoveryIT {
     private static final Duration SOON = Duration.ofMinutes(2);
     private static final String ARRAY = "/var/array";
-    private static final Pattern TOKEN = Pattern.compile("systole join (\\S+)");
+    private static final Pattern TOKEN = Pattern.compile("enter this token:\\s+(\\S+)");
     private static final Pattern ERASED = Pattern.compile("(?m)^(\\d+\\.\\d+) .*\\n.*\\z");
     private static final List<String> PAGE = Page.of("how-to/recovery.md").commands();
 

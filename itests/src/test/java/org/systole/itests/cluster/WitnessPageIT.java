@@ -120,7 +120,7 @@ class WitnessPageIT {
     }
 
     private void addWitness(Pair pair, int block) {
-        String commands = commands(block, pair).replace("TOKEN", invite(pair));
+        String commands = withToken(block, pair);
         require(commands.replace("192.0.2.31", secondAddress()));
         awaitHealthy(pair);
         await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
@@ -128,15 +128,19 @@ class WitnessPageIT {
                 .isEmpty());
     }
 
+    private String withToken(int block, Pair pair) {
+        return commands(block, pair).replace("systole join -", "echo " + invite(pair) + " | systole join -");
+    }
+
     private String invite(Pair pair) {
-        Matcher token =
-                Pattern.compile("systole join (\\S+/\\S+)").matcher(cluster.require(pair.first(), commands(0, pair)));
+        Matcher token = Pattern.compile("enter this token:\\s+(\\S+)")
+                .matcher(cluster.require(pair.first(), commands(0, pair)));
         assertThat(token.find()).isTrue();
         return token.group(1);
     }
 
     private void sharesAPortOnlyWithItsOwnAddress() {
-        Programs.Ended refused = onMachine(commands(1, MAIL).replace("TOKEN", invite(MAIL)));
+        Programs.Ended refused = onMachine(withToken(1, MAIL));
         assertThat(refused.exit()).as(refused.text()).isEqualTo(77);
         assertThat(refused.text()).contains("/var/lib/systole-witness/shop", "port to 3336", "--address");
 

@@ -101,7 +101,11 @@ public final class Join {
         String text = word;
         try {
             if (word.equals("-")) {
-                text = FileText.lines(InputLimit.SECRET.read("the standard input", in)).stream()
+                if (System.console() != null) {
+                    err.print("Token: ");
+                    err.flush();
+                }
+                text = FileText.lines(InputLimit.SECRET.readLine("the standard input", in)).stream()
                         .findFirst()
                         .orElse("");
             } else if (word.startsWith("@")) {

@@ -61,7 +61,9 @@ final class Invitation {
             return ExitCode.OK;
         }
         session.println("On the new machine, " + who + "as root, within " + VALID.toMinutes() + " minutes:");
-        session.println("  systole join " + token);
+        session.println("  systole join -");
+        session.println("Then enter this token:");
+        session.println("  " + token);
         session.println(
                 "The token is valid for one machine, once, and gives access to the cluster's keys. Keep it secret.");
         return ExitCode.OK;

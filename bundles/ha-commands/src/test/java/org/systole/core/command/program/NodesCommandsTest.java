@@ -60,7 +60,8 @@ class NodesCommandsTest {
         assertThat(terminal.out())
                 .contains(
                         "These references to node1 will change to node9:\n  constraint p0 of server0",
-                        "On the new machine, node9, as root, within 60 minutes:\n  systole join 10.0.0.1:3535/");
+                        "On the new machine, node9, as root, within 60 minutes:\n  systole join -\n",
+                        "Then enter this token:\n  10.0.0.1:3535/");
         assertThat(cluster.invited()).contains(new Replace(NODE1, new NodeId("node9"), List.of(), false));
         assertThat(cluster.asked()).as("it happens when the machine joins").isEmpty();
     }
