@@ -213,7 +213,7 @@ final class MountStart {
                         + new OtherUser(call).note(source));
     }
 
-    private Command command(Source source, String point) {
+    private Command command(Source source, String point) throws InterruptedException {
         Command command = Command.of("mount");
         if (!settings.fsType().isEmpty()) {
             command = command.and("-t", settings.fsType());
@@ -222,6 +222,7 @@ final class MountStart {
         if (settings.isBind() && !options.contains("bind") && !options.contains("rbind")) {
             options.add(0, "bind");
         }
+        command = NetworkMountProgram.movePassword(call, command, options);
         return (options.isEmpty() ? command : command.and("-o", String.join(",", options))).and(source.path(), point);
     }
 

@@ -1,5 +1,7 @@
 package org.systole.agent.filesystem;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.systole.api.process.Command;
 
@@ -18,6 +20,25 @@ final class NetworkMountProgram {
         return Optional.of("device=" + call.settings().device() + " of "
                 + call.settings().resource() + " needs " + helper.get()
                 + ", which is missing on this node; install the client package of that file system");
+    }
+
+    /**
+     * Moves a CIFS password from the options to the environment, because every user can read arguments. Without
+     * {@code mount.cifs}, only the option reaches the kernel.
+     */
+    static Command movePassword(Call call, Command mount, List<String> options) throws InterruptedException {
+        String type = call.settings().fsType();
+        List<String> passwords = options.stream()
+                .filter(option -> option.matches("pass(word)?=.+"))
+                .toList();
+        if (!type.matches("cifs|smb3")
+                || passwords.size() != 1
+                || call.run(Command.of("mount." + type, "-V"), call.deadline().left())
+                        .notInstalled()) {
+            return mount;
+        }
+        options.removeAll(passwords);
+        return mount.environment(Map.of("PASSWD", passwords.get(0).split("=", 2)[1]));
     }
 
     /** The kernel can mount NFS by itself if it is given the address, and CIFS unless a file has the credentials. */

@@ -17,11 +17,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Parameter;
+import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.api.agent.Steps;
 import org.systole.api.linux.MountTable;
 import org.systole.api.linux.ProcessTable;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.api.process.Command;
+import org.systole.api.process.Deadline;
 import org.systole.api.process.Ticker;
 import org.systole.testkit.AgentCalls;
 
@@ -112,6 +117,27 @@ class FilesystemAgentTest {
         Result result = calls.run(Operation.VALIDATE, 10, false);
         assertThat(result.status()).isEqualTo(helper == null ? Status.OK : Status.NOT_INSTALLED);
         assertThat(result.reason()).contains(helper == null ? "" : "needs " + helper + ",");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 'username=app,ro', hunter2", "false, 'username=app,password=hunter2,ro', ''"})
+    void aCifsPasswordIsNoArgumentIfTheHelperIsInstalled(boolean installed, String remaining, String variable)
+            throws Exception {
+        int exit = installed ? 0 : Command.Completed.NOT_STARTED;
+        Machine machine = machine(
+                () -> MountTable.parse(ROOT),
+                command -> new Command.Completed(command.words(), exit, "", "No such file", false, Duration.ZERO));
+        Duration limit = Duration.ofMinutes(1);
+        Map<String, String> parameters = Map.of("fstype", "cifs", "options", "username=app,password=hunter2,ro");
+        Settings settings = new Settings(
+                new Request(Operation.START, new ResourceId("fs"), new NodeId("n1"), parameters, limit, 0, false));
+        Call call = new Call(machine, settings, Deadline.in(limit, Ticker.system()), new Steps(Ticker.system()));
+        List<String> options = settings.options();
+
+        Command mount = NetworkMountProgram.movePassword(call, Command.of("printenv", "PASSWD"), options);
+
+        assertThat(String.join(",", options)).isEqualTo(remaining);
+        assertThat(mount.run(limit).out().strip()).isEqualTo(variable);
     }
 
     @Test
