@@ -55,7 +55,7 @@ final class StoppedNode implements ClusterAccess {
 
             @Override
             public String masked(String text) {
-                return folder.redaction().text(text);
+                return folder.masked(text);
             }
         };
     }

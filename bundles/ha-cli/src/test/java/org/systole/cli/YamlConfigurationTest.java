@@ -235,6 +235,21 @@ class YamlConfigurationTest {
         assertThat(export()).contains("17s", "batch-limit", "migration-limit", "primitive: a", "primitive: b");
     }
 
+    @Test
+    void anExportWithMaskedPartsIsAppliedWithTheStoredOnes() throws IOException {
+        apply(DUMMY + "  parameters: {options: 'ro,password=first'}\nalerts:\n- alert: chat\n  path: webhook\n"
+                + "  recipients: [{value: 'http://a/second'}, {value: 'http://a/third'}]\n");
+        String exported = export();
+        assertThat(exported).contains("ro,password=***").doesNotContain("first", "second", "third");
+        assertThat(apply(exported)).startsWith("Nothing to do");
+
+        String edited = exported.replace("ro,", "rw,").replaceFirst(".*id: chat-recipient,.*\n", "");
+        assertThat(apply(edited)).contains("rw,password=***").doesNotContain("first", "second", "third");
+        assertThat(Files.readString(file))
+                .contains("rw,password=first", "a/third")
+                .doesNotContain("second", "***");
+    }
+
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 Arguments.of(DUMMY + "  paramters: {a: b}", ":4:.*Did you mean 'parameters'"),

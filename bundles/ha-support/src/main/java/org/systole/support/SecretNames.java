@@ -1,7 +1,6 @@
 package org.systole.support;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Pattern;
@@ -17,6 +16,8 @@ public final class SecretNames {
             "(?i)passw|passphrase|secret|community|token|authkey|(api|access)[_.-]?key|hexadecimal[_-]kg"
                     + "|(\\A|[_.-])(pass|pwd|cookie)\\z");
     private static final Pattern REFERENCE = Pattern.compile("(?i).*(_|-)(file|script|path|name|type|prot|protocol)");
+    private static final Pattern UNDECLARED = Pattern.compile(
+            "(?i)((?<!host|host[_-]|pub|public[_-])key|creds|credentials?|auth|authorization|\\bsig)\\z");
     private static final Set<String> DECLARED = new ConcurrentSkipListSet<>();
 
     private SecretNames() {}
@@ -36,12 +37,13 @@ public final class SecretNames {
         DECLARED.addAll(names);
     }
 
-    public static boolean isDeclared(String name) {
-        return DECLARED.contains(name);
+    /** Whether a parameter of this name holds a secret, by its name or by a declaration. */
+    public static boolean isSecret(String name) {
+        return DECLARED.contains(name) || holdsSecret(name);
     }
 
-    /** The declared names, sorted. */
-    public static List<String> declared() {
-        return List.copyOf(DECLARED);
+    /** More names count where nobody can declare one: inside a value, and in the settings of a plug-in. */
+    public static boolean isSecretWhereUndeclared(String name) {
+        return isSecret(name) || UNDECLARED.matcher(name).find();
     }
 }

@@ -10,8 +10,8 @@ class SecretNamesTest {
     void aDeclaredNameDoesNotChangeWhatEveryNodeComputes() {
         SecretNames.declare(List.of("site_key"));
 
-        assertThat(SecretNames.isDeclared("site_key")).isTrue();
-        assertThat(SecretNames.isDeclared("site_key2")).isFalse();
+        assertThat(SecretNames.isSecret("site_key")).isTrue();
+        assertThat(SecretNames.isSecret("site_key2")).isFalse();
         assertThat(List.of("site_key", "passwd_script")).noneMatch(SecretNames::holdsSecret);
         assertThat(SecretNames.holdsSecret("passwd")).isTrue();
     }

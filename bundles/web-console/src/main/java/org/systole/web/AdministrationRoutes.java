@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.systole.core.console.Console;
 import org.systole.support.Json;
+import org.systole.support.SecretRule;
 
 /** The routes behind the forms, the logs and the user list. Each runs a command with the rights of the user. */
 record AdministrationRoutes(Screens.Runner runner) {
@@ -37,10 +39,19 @@ record AdministrationRoutes(Screens.Runner runner) {
                     "--output-as=json"));
             case "/api/plugin-rollback" -> Optional.of(
                     Screens.carry(List.of("systole", "plugin", "rollback", name(form, "name")), "", form, runner));
+            case "/api/masked" -> Optional.of(masked(form));
             case "/api/batch" -> Optional.of(
                     Screens.carry(List.of("systole", "batch"), form.getOrDefault("text", "") + "\n", form, runner));
             default -> Optional.empty();
         };
+    }
+
+    /** The fields {@code 0}, {@code 1} and so on are the arguments of a command that the page is about to show. */
+    private static String masked(Map<String, String> form) {
+        return Json.HTML_SAFE.write(IntStream.range(0, form.size())
+                .mapToObj(i -> SecretRule.shownArgument(
+                        form.getOrDefault(String.valueOf(i - 1), ""), form.getOrDefault(String.valueOf(i), "")))
+                .toList());
     }
 
     private String user(Map<String, String> form) {

@@ -54,7 +54,7 @@ final class AgentForm {
                 "fallback",
                 content.getAttribute("default"),
                 "secret",
-                SecretNames.holdsSecret(name) || SecretNames.isDeclared(name),
+                SecretNames.isSecret(name),
                 "choices",
                 choices);
     }

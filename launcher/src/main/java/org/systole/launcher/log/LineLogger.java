@@ -8,6 +8,7 @@ import org.slf4j.Marker;
 import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
+import org.systole.support.SecretRule;
 
 /** Formats one line per event: local time, level, the logger's last name, the message; a stack trace below. */
 final class LineLogger extends LegacyAbstractLogger {
@@ -51,7 +52,7 @@ final class LineLogger extends LegacyAbstractLogger {
             throwable.printStackTrace(new PrintWriter(trace));
             line.append(System.lineSeparator()).append(trace.toString().stripTrailing());
         }
-        sink.write(now(), line.toString(), level.toInt() < shown);
+        sink.write(now(), SecretRule.masked(line.toString()), level.toInt() < shown);
     }
 
     /** Local time, as lines begin with it. */

@@ -14,6 +14,7 @@ import javax.xml.stream.XMLStreamReader;
 import org.systole.api.agent.ResourceAgent.Metadata;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Parameter;
+import org.systole.support.SecretNames;
 import org.systole.support.XmlParsers;
 
 /**
@@ -27,7 +28,6 @@ import org.systole.support.XmlParsers;
 record OcfMetadata(String xml, Metadata metadata, boolean oldReload) {
     private static final Duration USUAL = Duration.ofSeconds(20);
     private static final Pattern TIME = Pattern.compile("\\s*([0-9]+)\\s*(ms|msec|us|s|sec|m|min|h|hr)?\\s*");
-    private static final Pattern SECRET = Pattern.compile("(?i).*(passw|passwd|secret|password|_pwd|^pwd).*");
 
     /** @throws XMLStreamException if it is no such document; the message tells line and column */
     static OcfMetadata parse(String printed) throws XMLStreamException {
@@ -136,7 +136,7 @@ record OcfMetadata(String xml, Metadata metadata, boolean oldReload) {
                 parameters.add(new Parameter(
                         name,
                         required && defaultValue.isEmpty(),
-                        SECRET.matcher(name).matches(),
+                        SecretNames.holdsSecret(name),
                         "",
                         defaultValue.isEmpty() ? text : text + " (default: " + defaultValue + ")",
                         reloadable));

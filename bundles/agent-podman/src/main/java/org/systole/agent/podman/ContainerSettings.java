@@ -2,7 +2,6 @@ package org.systole.agent.podman;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +15,8 @@ import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.process.Command;
-import org.systole.support.SecretNames;
+import org.systole.support.Redaction;
+import org.systole.support.SecretRule;
 
 /** The parameters of one call, interpreted as the script agent does. */
 record ContainerSettings(Request request) {
@@ -38,7 +38,6 @@ record ContainerSettings(Request request) {
     private static final List<String> COMMAND_LINES = List.of("run_opts", "run_cmd", "monitor_cmd");
     private static final Pattern VARIABLE = Pattern.compile("(--env=|-e=?|)(\\w+)=(.*)");
     private static final Pattern NAMED_VALUE = Pattern.compile("([\\w.-]+)[= ](?=(\\S+))");
-    private static final Pattern URL_PASSWORD = Pattern.compile("://[^\\s:/]*:(\\S+)@");
 
     /** The script accepts command lines that span several lines. */
     static ContainerSettings of(Request request) {
@@ -127,7 +126,7 @@ record ContainerSettings(Request request) {
             boolean followsOption = List.of("-e", "--env").contains(arguments.get(arguments.size() - 1));
             if (variable.matches()
                     && followsOption == variable.group(1).isEmpty()
-                    && SecretNames.matches(variable.group(2))) {
+                    && SecretRule.containsSecret("", word)) {
                 secrets.put(variable.group(2), variable.group(3));
                 arguments.add(variable.group(1) + variable.group(2));
             } else {
@@ -145,22 +144,6 @@ record ContainerSettings(Request request) {
 
     /** Hides the secrets of the command lines, which podman and health checks repeat in their messages. */
     String mask(String message) {
-        String lines =
-                String.join("\n", COMMAND_LINES.stream().map(request::parameter).toList());
-        List<String> secrets = Stream.concat(
-                        NAMED_VALUE
-                                .matcher(lines)
-                                .results()
-                                .filter(pair -> SecretNames.holdsSecret(pair.group(1))
-                                        || pair.group(1).equals("--creds"))
-                                .map(pair -> pair.group(2)),
-                        URL_PASSWORD.matcher(lines).results().map(url -> url.group(1)))
-                .sorted(Comparator.comparing(String::length).reversed())
-                .toList();
-        String masked = message;
-        for (String secret : secrets) {
-            masked = masked.replace(secret, "****");
-        }
-        return masked;
+        return Redaction.ofParameters(request.parameters()).text(message);
     }
 }

@@ -482,7 +482,7 @@ class PodmanAgentTest implements ResourceAgentContract {
 
         Result check =
                 web.with("monitor_cmd", "/bin/busybox ls -- password=frobozz").monitor();
-        assertResult(check, Status.GENERIC_ERROR, "password=****");
+        assertResult(check, Status.GENERIC_ERROR, "password=***");
     }
 
     @Test

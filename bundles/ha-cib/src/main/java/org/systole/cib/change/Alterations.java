@@ -63,19 +63,20 @@ public final class Alterations {
     }
 
     private static String text(Element value) {
-        return value == null ? "(none)" : Secrets.masked(value).attribute("value", "");
+        return value == null ? "(none)" : value.attribute("shown", "");
     }
 
-    /** Values by names that people know, each as a pair of name and value. */
+    /** Values by names that people know, each with the form in which it is shown. */
     private static void flatten(String prefix, Element element, Map<String, Element> out) {
+        Element covered = Secrets.covered(element);
         if (element.name().equals("nvpair")) {
             String name = element.attribute("name", element.id());
-            out.put(prefix + name, Element.of("nvpair", "name", name, "value", element.attribute("value", "")));
+            out.put(prefix + name, value(element.attribute("value", ""), covered.attribute("value", "")));
             return;
         }
         element.attributes().forEach((name, value) -> {
             if (!name.equals("id")) {
-                out.put(prefix + name, Element.of("nvpair", "name", name, "value", value));
+                out.put(prefix + name, value(value, covered.attribute(name, "")));
             }
         });
         for (Element child : element.children()) {
@@ -84,8 +85,12 @@ public final class Alterations {
         boolean bare = element.children().isEmpty()
                 && element.attributes().keySet().stream().allMatch("id"::equals);
         if (bare && !prefix.isEmpty()) {
-            out.put(prefix.strip(), Element.of("nvpair", "value", "listed"));
+            out.put(prefix.strip(), value("listed", "listed"));
         }
+    }
+
+    private static Element value(String value, String shown) {
+        return Element.of("value", "value", value, "shown", shown);
     }
 
     /** What stands before the names of an element's values; empty for what people do not name. */

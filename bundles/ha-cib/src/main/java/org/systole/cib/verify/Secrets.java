@@ -1,6 +1,5 @@
 package org.systole.cib.verify;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,9 +10,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.systole.cib.ChangedRange;
 import org.systole.cib.Element;
+import org.systole.support.Redaction;
 import org.systole.support.SecretNames;
+import org.systole.support.SecretRule;
 
-/** Which parameters hold secrets, by their names, and how to show them without. */
+/** Applies {@link SecretRule} to documents: shows them without their secrets, and restores those when they return. */
 public final class Secrets {
     /** Part of the replicated state, so they must not change. */
     private static final Pattern DIGEST_NAMES =
@@ -22,37 +23,31 @@ public final class Secrets {
     private static final Set<String> DIGEST_PREFIXES = Set.of("file:", "lrm://", "@", "env:", "secret:");
 
     /** What is shown in place of a secret. */
-    public static final String STARS = "***";
+    public static final String STARS = SecretRule.STARS;
 
     private static final Set<String> SETS = Set.of("instance_attributes", "meta_attributes", "utilization");
+
+    /** The attributes that hold free text. All others hold names, numbers or keywords. */
+    private static final List<String> TEXTS = List.of("value", "description", "options", "run-command");
 
     private Secrets() {}
 
     /** Whether a pair of name and value holds a secret itself, and not only says where one is. */
     public static boolean inClear(String name, String value) {
 
-        return (SecretNames.holdsSecret(name) || SecretNames.isDeclared(name))
-                && !value.isBlank()
-                && !value.startsWith("file:/")
-                && !value.equals("lrm://");
+        return SecretRule.isSecret(name, value);
     }
 
     /** The value as it may be shown. */
     public static String shown(String name, String value) {
-        return inClear(name, value) ? STARS : value;
+        return SecretRule.shown(name, value);
     }
 
-    /** What an agent has said, without the secrets that it was given. Very short ones would match ordinary words. */
+    /** What an agent has said, without the secrets that it was given.  */
     public static String redact(String text, Map<String, String> configured, Map<String, String> revealed) {
         return text.isEmpty()
                 ? text
-                : revealed.entrySet().stream()
-                        .filter(p -> inClear(p.getKey(), p.getValue())
-                                || !p.getValue().equals(configured.get(p.getKey())))
-                        .map(Map.Entry::getValue)
-                        .filter(value -> value.length() > 3)
-                        .sorted(Comparator.comparing(String::length).reversed())
-                        .reduce(text, (rest, secret) -> rest.replace(secret, STARS));
+                : Redaction.ofParameters(configured, revealed).text(text);
     }
 
     /** The parameters but for those that hold a secret. Every node computes the same, so declared names stay in. */
@@ -80,18 +75,56 @@ public final class Secrets {
         return covered;
     }
 
-    /** The element, and with stars for its own value if that is secret. */
+    /** The element with stars for the secrets in its own attributes; the same object if it has none. */
     public static Element covered(Element element) {
-        return isSecret(element) ? element.with("value", STARS) : element;
+        Element covered = element;
+        for (String attribute : TEXTS) {
+            String text = element.attribute(attribute, "");
+            String shown = text.isEmpty() ? text : shown(nameOf(element, attribute), text);
+            covered = shown.equals(text) ? covered : covered.with(attribute, shown);
+        }
+        return covered;
     }
 
-    private static boolean isSecret(Element element) {
-        return element.name().equals("nvpair")
-                && inClear(element.attribute("name", ""), element.attribute("value", ""));
+    /** The given element with the stored one's attributes, where it has just their masked form. */
+    public static Element uncovered(Element stored, Element given) {
+        Element covered = covered(stored);
+        Element result = given;
+        for (String attribute : TEXTS) {
+            if (isCovered(given, attribute) && given.attribute(attribute).equals(covered.attribute(attribute))) {
+                result = result.with(attribute, stored.attribute(attribute, ""));
+            }
+        }
+        return result;
+    }
+
+    /** The name by which the rule judges an attribute. */
+    private static String nameOf(Element element, String attribute) {
+        return switch (attribute.equals("value") ? element.name() : "") {
+            case "nvpair" -> element.attribute("name", "");
+            case "recipient" -> SecretRule.RECIPIENT;
+            default -> "";
+        };
     }
 
     private static boolean isCovered(Element element) {
-        return element.attribute("value", "").equals(STARS) && isSecret(element);
+        return TEXTS.stream().anyMatch(attribute -> isCovered(element, attribute));
+    }
+
+    private static boolean isCovered(Element element, String attribute) {
+        return SecretRule.hasStars(nameOf(element, attribute), element.attribute(attribute, ""));
+    }
+
+    /** Whether an agent would get stars in place of a secret, also of one from the secret store. */
+    public static boolean anyMasked(Map<String, String> parameters) {
+        return parameters.entrySet().stream()
+                .anyMatch(p -> p.getValue().equals(STARS) || SecretRule.hasStars(p.getKey(), p.getValue()));
+    }
+
+    /** Whether there are stars in place of a part of a value. */
+    public static boolean hasStarsInsideValues(Element element) {
+        return element.anyMatch(
+                part -> isCovered(part) && !part.attribute("value", "").equals(STARS));
     }
 
     /** Whether there are stars in place of a secret. */
@@ -123,10 +156,14 @@ public final class Secrets {
         return restored(given, "", values);
     }
 
-    /** The names of a parameter: in its set, which tools may name anew, and in its object. */
-    private static List<String> names(String object, Element set, Element pair) {
-        String name = pair.attribute("name", "");
-        return List.of(object + "\0" + set.id() + "\0" + name, object + "\0" + name);
+    /** The places of a text. A parameter has two: in its set, which tools may name anew, and in its object. */
+    private static List<String> places(String object, Element parent, Element element, String attribute) {
+        if (!element.name().equals("nvpair")) {
+            String owner = element.id().isEmpty() ? object : element.id();
+            return List.of(String.join("\0", "", element.name(), owner, attribute));
+        }
+        String name = element.attribute("name", "") + "\0" + attribute;
+        return List.of(object + "\0" + parent.id() + "\0" + name, object + "\0" + name);
     }
 
     private static String object(Element element, String around) {
@@ -136,8 +173,11 @@ public final class Secrets {
     private static void collect(Element element, String around, Map<String, String> values) {
         String object = object(element, around);
         for (Element child : element.children()) {
-            if (isSecret(child) || child.attribute("value", "").equals("lrm://")) {
-                names(object, element, child).forEach(n -> values.putIfAbsent(n, child.attribute("value", "")));
+            for (String attribute : TEXTS) {
+                String text = child.attribute(attribute, "");
+                if (text.equals("lrm://") || SecretRule.containsSecret(nameOf(child, attribute), text)) {
+                    places(object, element, child, attribute).forEach(place -> values.putIfAbsent(place, text));
+                }
             }
             collect(child, object, values);
         }
@@ -146,22 +186,30 @@ public final class Secrets {
     private static Element restored(Element element, String around, Map<String, String> values) {
         String object = object(element, around);
         return element.mapChildren(child -> {
-            Optional<String> value = isCovered(child)
-                    ? names(object, element, child).stream()
+            Element result = child;
+            for (String attribute : TEXTS) {
+                if (isCovered(child, attribute)) {
+                    String given = child.attribute(attribute, "");
+                    Optional<String> stored = places(object, element, child, attribute).stream()
                             .filter(values::containsKey)
                             .map(values::get)
-                            .findFirst()
-                    : Optional.empty();
-            return restored(value.map(v -> child.with("value", v)).orElse(child), object, values);
+                            .findFirst();
+                    Optional<String> text = given.equals(STARS)
+                            ? stored
+                            : stored.flatMap(old -> SecretRule.restored(nameOf(child, attribute), old, given));
+                    result = result.with(attribute, text.orElse(given));
+                }
+            }
+            return restored(result, object, values);
         });
     }
 
-    /** The name of a parameter that has come to have stars for its value and nothing else. */
+    /** The name of a parameter or element that has come to have stars for which no secret is stored. */
     public static Optional<String> lost(Element stored, Element document) {
         return document.descendants()
                 .filter(Secrets::isCovered)
                 .filter(e -> stored.descendants().noneMatch(e::equals))
-                .map(e -> e.attribute("name", "") + " (" + e.id() + ")")
+                .map(e -> e.attribute("name", e.name()) + " (" + e.id() + ")")
                 .findFirst();
     }
 }

@@ -79,6 +79,26 @@ class SecretsTest {
     }
 
     @Test
+    void secretsInsideValuesAndRecipientsSurviveAnEdit() {
+        Element stored = Samples.parse(
+                """
+                <configuration><primitive id='fs' description='pass=first'><instance_attributes id='a'>
+                  <nvpair id='o' name='options' value='ro,password=second'/></instance_attributes></primitive>
+                <bundle id='b'><podman image='i' options='-e TOKEN=third'/></bundle>
+                <alert id='chat'><recipient id='r1' value='http://a/fourth'/><recipient id='r2' value='http://a/fifth'/>
+                </alert></configuration>""");
+        Element masked = Secrets.masked(stored);
+        assertThat(Xml.compact(masked)).doesNotContain("first", "second", "third", "fourth", "fifth");
+        assertThat(Secrets.hasStarsInsideValues(masked)).isTrue();
+        assertThat(Secrets.hasStarsInsideValues(shown)).isFalse();
+        Element edited = Samples.parse(Xml.compact(masked).replace("ro,", "rw,"));
+        assertThat(Xml.compact(Secrets.restored(stored, edited)))
+                .isEqualTo(Xml.compact(stored).replace("ro,", "rw,"));
+        Element renamed = Samples.parse(Xml.compact(masked).replace("\"r2\"", "\"r3\""));
+        assertThat(Secrets.lost(stored, Secrets.restored(stored, renamed))).contains("recipient (r3)");
+    }
+
+    @Test
     void otherTextMayBeStars() {
         Element payload = Samples.parse("<primitive id='strip' description='***'/>");
 

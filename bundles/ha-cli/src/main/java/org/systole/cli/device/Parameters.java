@@ -21,6 +21,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.fencing.config.FencingParameters;
 import org.systole.core.fencing.config.FencingParameters.Problem;
 import org.systole.support.InputLimit;
+import org.systole.support.SecretRule;
 import org.systole.support.SettingLine;
 
 /**
@@ -107,8 +108,7 @@ record Parameters(SortedMap<String, String> values, List<String> warnings) {
     }
 
     private static void warn(String file, Map<String, String> values, List<String> warnings) {
-        boolean secret = values.entrySet().stream()
-                .anyMatch(e -> soundsSecret(e.getKey()) && !e.getValue().startsWith("file:/"));
+        boolean secret = values.entrySet().stream().anyMatch(e -> SecretRule.containsSecret(e.getKey(), e.getValue()));
         try {
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(Path.of(file));
             if (secret
@@ -120,10 +120,6 @@ record Parameters(SortedMap<String, String> values, List<String> warnings) {
         } catch (IOException | UnsupportedOperationException e) {
             warnings.add("--param-file " + file + ": cannot check whether other users can read it");
         }
-    }
-
-    private static boolean soundsSecret(String name) {
-        return name.matches("passw.*|.*passwd|.*password|community");
     }
 
     /** As the driver is told them, with its defaults; what nobody reads or is missing is found before the device is. */

@@ -16,6 +16,8 @@ import org.systole.core.registry.CallResult;
 import org.systole.core.registry.MaskedFailure;
 import org.systole.core.registry.Offers;
 import org.systole.support.NetworkFailures;
+import org.systole.support.Redaction;
+import org.systole.support.SecretRule;
 
 /** Calls the notifiers that are deployed on this node, and turns their failures into results. */
 public final class LocalNotifiers {
@@ -54,7 +56,7 @@ public final class LocalNotifiers {
         return notifiers
                 .call(type, "deliver", alert, request.timeout().plus(MARGIN), notifier -> deliver(notifier, request))
                 .map(result -> switch (result.end()) {
-                    case RETURNED -> result.value().orElseThrow();
+                    case RETURNED -> redacted(result.value().orElseThrow(), request);
                     case THREW -> failed(type, request, result);
                     case SUSPENDED -> new Delivery.TryAgain(result.reason());
                     case TIMED_OUT, CANCELLED, NOT_STARTED -> new Delivery.TryAgain(
@@ -73,6 +75,22 @@ public final class LocalNotifiers {
         return notifier.deliver(new Request(request.event(), request.recipient(), parameters, request.timeout()));
     }
 
+    /** A notifier's reason can quote its server, and reaches the status. */
+    private static Delivery redacted(Delivery delivery, Request request) {
+        if (delivery instanceof Delivery.TryAgain again) {
+            return new Delivery.TryAgain(Redaction.ofParameters(values(request)).text(again.reason()), again.after());
+        }
+        return delivery instanceof Delivery.Refused refused
+                ? new Delivery.Refused(Redaction.ofParameters(values(request)).text(refused.reason()))
+                : delivery;
+    }
+
+    private static Map<String, String> values(Request request) {
+        Map<String, String> values = new TreeMap<>(request.parameters());
+        values.put(SecretRule.RECIPIENT, request.recipient());
+        return values;
+    }
+
     /** A bug loses only this event. Retrying it would hold up all later ones. */
     private static Delivery failed(String type, Request request, CallResult<Delivery> result) {
         Throwable failure = result.failure().orElseThrow();
@@ -81,9 +99,7 @@ public final class LocalNotifiers {
                     + request.event().kind().key());
         }
         String reason = "the notifier '" + type + "' " + result.reason();
-        Map<String, String> values = new TreeMap<>(request.parameters());
-        values.put("recipient", request.recipient());
-        Throwable masked = MaskedFailure.of(failure, values);
+        Throwable masked = MaskedFailure.of(failure, values(request));
         if (failure instanceof InterruptedException
                 || failure instanceof OutOfMemoryError
                 || NetworkFailures.isTemporary(failure)) {

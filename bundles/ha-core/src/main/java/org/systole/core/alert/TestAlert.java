@@ -7,6 +7,7 @@ import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.Notifier.Delivery;
 import org.systole.core.alert.RemoteNotifiers.Attempt;
 import org.systole.core.command.TestMessages.Told;
+import org.systole.support.SecretRule;
 
 /**
  * One run of {@code systole notify test}: its recipients, its event, and the wording of its results.
@@ -18,6 +19,7 @@ record TestAlert(Instant time, String whom, String sender) {
     boolean isFor(Destination destination) {
         return whom.isEmpty()
                 || whom.equals(destination.recipient().value())
+                || whom.equals(shown(destination))
                 || whom.equals(destination.alert().id());
     }
 
@@ -74,6 +76,10 @@ record TestAlert(Instant time, String whom, String sender) {
     }
 
     private static Told told(Destination destination, boolean success, String outcome) {
-        return new Told(destination.alert().id(), destination.recipient().value(), success, outcome);
+        return new Told(destination.alert().id(), shown(destination), success, outcome);
+    }
+
+    private static String shown(Destination destination) {
+        return SecretRule.shown(SecretRule.RECIPIENT, destination.recipient().value());
     }
 }

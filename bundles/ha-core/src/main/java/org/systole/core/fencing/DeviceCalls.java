@@ -258,7 +258,7 @@ final class DeviceCalls implements DeviceAccess {
             throw new CancellationException(result.reason());
         }
         return switch (result.end()) {
-            case RETURNED -> result.value().orElseThrow();
+            case RETURNED -> RedactedOutcome.of(result.value().orElseThrow(), request.parameters());
             case THREW -> new Outcome.Unknown(
                     reportBug(result.failure().orElseThrow(), request.parameters()), List.of());
             case TIMED_OUT, CANCELLED -> new Outcome.Unknown(result.reason(), List.of());

@@ -2,6 +2,7 @@ package org.systole.core.registry;
 
 import java.util.Comparator;
 import java.util.Map;
+import org.systole.support.Redaction;
 
 /** A plug-in's exception for the log file. Its messages may quote secrets, so parameters appear as {@code ${NAME}}. */
 public final class MaskedFailure extends RuntimeException {
@@ -35,7 +36,7 @@ public final class MaskedFailure extends RuntimeException {
                 .toList()) {
             masked = masked.replace(parameter.getValue(), "${" + parameter.getKey() + "}");
         }
-        return masked;
+        return Redaction.ofParameters(parameters).text(masked);
     }
 
     /** The message begins with the class of the original. */

@@ -5,10 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
-import org.systole.cib.verify.Secrets;
+import org.systole.support.SecretNames;
+import org.systole.support.SecretRule;
 
 /** The secrets that a node's files and configuration hold, so that they are found wherever they were repeated. */
 final class KnownSecrets {
@@ -29,26 +29,20 @@ final class KnownSecrets {
 
     /** Values of secret parameters, and what is in the files that parameters name for one. */
     static Stream<String> in(Element configuration) {
-        return configuration
-                .descendants()
-                .filter(pair -> pair.name().equals("nvpair"))
-                .flatMap(pair -> secret(pair.attribute("name", ""), pair.attribute("value", "")).stream());
+        return configuration.descendants().flatMap(element -> switch (element.name()) {
+            case "nvpair" -> secrets(element.attribute("name", ""), element.attribute("value", ""));
+            case "recipient" -> secrets(SecretRule.RECIPIENT, element.attribute("value", ""));
+            default -> Stream.empty();
+        });
     }
 
-    private static Optional<String> secret(String name, String value) {
-        if (isSecret(name, value)) {
-            return Optional.of(value);
-        }
-        boolean named = name.endsWith(FILE) && isSecret(name.substring(0, name.length() - FILE.length()), "any");
+    private static Stream<String> secrets(String name, String value) {
+        boolean named = name.endsWith(FILE) && SecretNames.isSecret(name.substring(0, name.length() - FILE.length()));
         try {
-            return named ? Optional.of(content(Path.of(value))) : Optional.empty();
+            return named ? Stream.of(content(Path.of(value))) : SecretRule.secrets(name, value).stream();
         } catch (InvalidPathException e) {
-            return Optional.empty();
+            return Stream.empty();
         }
-    }
-
-    private static boolean isSecret(String name, String value) {
-        return Secrets.inClear(name, value);
     }
 
     private static String content(Path file) {

@@ -23,6 +23,7 @@ import org.systole.core.command.NodeReports.Wanted;
 import org.systole.core.host.Packed;
 import org.systole.core.secret.SecretNamesFile;
 import org.systole.support.InputLimit;
+import org.systole.support.Redaction;
 import org.systole.support.SecretNames;
 
 /**
@@ -83,9 +84,9 @@ public final class NodeFolder {
         }
     }
 
-    /** What takes secrets out of texts that did not come from here. */
-    public Redaction redaction() {
-        return redaction(live.get());
+    /** Takes the secrets out of a text that did not come from here. */
+    public String masked(String text) {
+        return redaction(live.get()).text(text);
     }
 
     private Redaction redaction(Live now) {

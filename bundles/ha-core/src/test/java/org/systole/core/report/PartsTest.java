@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.command.NodeReports.PackedFile;
@@ -139,20 +138,5 @@ class PartsTest {
         }
         assertThat(LogExcerpt.of(base.resolve("a.log"), NOW.minusSeconds(60), NOW, ZoneOffset.UTC, 1000))
                 .isEqualTo("2030-01-31T11:59:10Z user=x\n  and more\n2030-01-31 11:59:30.000  INFO new\n");
-    }
-
-    @Test
-    void secretsAreFoundByValueAndByName() {
-        Redaction redaction = Redaction.of(Stream.of("hush<1>", "abc", "***"));
-        assertThat(redaction.text("say hush<1> or hush&lt;1&gt; or hush%3C1%3E, abc"))
-                .isEqualTo("say *** or *** or ***, abc");
-        assertThat(
-                        redaction.text(
-                                "Agent: x?passwd=a1,b community: 'b2' \"secret\":\"c3\" --token d4 password_file=/etc/x pass=e5"))
-                .isEqualTo(
-                        "Agent: x?passwd=*** community: '***' \"secret\":\"***\" --token *** password_file=/etc/x pass=***");
-        assertThat(redaction.text("Authorization: Basic YWRtaW46aHVzaA==")).isEqualTo("Authorization: Basic ***");
-        assertThat(redaction.text("<nvpair value='x1' name='password'/>\nsecond\n"))
-                .isEqualTo("<nvpair value=\"***\" name='password'/>\nsecond\n");
     }
 }

@@ -76,7 +76,9 @@ class DeclaredSecretsTest {
         notifiers.remove(bell);
 
         assertThat(secrets.words()).containsExactly("systole:secret:bell_key", "systole:secret:db_pin");
-        assertThat(SecretNames.declared()).contains("bell_key", "db_pin").doesNotContain("ordinary");
+        assertThat(List.of("bell_key", "db_pin", "ordinary"))
+                .filteredOn(SecretNames::isSecret)
+                .containsExactly("bell_key", "db_pin");
         assertThat(changes).hasPositiveValue();
     }
 
@@ -103,7 +105,7 @@ class DeclaredSecretsTest {
         secrets.start(base, changes::incrementAndGet);
 
         assertThat(secrets.words()).containsExactly("systole:secret:old_key");
-        assertThat(SecretNames.declared()).contains("old_key");
+        assertThat(SecretNames.isSecret("old_key")).isTrue();
     }
 
     @Test

@@ -243,6 +243,9 @@ public final class LogLevel {
     /** The only voter does not wait for a witness when it starts, and so does not have it fenced. */
     public static final int UNAWAITED_WITNESSES = 7;
 
+    /** A coordinator restores the secrets for which a change has stars inside a value. */
+    public static final int MASKED_PARTS = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

@@ -10,6 +10,7 @@ import java.util.Locale;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.Notifier.Request;
 import org.systole.api.process.SecretFile;
+import org.systole.support.SecretRule;
 
 /**
  * Where a message goes, and how to show who sends it. Its text form holds no secret: of the URL, in which chat programs
@@ -67,7 +68,9 @@ record Target(URI url, String authorization, Format format, String chat, String 
     }
 
     private static URI url(String text, boolean shown) {
-        String what = shown ? "recipient '" + text.replaceAll("//.*@|\\p{Cntrl}", "") + "'" : "secret_url";
+        String what = shown
+                ? "recipient '" + SecretRule.shown(SecretRule.RECIPIENT, text).replaceAll("\\p{Cntrl}", "") + "'"
+                : "secret_url";
         URI url;
         try {
             url = new URI(text);

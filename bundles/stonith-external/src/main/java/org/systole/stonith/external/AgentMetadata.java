@@ -10,6 +10,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.fencing.FencingDriver.Trait;
+import org.systole.support.SecretNames;
 import org.systole.support.XmlParsers;
 
 /**
@@ -101,7 +102,7 @@ record AgentMetadata(
                     || parameters.stream().anyMatch(p -> p.name().equals(name))) {
                 return;
             }
-            boolean secret = Secrets.isSecret(name);
+            boolean secret = SecretNames.holdsSecret(name);
             parameters.add(new Parameter(
                     name,
                     required && value.isEmpty(),

@@ -1,7 +1,7 @@
 // Form fields, and the batch of commands that a form submits.
 
 import { el, long, quoted } from "./dom.js";
-import { propose } from "./orders.js";
+import { post, propose } from "./orders.js";
 
 let lastId = 0;
 
@@ -50,15 +50,18 @@ export const assignments = (values, previous = {}) => Object.entries(values)
 
 /**
  * Previews commands as one change. Each command is a list of arguments. The values of secret `parameters` go to the secret
- * store, and are masked on the screen.
+ * store. They, and the secrets that the node finds, are masked on the screen.
  */
 export function proposeBatch(title, commands, { parameters = [], done } = {}) {
   const secretIn = (argument) => parameters.find(({ secret, name }) => secret && argument.startsWith(`${name}=`) && argument !== `${name}=`);
-  const masked = (argument) => (secretIn(argument) ? `${secretIn(argument).name}=***` : argument);
+  const hidden = (argument) => (secretIn(argument) ? `${secretIn(argument).name}=***` : argument);
   const complete = commands.map((command) => (command.some(secretIn) ? [...command, "--store-secrets"] : command));
-  const text = (transform) => complete.map((command) => command.map(transform).map(quoted).join(" ")).join("\n");
-  const shown = (options) => (commands.length === 1 ? `systole ${text(masked)}${options}` : 'systole batch' + `${options} <<'END'\n${text(masked)}\nEND`);
-  return propose(title, "api/batch", { text: text((argument) => argument), reason: title }, { shown, done });
+  const text = (lines) => lines.map((command) => command.map(quoted).join(" ")).join("\n");
+  const shown = async (options) => {
+    const masked = text(await Promise.all(complete.map((command) => post("api/masked", { ...command.map(hidden) }))));
+    return commands.length === 1 ? `systole ${masked}${options}` : 'systole batch' + `${options} <<'END'\n${masked}\nEND`;
+  };
+  return propose(title, "api/batch", { text: text(complete), reason: title }, { shown, done });
 }
 
 /** Fills an element with what an asynchronous function returns, or with its error. */

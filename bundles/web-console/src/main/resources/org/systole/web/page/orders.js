@@ -87,7 +87,7 @@ export async function propose(title, path, values, { shown, upload, grave = fals
   show(title, line, plan, status, el("div", { class: "buttons" }, cancel, go));
   const ask = async (run) => {
     const said = await post(path, { ...values, run }, upload);
-    line.replaceChildren(command(shown?.(values.yes === "yes" ? " --yes" : "") ?? said.command));
+    line.replaceChildren(command(await shown?.(values.yes === "yes" ? " --yes" : "") ?? said.command));
     plan.textContent = said.text;
     return said.exit;
   };

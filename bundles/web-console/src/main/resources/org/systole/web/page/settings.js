@@ -35,7 +35,11 @@ const SECTIONS = [
     "Add e-mail alert": alertForm("email", { label: "E-mail address" }, [{ name: "smtp_host", label: "Mail server", required: true },
       { name: "smtp_port", label: "Port" }, { name: "smtp_tls", label: "Encryption", options: ["no", "starttls", "ssl"] },
       { name: "from", label: "Sender" }, { name: "user", label: "User" }, { name: "password", label: "Password", secret: true }]),
-    "Add webhook": alertForm("webhook", { label: "URL" }, [{ name: "format", label: "Format", choices: ["json", "slack", "teams"] }]),
+    "Add webhook": alertForm("webhook", { label: "URL", help: "With a secret URL, any name." }, [
+      { name: "format", label: "Format", choices: ["json", "slack", "teams"] },
+      { name: "secret_url", label: "Secret URL", secret: true, help: "For a URL that contains a secret, as those of chat services do." },
+      { name: "user", label: "User" }, { name: "password", label: "Password", secret: true },
+      { name: "token", label: "Bearer token", secret: true }]),
     "Add alert agent": alertForm(undefined, { label: "Recipient" }, [{ name: "program", label: "Path", required: true, help: "A program on every node." }]),
   } },
   { type: "property", heading: "Cluster options", remove: "unset", forms: {} },

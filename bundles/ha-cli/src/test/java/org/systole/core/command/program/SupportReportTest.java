@@ -95,7 +95,7 @@ class SupportReportTest {
 
             @Override
             public String masked(String text) {
-                return folder.redaction().text(text);
+                return folder.masked(text);
             }
         };
     }

@@ -274,7 +274,7 @@ public final class GuardedCluster implements ClusterAccess {
         return call -> {
             Optional<String> no = refusal(new Verb.KeepSecret(call.resource(), "", Optional.empty(), ""))
                     .map(Answer.Refused::sentence)
-                    .or(() -> call.definition().parameters().containsValue(Secrets.STARS)
+                    .or(() -> Secrets.anyMasked(call.definition().parameters())
                             ? Optional.of(call.resource() + " has a secret that " + caller.name()
                                     + " may not read, so this user cannot call its agent")
                             : Optional.empty());

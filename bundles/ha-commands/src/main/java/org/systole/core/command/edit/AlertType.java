@@ -1,8 +1,8 @@
 package org.systole.core.command.edit;
 
 import java.util.List;
-import java.util.Optional;
 import org.systole.cib.Element;
+import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.words.UsageError;
@@ -50,7 +50,7 @@ final class AlertType implements ObjectType {
                 result = NameValueSets.META.write(draft, result, arguments.assignments());
             } else if (arguments.accept("recipient")) {
                 String address = arguments.nextText("the recipient's address");
-                if (recipient(result, address).isEmpty()) {
+                if (recipients(result, address).isEmpty()) {
                     result = result.and(Element.of(
                             "recipient", "id", draft.generateId(alert.id() + "-recipient"), "value", address));
                 }
@@ -60,19 +60,38 @@ final class AlertType implements ObjectType {
         }
     }
 
-    private static Optional<Element> recipient(Element alert, String address) {
+    /** Those with this address, in full or as it is shown. */
+    private static List<Element> recipients(Element alert, String address) {
         return alert.children("recipient")
-                .filter(recipient -> recipient.attribute("value", "").equals(address))
-                .findFirst();
+                .filter(recipient -> recipient.attribute("value", "").equals(address)
+                        || Secrets.covered(recipient).attribute("value", "").equals(address))
+                .toList();
     }
 
     private void removeRecipient(Draft draft, Arguments arguments) throws Refusal, UsageError {
         Element alert = next(draft, arguments);
-        draft.replace(
-                recipient(alert, arguments.nextText("the recipient's address"))
-                        .orElseThrow(() -> new Refusal(
-                                ExitCode.NO_SUCH_OBJECT,
-                                alert.id() + " has no such recipient; see systole alert show " + alert.id() + ".")),
-                List.of());
+        String given = arguments.nextText("the recipient's address");
+        List<Element> found = recipients(alert, given);
+        if (found.isEmpty()) {
+            found = alert.children("recipient")
+                    .filter(recipient -> recipient.id().equals(given))
+                    .toList();
+        }
+        if (found.isEmpty()) {
+            throw new Refusal(
+                    ExitCode.NO_SUCH_OBJECT,
+                    alert.id() + " has no such recipient; see systole alert show " + alert.id() + ".");
+        }
+        if (found.stream()
+                        .map(recipient -> recipient.attribute("value"))
+                        .distinct()
+                        .count()
+                > 1) {
+            throw new Refusal(
+                    ExitCode.USAGE,
+                    alert.id() + " has several such recipients; name one by its id: "
+                            + String.join(", ", found.stream().map(Element::id).toList()) + ".");
+        }
+        draft.replace(found.get(0), List.of());
     }
 }

@@ -69,7 +69,9 @@ public final class ObjectListing {
         List<String> parts = new ArrayList<>(List.of(LABELS.getOrDefault(element.name(), element.name())));
         Map<String, String> attributes =
                 new LinkedHashMap<>(element.without("id").attributes());
-        parts.add(ANONYMOUS.contains(element.name()) ? "" : element.id());
+        // Only its id tells a masked recipient from the others.
+        boolean masked = element.name().equals("recipient") && Secrets.hasStarsInsideValues(element);
+        parts.add(ANONYMOUS.contains(element.name()) && !masked ? "" : element.id());
         if (element.name().equals("primitive")) {
             parts.add(AgentNames.of(element));
             attributes.keySet().removeAll(List.of("class", "provider", "type"));

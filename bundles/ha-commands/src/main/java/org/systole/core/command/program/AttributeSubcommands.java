@@ -59,8 +59,7 @@ final class AttributeSubcommands {
             for (String lifetime : List.of("forever", "reboot")) {
                 new NodeAttribute(session, node, "")
                         .all(lifetime.equals("reboot"))
-                        .forEach((name, value) -> rows.add(
-                                List.of(node, name, Secrets.inClear(name, value) ? Secrets.STARS : value, lifetime)));
+                        .forEach((name, value) -> rows.add(List.of(node, name, Secrets.shown(name, value), lifetime)));
             }
         }
         rows.removeIf(row -> row.get(1).startsWith(NodeRecord.PRIVATE));

@@ -56,10 +56,10 @@ final class ConfigurationEdit {
     static Optional<Approved> prepare(Session session, Policy policy, Element base, Element wanted) throws Refusal {
         Element now = session.cib();
         Element before = now.replacing(base);
-        Element changed = now.replacing(wanted);
+        Element changed = Secrets.restored(before, now.replacing(wanted));
         List<String> lines = Alterations.lines(before, changed);
         session.data("difference", lines);
-        if (lines.isEmpty() && base.equals(wanted)) {
+        if (lines.isEmpty() && before.equals(changed)) {
             reportUnchanged(session);
             return Optional.empty();
         }

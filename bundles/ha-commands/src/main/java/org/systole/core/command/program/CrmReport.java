@@ -27,6 +27,7 @@ import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PlanRecords.Made;
 import org.systole.core.command.session.Archive;
 import org.systole.core.command.session.Command;
+import org.systole.core.command.session.Masking;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Texts;
@@ -35,6 +36,7 @@ import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.host.Packed;
+import org.systole.support.SecretRule;
 
 /**
  * {@code crm_report}: one archive with the configuration, the status and the plans of a time, as {@code crm history}
@@ -171,7 +173,7 @@ final class CrmReport implements Command {
                     "Date: "
                             + DATE.format(session.clock()
                                     .instant()
-                                    .atZone(session.clock().getZone())) + "\nBy: " + String.join(" ", session.line())
+                                    .atZone(session.clock().getZone())) + "\nBy: " + Masking.line(session.line())
                             + "\nSubject: \n");
             archive.add(name + "/analysis.txt", "");
             archive.add(name + "/events.txt", "");
@@ -207,7 +209,7 @@ final class CrmReport implements Command {
             }
             Optional<String> own = session.words().value("logfile");
             if (own.isPresent()) {
-                archive.add(name + "/" + own.get().replaceFirst(".*/", ""), text(own.get()));
+                archive.add(name + "/" + own.get().replaceFirst(".*/", ""), SecretRule.masked(text(own.get())));
             }
         }
 
@@ -274,7 +276,7 @@ final class CrmReport implements Command {
         private static Element also(Element element, Pattern names) {
             boolean secret = element.name().equals("nvpair")
                     && names.matcher(element.attribute("name", "")).find();
-            return (secret ? element.with("value", "***") : element).mapChildren(child -> also(child, names));
+            return (secret ? element.with("value", Secrets.STARS) : element).mapChildren(child -> also(child, names));
         }
     }
 }

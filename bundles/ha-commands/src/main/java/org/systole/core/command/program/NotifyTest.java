@@ -6,6 +6,7 @@ import org.systole.core.command.TestMessages.Told;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.support.SecretRule;
 
 /** {@code systole notify test}: has the coordinator send a test message, and prints the result for each recipient. */
 final class NotifyTest {
@@ -29,7 +30,8 @@ final class NotifyTest {
                     ExitCode.NO_SUCH_OBJECT,
                     recipient.isEmpty()
                             ? "No alerts are configured; see docs/how-to/notifying.md for examples."
-                            : "No alert has the recipient or the id '" + recipient + "'.");
+                            : "No alert has the recipient or the id '"
+                                    + SecretRule.shown(SecretRule.RECIPIENT, recipient) + "'.");
         }
         told.forEach(t ->
                 session.println(t.alert() + (t.recipient().isEmpty() ? "" : " " + t.recipient()) + ": " + t.outcome()));

@@ -3,23 +3,16 @@ package org.systole.core.command.session;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.systole.cib.verify.Secrets;
+import org.systole.support.SecretRule;
 
-/** Hides secrets in command lines before they are kept. */
+/** Applies {@link SecretRule} to command lines, whose syntax can separate a value from its name. */
 public final class Masking {
-    private static final String QUOTED = "\"[^\"]*+\"|'[^']*+'";
-    private static final Pattern TAG = Pattern.compile("<(?:[^<>\"']++|" + QUOTED + ")*+>");
-    private static final Pattern ATTRIBUTE = Pattern.compile("(?<=\\s)([\\w:-]++)(\\s*+=\\s*+)(" + QUOTED + ")");
-
     /** An option that sets the value of a name given elsewhere, and the value if it is attached. */
     private static final Pattern VALUE_OPTION =
             Pattern.compile("(?s)(-[a-zA-Z]*?[vUB]|--(?:parameter-val|attr-val|update)[a-z-]*+=?)(.*)");
-
-    /** {@code NAME=VALUE}, alone or attached to its option. */
-    private static final Pattern ASSIGNMENT = Pattern.compile("(?s)(--option=|-o|(?!-))([\\w.-]++)=(.*)");
 
     private Masking() {}
 
@@ -43,6 +36,9 @@ public final class Masking {
         List<String> out = new ArrayList<>();
         boolean secret = words.stream().anyMatch(Masking::namesSecret);
         boolean valueNext = false;
+        boolean addresses =
+                words.contains("remove-recipient") || Collections.indexOfSubList(words, List.of("notify", "test")) > 0;
+        String previous = "";
         for (String word : words) {
             Matcher option = VALUE_OPTION.matcher(word);
             if (valueNext) {
@@ -52,41 +48,16 @@ public final class Masking {
                 valueNext = option.group(2).isEmpty() && !word.endsWith("=");
                 out.add(valueNext ? word : option.group(1) + Secrets.STARS);
             } else {
-                out.add(shown(word));
+                out.add(SecretRule.shownArgument(addresses ? SecretRule.RECIPIENT : previous, word));
             }
+            previous = word;
         }
         return String.join(" ", out);
     }
 
     /** The name can be attached to its option. */
     private static boolean namesSecret(String argument) {
-        return !argument.contains("<") && Secrets.inClear(argument.replaceFirst("^(--[a-z-]+=|-[a-zA-Z])", ""), "x");
-    }
-
-    private static String shown(String word) {
-        Matcher assignment = ASSIGNMENT.matcher(word);
-        if (assignment.matches() && Secrets.inClear(assignment.group(2), assignment.group(3))) {
-            return word.substring(0, assignment.start(3)) + Secrets.STARS;
-        }
-        return TAG.matcher(word).replaceAll(tag -> Matcher.quoteReplacement(maskTag(tag.group())));
-    }
-
-    private static String maskTag(String tag) {
-        String name = "";
-        MatchResult value = null;
-        for (MatchResult attribute : ATTRIBUTE.matcher(tag).results().toList()) {
-            if (attribute.group(1).equals("name")) {
-                name = unquoted(attribute);
-            } else if (attribute.group(1).equals("value")) {
-                value = attribute;
-            }
-        }
-        return value != null && Secrets.inClear(name, unquoted(value))
-                ? tag.substring(0, value.start(3) + 1) + Secrets.STARS + tag.substring(value.end(3) - 1)
-                : tag;
-    }
-
-    private static String unquoted(MatchResult attribute) {
-        return attribute.group(3).substring(1, attribute.group(3).length() - 1);
+        return argument.matches("[\\w.=-]++")
+                && Secrets.inClear(argument.replaceFirst("^(--[a-z-]+=|-[a-zA-Z])", ""), "x");
     }
 }

@@ -69,8 +69,8 @@ public final class Printout implements Terminal {
 
     /** Prints all of it, now that the command has ended so. */
     public void end(List<String> line, ExitCode code) throws Refusal {
-        ResultDocument document =
-                new ResultDocument(String.join(" ", line), elements, text.toString(), code, errors.toString());
+        ResultDocument document = new ResultDocument(
+                line.isEmpty() ? "" : Masking.line(line), elements, text.toString(), code, errors.toString());
         String content =
                 switch (format) {
                     case "xml" -> document.xml();

@@ -28,6 +28,7 @@ import org.systole.core.request.Verb;
 import org.systole.policy.Plan;
 import org.systole.policy.reason.Explanation;
 import org.systole.support.Json;
+import org.systole.support.SecretRule;
 
 /**
  * One run of one command. Reads come from the snapshot taken when it is asked for; every change goes through
@@ -322,7 +323,11 @@ public final class Session {
 
     /** Asks for a configuration change. */
     public ExitCode change(Operation operation, String target, Optional<Element> payload) throws Refusal {
-        return change(operation, target, payload, words.value("reason").orElse(""));
+        return change(
+                operation,
+                target,
+                payload,
+                SecretRule.masked(words.value("reason").orElse("")));
     }
 
     /** The same with another reason than the user's. */
@@ -394,6 +399,6 @@ public final class Session {
                         terminal.way(),
                         terminal.from(),
                         Masking.line(line),
-                        outcome));
+                        SecretRule.masked(outcome)));
     }
 }

@@ -76,9 +76,8 @@ final class OmittedIds {
         } else if (child.attribute("id").equals(Optional.of(""))) {
             result = result.with("id", generate(child, prefix));
         }
-        if (result.name().equals("nvpair") && Secrets.covered(old).equals(result)) {
-            return old;
-        }
+        result = Secrets.uncovered(old, result);
+
         return withChildren(
                 result,
                 old,

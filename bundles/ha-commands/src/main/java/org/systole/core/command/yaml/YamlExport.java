@@ -79,7 +79,8 @@ public final class YamlExport {
         Element rest = element.without(name).without("id");
         if (YamlSchema.HEADS.containsKey(element.name())) {
             object.put(YamlSchema.HEADS.get(element.name()), element.attribute(name, ""));
-        } else if (referenced.contains(element.id())) {
+        } else if (referenced.contains(element.id()) || Secrets.hasStars(element.withChildren(List.of()))) {
+            // A masked recipient has nothing else that tells it from the others.
             object.put("id", element.id());
         }
         String agent = Stream.of("class", "provider", "type")

@@ -17,9 +17,20 @@ class AlertTypeTest {
                 .containsExactly(
                         "alert chat path=webhook",
                         "  parameters format=slack",
-                        "  recipient value='http://localhost/?a=b'",
+                        "  recipient chat-recipient-2 value='http://localhost/***'",
                         "  meta timeout=5s");
         assertThat(cluster.refusal("alert remove-recipient chat x")).contains("no such recipient");
         assertThat(cluster.run("alert delete chat", "alert list")).isEmpty();
+    }
+
+    @Test
+    void aMaskedRecipientIsNamedAsShownOrByItsId() {
+        cluster.run("alert create chat webhook recipient http://a/one recipient http://a/two recipient http://b/three");
+        assertThat(cluster.refusal("alert remove-recipient chat http://a/***"))
+                .contains("chat-recipient, chat-recipient-2");
+        assertThat(cluster.refusal("alert update chat recipient http://c/***")).contains("specify the actual secret");
+        cluster.run("alert remove-recipient chat chat-recipient", "alert remove-recipient chat http://b/***");
+        assertThat(cluster.run("alert remove-recipient chat http://a/two", "alert show"))
+                .doesNotContain("recipient");
     }
 }

@@ -27,6 +27,13 @@ class MaskingTest {
                 "attrd_updater|-n|token|-U|hunter2",
                 "attrd_updater|-n|token|-Bhunter2",
                 "attrd_updater|-n|token|--update-both=a\nhunter2",
+                "systole|resource|create|fs|Filesystem|options=username=app,password=hunter2",
+                "crm_resource|-r|db|-p|run_opts|-v|-e DB_PASSWORD=hunter2",
+                "systole|alert|create|chat|webhook|recipient|http://chat/hunter2",
+                "systole|alert|remove-recipient|chat|http://chat/hunter2",
+                "systole|notify|test|http://chat/hunter2",
+                "cibadmin|-M|-X|<nvpair id='a' value='hunter2'/>",
+                "cibadmin|-P|-X|<change-attr name='value' operation='set' value='hunter2'/>",
                 "crm_ticket|-t|a|--set-attr|secret|--attr-value|hunter2"
             })
     void hidesASecretHoweverItIsPassed(String command) {

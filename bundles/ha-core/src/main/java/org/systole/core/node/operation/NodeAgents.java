@@ -41,7 +41,7 @@ public final class NodeAgents implements LocalAgents {
 
     @Override
     public Outcome run(Call call) {
-        if (hasOnlyWorkersKey && request(call).parameters().containsValue(Secrets.STARS)) {
+        if (hasOnlyWorkersKey && Secrets.anyMasked(request(call).parameters())) {
             return new Outcome(
                     End.REFUSED,
                     0,

@@ -5,24 +5,16 @@ import static org.systole.core.node.plugin.LocalInventory.text;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.systole.boot.PluginDetails;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.registry.PluginCallStatistics.Calls;
-import org.systole.core.report.Redaction;
+import org.systole.support.Redaction;
+import org.systole.support.SecretNames;
 
 /** Converts the inside of a plug-in to the element that nodes exchange and commands print. Masks its secrets. */
 final class PluginDescription {
-    /** Settings have no declaration that could mark them, so more names count than for parameters. */
-    private static final Pattern SECRET_NAME = Pattern.compile("(?i)\\..*|.*(key|credentials?|auth|authorization)");
-
-    private static final Pattern URL_LOGIN = Pattern.compile("(?<=://)\\S+(?=@)");
-
-    /** A semicolon separates the properties of some JDBC URLs, and an ampersand those of others. */
-    private static final Pattern URL_PROPERTY = Pattern.compile("(?<=[?&;])([\\w.-]+)=([^&;]*)");
-
     private PluginDescription() {}
 
     static Element of(PluginDetails details, List<Calls> calls) {
@@ -46,16 +38,13 @@ final class PluginDescription {
         return Element.of("inspection", "active", "true").withChildren(rows);
     }
 
+    /** In OSGi, a leading dot marks a private setting. */
     private static boolean isSecret(String name, String value) {
-        return Secrets.inClear(name, value) || (SECRET_NAME.matcher(name).matches() && !value.isBlank());
+        return (name.startsWith(".") || SecretNames.isSecretWhereUndeclared(name)) && !value.isBlank();
     }
 
     private static String mask(String words, Redaction redaction) {
-        String withoutLogin = URL_LOGIN.matcher(words).replaceAll(Secrets.STARS);
-        String withoutProperties = URL_PROPERTY
-                .matcher(withoutLogin)
-                .replaceAll(pair -> isSecret(pair.group(1), pair.group(2)) ? "$1=" + Secrets.STARS : "$0");
-        return text(redaction.text(withoutProperties));
+        return text(redaction.text(words));
     }
 
     private static Element setting(PluginDetails.Setting setting, Redaction redaction) {

@@ -107,7 +107,7 @@ public final class ReportRounds implements NodeServices.Service, NodeReports {
 
     @Override
     public String masked(String text) {
-        return own.redaction().text(text);
+        return own.masked(text);
     }
 
     @Override

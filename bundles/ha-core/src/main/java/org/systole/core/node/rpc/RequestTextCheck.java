@@ -18,9 +18,12 @@ public final class RequestTextCheck {
     /** Returns the refusal, if any, at the feature level that all nodes support. */
     public static Optional<Answer> refusal(Verb verb, int level) {
         Verb asked = verb instanceof Verb.OnBehalf wrapped ? wrapped.verb() : verb;
-        if (level < LogLevel.SECRETS
+        if (level < LogLevel.MASKED_PARTS
                 && asked instanceof Verb.ChangeConfiguration change
-                && change.request().payload().filter(Secrets::hasStars).isPresent()) {
+                && change.request()
+                        .payload()
+                        .filter(level < LogLevel.SECRETS ? Secrets::hasStars : Secrets::hasStarsInsideValues)
+                        .isPresent()) {
             return Optional.of(new Answer.Refused(
                     LeaderRequests.NOT_NOW,
                     "a node runs an earlier version that would store the asterisks as the secret; update all"
