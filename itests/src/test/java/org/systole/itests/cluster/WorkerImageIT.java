@@ -31,7 +31,10 @@ class WorkerImageIT {
         try (TestCluster started =
                 TestCluster.start("worker-image", ClusterSpec.empty(1).withSpareMachines(2))) {
             cluster = started;
-            cluster.require("node2", "systole join --worker " + cluster.require("node1", "systole invite --quiet"));
+            // A backup, and the other administration below, needs the cluster key.
+            cluster.require(
+                    "node2",
+                    "systole join --worker --cluster-key " + cluster.require("node1", "systole invite --quiet"));
             cluster.startSoftware("node2");
             bootFromImage();
             awaitOutput("node3", "systole status", "online 3/3");

@@ -162,7 +162,7 @@ class WorkersIT {
         cluster.startSoftware("node2");
         awaitStatus("node2", "HEALTHY");
         assertThat(cluster.require("node2", "corosync-quorumtool -s || :")).containsPattern("Expected votes: +3");
-        cluster.require("node2", "systole move service node2");
+        cluster.require("node3", "systole move service node2");
         cluster.awaitService("node2");
         assertThat(cluster.fencings()).isEmpty();
     }

@@ -112,8 +112,8 @@ class WorkersKeyIT {
 
     private void configure() throws IOException {
         cluster.require("node1", "systole property set stonith-enabled=false");
-        join("node2", "--worker --workers-key");
-        join("node3", "--worker");
+        join("node2", "--worker");
+        join("node3", "--worker --cluster-key");
         assertThat(cluster.require("node2", "cat " + BASE + "/authkeys"))
                 .isEqualTo(cluster.require("node1", "systole worker key"));
         awaitOutput("node1", "systole status", "3/3");

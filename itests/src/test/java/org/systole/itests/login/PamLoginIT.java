@@ -79,8 +79,7 @@ class PamLoginIT {
                 .group("staff", "ana", "vic", "admin", "local", "hacluster", "root")
                 .start();
         cluster.require(NODE, "systole property set stonith-enabled=false");
-        cluster.require(
-                WORKER, "systole join --worker --workers-key " + cluster.require(NODE, "systole invite --quiet"));
+        cluster.require(WORKER, "systole join --worker " + cluster.require(NODE, "systole invite --quiet"));
         cluster.startSoftware(WORKER);
         cluster.require(NODE, "echo " + CLUSTER_PASSWORD + " | systole user add ola viewer");
         cluster.require(

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.systole.api.text.FileText;
 import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange;
@@ -27,6 +28,7 @@ import org.systole.core.settings.HaCf;
 import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeLines;
 import org.systole.core.settings.SettingsFiles;
+import org.systole.core.settings.WorkerKey;
 import org.systole.core.state.LogLevel;
 import org.systole.support.InputLimit;
 
@@ -85,6 +87,10 @@ public final class Join {
                 if (network.deviceOf(address).isEmpty()) {
                     throw new Stop(JoinWords.USAGE, address + " is not an address of this machine; see: ip -br addr");
                 }
+            }
+            Optional<String> unsupported = asked.workersKey() ? WorkerKey.unsupportedReason() : Optional.empty();
+            if (unsupported.isPresent()) {
+                throw new Stop(JoinWords.USAGE, unsupported.get() + ", or specify --cluster-key");
             }
             NewNode directory = new NewNode(asked.base(), asked.again());
             directory.refuseIfNode();
@@ -148,6 +154,10 @@ public final class Join {
         }
         out.println(name + " has joined the cluster; " + asked.base() + " is ready.");
         if (asked.worker()) {
+            out.println(
+                    asked.workersKey()
+                            ? "It has the workers' key, so administer the cluster on a voter."
+                            : "It has the cluster key, so root on it is root on every node.");
             err.println(NodesChange.AddWorkers.COPY_NOTE);
         }
         out.println("Next: start the node: " + startCommand(asked));
@@ -170,7 +180,7 @@ public final class Join {
         if (asked.workersKey() && keys.stream().noneMatch(line -> line.matches("\\d+ worker .*"))) {
             throw new Stop(
                     JoinWords.REFUSED,
-                    "the workers' key needs version 0.3.0 on all voters; update them first, or omit --workers-key");
+                    "the workers' key needs version 0.3.0 on all voters; update them first, or specify --cluster-key");
         }
         directory.write(Reception.lines(files.childOrEmpty("ha.cf")), keys);
     }

@@ -52,6 +52,12 @@ record JoinWords(
             if (parsed.has("workers-key") && !parsed.has("worker")) {
                 throw wrong("--workers-key requires --worker; a voter needs the cluster key");
             }
+            if (parsed.has("workers-key") && parsed.has("cluster-key")) {
+                throw wrong("--workers-key and --cluster-key cannot be combined");
+            }
+            if (parsed.has("cluster-key") && !parsed.has("worker")) {
+                throw wrong("--cluster-key requires --worker; a voter always gets the cluster key");
+            }
             Path base = parsed.value("base")
                     .or(() -> Optional.ofNullable(System.getenv("SYSTOLE_BASE")))
                     .filter(name -> !name.isEmpty())
@@ -67,7 +73,7 @@ record JoinWords(
                     parsed.value("node"),
                     parsed.has("again"),
                     parsed.has("worker"),
-                    parsed.has("workers-key"),
+                    parsed.has("worker") && !parsed.has("cluster-key"),
                     witness,
                     parsed.values("address"),
                     devices);

@@ -147,7 +147,7 @@ public final class Reception implements AutoCloseable {
                 return refuse(
                         talk,
                         called,
-                        e.getMessage() + ". To give this worker the cluster key instead, omit --workers-key");
+                        e.getMessage() + ". To give this worker the cluster key instead, specify --cluster-key");
             }
             Optional<String> refusal = household.addWorker(name);
             return refusal.isPresent()

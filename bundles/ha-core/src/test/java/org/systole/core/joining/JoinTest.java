@@ -90,21 +90,26 @@ class JoinTest implements Reception.Household {
     }
 
     @Test
-    void aWorkerGetsTheWorkersKeyOnRequest() throws IOException {
+    void aWorkerGetsTheClusterKeyOnlyOnRequest() throws IOException {
         Path keys = directory.resolve("base/authkeys");
         workerKeyRefusal = Optional.of("a voter is too old");
-        assertThat(join("-", "--worker", "--workers-key")).isEqualTo(77);
-        assertThat(said()).contains("a voter is too old", "--workers-key");
+        assertThat(join("-", "--worker")).isEqualTo(77);
+        assertThat(said()).contains("a voter is too old", "--cluster-key");
         assertThat(added).isEmpty();
 
         workerKeyRefusal = Optional.empty();
-        assertThat(join("-", "--worker", "--workers-key")).as(said()).isZero();
+        assertThat(join("-", "--worker")).as(said()).isZero();
+        assertThat(said()).contains("It has the workers' key");
         assertThat(keys).hasContent("auth 1\n1 worker derived\n");
 
         reception.close();
         reception = Reception.open(this, "127.0.0.1", 0, Duration.ofMinutes(1));
         assertThat(join("-", "--again", "--workers-key")).isEqualTo(64);
-        assertThat(join("-", "--again", "--worker")).as(said()).isZero();
+        assertThat(join("-", "--again", "--cluster-key")).isEqualTo(64);
+        assertThat(join("-", "--again", "--worker", "--workers-key", "--cluster-key"))
+                .isEqualTo(64);
+        assertThat(join("-", "--again", "--worker", "--cluster-key")).as(said()).isZero();
+        assertThat(said()).contains("It has the cluster key");
         assertThat(Files.readString(keys, StandardCharsets.ISO_8859_1)).contains("1 sha1 ");
         assertThat(said()).doesNotContain("Warning");
     }

@@ -68,8 +68,9 @@ public final class LocalSubcommands {
                     LOCAL,
                     BASE,
                     NAME,
-                    Option.flag(' ', "worker", "run resources without a vote; gets the cluster key by default"),
-                    Option.flag(' ', "workers-key", "with --worker: get only the workers' key, not the cluster key"),
+                    Option.flag(' ', "worker", "run resources without a vote"),
+                    Option.flag(' ', "workers-key", "with --worker: get only the workers' key (default)"),
+                    Option.flag(' ', "cluster-key", "with --worker: get the cluster key, which is root on all nodes"),
                     Option.value(' ', "witness", "INSTANCE", "only vote, as the unit systole-witness@INSTANCE"),
                     Option.value(
                             ' ', "address", "ADDRESS", "the local address to use with ucast; one for each network"),
