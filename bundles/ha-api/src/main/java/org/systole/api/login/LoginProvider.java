@@ -43,6 +43,7 @@ public interface LoginProvider {
     /**
      * Checks that the account of a user who has logged in is still valid, and looks up its current role. The node calls
      * this about twice a minute while the user is active. A refusal ends the user's sessions.
+     * No password was checked, so do not change the account, for example by clearing its failed logins.
      *
      * @throws InterruptedException when the node stops waiting; release connections and processes
      */

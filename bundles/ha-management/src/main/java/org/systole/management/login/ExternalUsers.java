@@ -35,12 +35,16 @@ final class ExternalUsers implements AutoCloseable {
     /** An older role is not used. */
     static final Duration ROLE_LIFETIME = Duration.ofSeconds(60);
 
-    static final Duration PASSWORD_LIFETIME = Duration.ofMinutes(5);
+    static final Duration PASSWORD_LIFETIME = Duration.ofSeconds(30);
     static final int LOGIN_THREADS = 4;
 
     private static final Logger log = LoggerFactory.getLogger(ExternalUsers.class);
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}._@\\\\-]{0,127}");
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
+
+    /** A tool that polls has its password checked far more often than the log file should report. */
+    private static final Duration REPORT_AFTER = Duration.ofMinutes(5);
+
     private static final int RECHECK_THREADS = 2;
     private static final int REMEMBERED = 1000;
 
@@ -75,7 +79,7 @@ final class ExternalUsers implements AutoCloseable {
         }
     }
 
-    private record CachedPassword(String identity, PasswordSeal seal, long checkedAt) {}
+    private record CachedPassword(String identity, PasswordSeal seal, long checkedAt, long reportedAt) {}
 
     private record Login(String client, String credentials, String entrance, long started) {}
 
@@ -188,14 +192,22 @@ final class ExternalUsers implements AutoCloseable {
             Grant grant = new Grant(accepted, address, login.started());
             User user = users.computeIfAbsent(identity, key -> new User(grant));
             user.update(grant);
-            passwords.put(login.credentials(), new CachedPassword(identity, user.seal, login.started()));
+            Optional<Long> reportedAt = Optional.ofNullable(passwords.get(login.credentials()))
+                    .filter(earlier -> earlier.seal().equals(user.seal))
+                    .map(CachedPassword::reportedAt)
+                    .filter(time -> !isOlder(time, REPORT_AFTER));
+            passwords.put(
+                    login.credentials(),
+                    new CachedPassword(identity, user.seal, login.started(), reportedAt.orElse(login.started())));
             throttle.passed(login.client());
-            log.info(
-                    "{} logged in to {} from {} as {}.",
-                    identity,
-                    login.entrance(),
-                    address,
-                    roleOf(grant).word());
+            if (reportedAt.isEmpty()) {
+                log.info(
+                        "{} logged in to {} from {} as {}.",
+                        identity,
+                        login.entrance(),
+                        address,
+                        roleOf(grant).word());
+            }
             return Outcome.accepted(identity);
         }
         // A timeout counts too, because PAM delays the response to a wrong password.

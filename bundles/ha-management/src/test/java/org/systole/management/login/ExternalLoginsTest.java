@@ -125,12 +125,12 @@ class ExternalLoginsTest {
     }
 
     @Test
-    void aPasswordIsCachedForFiveMinutes() {
+    void aPasswordIsCachedForThirtySeconds() {
         for (int i = 0; i < 20; i++) {
             assertThat(logIn("ana", PASSWORD).account()).isPresent();
         }
         assertThat(directory.calls).containsExactly("authenticate");
-        advance(ExternalUsers.PASSWORD_LIFETIME);
+        advance(Duration.ofSeconds(30));
         assertThat(logIn("ana", PASSWORD).account()).isPresent();
         assertThat(directory.calls).containsExactly("authenticate", "authenticate");
     }
@@ -163,9 +163,10 @@ class ExternalLoginsTest {
         Optional<String> seal = logins.seal("test:ana", "session");
         directory.roles.clear();
         advance(ExternalUsers.ROLE_LIFETIME);
-        assertThat(logIn("ana", PASSWORD)).isEqualTo(new Attempt(Optional.empty(), 0));
         assertThat(logins.account("test:ana")).isEmpty();
+        assertThat(logIn("ana", PASSWORD)).isEqualTo(new Attempt(Optional.empty(), 0));
 
+        advance(Duration.ofMinutes(1)); // the refusal has throttled the next login
         directory.roles.put("ana", LoginProvider.Role.VIEWER);
         assertThat(logIn("ana", PASSWORD).account()).isPresent();
         assertThat(logins.seal("test:ana", "session")).isPresent().isNotEqualTo(seal);
@@ -179,7 +180,7 @@ class ExternalLoginsTest {
         advance(ExternalUsers.ROLE_LIFETIME);
         assertThat(logins.account("test:ana")).isEmpty();
         assertThat(logIn("ana", PASSWORD).delay()).isEqualTo(Delay.UNAVAILABLE);
-        assertThat(directory.calls).containsExactly("authenticate", "recheck");
+        assertThat(directory.calls).containsExactly("authenticate", "recheck", "authenticate");
 
         directory.broken = false;
         advance(Duration.ofSeconds(5));

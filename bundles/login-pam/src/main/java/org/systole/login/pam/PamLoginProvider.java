@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,12 +70,11 @@ public final class PamLoginProvider implements LoginProvider {
         if (python().isEmpty()) {
             return Optional.of("/usr/bin/python3 is missing; install the package python3");
         }
-        // Without the file, PAM would silently use the rules of the service "other".
-        Path file = root.resolve("etc/pam.d").resolve(settings.service());
-        return Files.isRegularFile(file)
-                ? Optional.empty()
-                : Optional.of(file + " is missing; create it with the lines 'auth include common-auth' and"
-                        + " 'account include common-account' (on RHEL-like systems, password-auth in both)");
+        try {
+            return PamStack.read(root, settings.service()).problem();
+        } catch (IOException e) {
+            return Optional.of("cannot read the PAM service " + settings.service() + ": " + e);
+        }
     }
 
     private Optional<Path> python() {
@@ -100,15 +100,36 @@ public final class PamLoginProvider implements LoginProvider {
 
     @Override
     public Result authenticate(Request request, String password) throws InterruptedException {
-        return check("authenticate", request, password);
+        return check("authenticate", "", request, password);
     }
 
     @Override
     public Result recheck(Request request) throws InterruptedException {
-        return check("recheck", request, "");
+        try {
+            PamStack stack = PamStack.read(root, settings.service());
+            return stack.clearsFailures() ? recheckWithCopy(stack, request) : check("recheck", "", request, "");
+        } catch (IOException e) {
+            return new Unavailable("cannot copy the rules of the PAM service " + settings.service() + ": " + e);
+        }
     }
 
-    private Result check(String mode, Request request, String password) throws InterruptedException {
+    private Result recheckWithCopy(PamStack stack, Request request) throws IOException, InterruptedException {
+        Path directory = Files.createTempDirectory("systole-pam"); // only for its owner
+        try {
+            stack.writeWithoutLockoutModules(directory);
+            return check("recheck", directory.toString(), request, "");
+        } finally {
+            try (DirectoryStream<Path> copies = Files.newDirectoryStream(directory)) {
+                for (Path copy : copies) {
+                    Files.delete(copy);
+                }
+            }
+            Files.delete(directory);
+        }
+    }
+
+    /** The rules are in the directory, or in PAM's own if that is empty. */
+    private Result check(String mode, String directory, Request request, String password) throws InterruptedException {
         if ((request.user() + request.address() + password).indexOf('\0') >= 0) {
             return new Refused("the user name or password contains a NUL character");
         }
@@ -120,7 +141,8 @@ public final class PamLoginProvider implements LoginProvider {
         if (unkillable.size() >= MAX_UNKILLABLE) {
             return new Unavailable("the processes " + unkillable + " of earlier checks are blocked in the kernel");
         }
-        Stream<String> fields = Stream.of(mode, settings.service(), request.user(), request.address(), password);
+        Stream<String> fields =
+                Stream.of(mode, directory, settings.service(), request.user(), request.address(), password);
         String input = String.join(
                 "\0", Stream.concat(fields, settings.roles().keySet().stream()).toList());
         Command.Completed child = runner.run(command().input(input), request.timeout());

@@ -1,6 +1,7 @@
 """Systole: checks one account through PAM, and looks up its groups. Needs Python 3.6.
 
-Input, separated by NUL: authenticate or recheck, service, user, client address, password, groups to look for.
+Input, separated by NUL: authenticate or recheck, the directory of the rules or nothing for PAM's own, service, user,
+client address, password, groups to look for.
 Output, separated by NUL: accepted, the account's name and its groups among those; or refused or unavailable, and why.
 """
 import ctypes
@@ -39,7 +40,8 @@ class Conversation(ctypes.Structure):
     _fields_ = [("function", CONVERSE), ("data", ctypes.c_void_p)]
 
 
-def check(mode: bytes, service: bytes, user: bytes, address: bytes, password: bytes, *groups: bytes) -> List[bytes]:
+def check(mode: bytes, directory: bytes, service: bytes, *request: bytes) -> List[bytes]:
+    user, address, password, *groups = request
     libc = ctypes.CDLL(None)
     libc.calloc.restype = libc.strdup.restype = ctypes.c_void_p
     pam = ctypes.CDLL("libpam.so.0", ctypes.RTLD_GLOBAL)
@@ -64,7 +66,12 @@ def check(mode: bytes, service: bytes, user: bytes, address: bytes, password: by
 
     conversation = Conversation(CONVERSE(converse), None)
     handle = ctypes.c_void_p()
-    code = pam.pam_start(service, user, ctypes.byref(conversation), ctypes.byref(handle))
+    if not directory:
+        code = pam.pam_start(service, user, ctypes.byref(conversation), ctypes.byref(handle))
+    elif hasattr(pam, "pam_start_confdir"):
+        code = pam.pam_start_confdir(service, user, ctypes.byref(conversation), directory, ctypes.byref(handle))
+    else:  # before Linux-PAM 1.4; the service's own rules would clear the account's failed logins
+        return look_up(user, groups)
     if code:
         return failure(b"pam_start", code)
     try:

@@ -67,6 +67,18 @@ class PamLoginProviderTest {
     }
 
     @Test
+    void aMissingIncludedFileIsAProblem() throws Exception {
+        install("usr/bin/python3");
+        install("etc/pam.d/systole");
+        Files.writeString(root.resolve("etc/pam.d/systole"), "auth include common-auth\n");
+
+        assertThat(new PamLoginProvider(SETTINGS, root, CommandRunner.local()).problem())
+                .get()
+                .asString()
+                .contains("etc/pam.d/systole includes common-auth, which is missing", "password-auth");
+    }
+
+    @Test
     void theHighestRoleWins() throws Exception {
         assertThat(replying(0, "accepted\0ana\0staff\0night shift")).isEqualTo(new Accepted("ana", Role.OPERATOR));
         assertThat(commands.get(0).toString()).doesNotContain("correct horse", "Ana");
