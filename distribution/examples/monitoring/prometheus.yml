@@ -1,4 +1,5 @@
 # Scrapes the nodes of one cluster and loads the alert rules. The "cluster" label distinguishes clusters.
+# The nodes need metrics.guests=yes, or add a login as in docs/how-to/monitoring.md.
 global:
   scrape_interval: 15s
 rule_files: [alerts.yml]

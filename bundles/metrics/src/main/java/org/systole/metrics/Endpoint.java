@@ -3,6 +3,7 @@ package org.systole.metrics;
 import com.sun.net.httpserver.Authenticator;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsExchange;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -42,9 +43,11 @@ final class Endpoint implements AutoCloseable {
     private final HttpServer http;
     private final ExecutorService workers;
     private final Watch watch;
-    private final Optional<Supplier<Logins>> logins;
+    private final boolean guests;
+    private final Supplier<Logins> logins;
 
-    private Endpoint(HttpServer http, ExecutorService workers, Watch watch, Optional<Supplier<Logins>> logins) {
+    private Endpoint(HttpServer http, ExecutorService workers, Watch watch, boolean guests, Supplier<Logins> logins) {
+        this.guests = guests;
         this.logins = logins;
         this.http = http;
         this.workers = workers;
@@ -54,11 +57,12 @@ final class Endpoint implements AutoCloseable {
     /**
      * Serves from now on.
      *
-     * @param logins empty where guests may read; gives null while management has not opened
+     * @param guests whether they may read while ACLs are off
+     * @param logins gives null while management has not opened
      * @throws IOException where the port is taken, or the address is not this node's
      */
     static Endpoint open(
-            InetSocketAddress address, Optional<SSLContext> tls, Optional<Supplier<Logins>> logins, Watch watch)
+            InetSocketAddress address, Optional<SSLContext> tls, boolean guests, Supplier<Logins> logins, Watch watch)
             throws IOException {
         HttpServer http = Listener.server(address, tls);
         ExecutorService workers = new ThreadPoolExecutor(
@@ -69,7 +73,7 @@ final class Endpoint implements AutoCloseable {
                 new SynchronousQueue<>(),
                 DaemonThreads.factory("systole-metrics-answer"));
         http.setExecutor(workers);
-        Endpoint endpoint = new Endpoint(http, workers, watch, logins);
+        Endpoint endpoint = new Endpoint(http, workers, watch, guests, logins);
         http.createContext("/", endpoint::answer);
         http.start();
         return endpoint;
@@ -111,10 +115,10 @@ final class Endpoint implements AutoCloseable {
             return watch.live();
         }
         if (path.equals("/health/cluster")) {
-            return known(Health::cluster);
+            return known(admitsGuests() ? Health::cluster : Health::verdict);
         }
         if (path.equals("/health/ready")) {
-            return known(Health::ready);
+            return forGuests(known(Health::ready));
         }
         if (path.startsWith(GROUP) && path.length() > GROUP.length()) {
             String query =
@@ -123,9 +127,18 @@ final class Endpoint implements AutoCloseable {
                 return new Health(400, "invalid query '" + query + "'; expected role=ROLE, such as role=promoted");
             }
             String role = query.isEmpty() ? "" : query.substring("role=".length());
-            return known(reading -> Health.of(reading, path.substring(GROUP.length()), role));
+            return forGuests(known(reading -> Health.of(reading, path.substring(GROUP.length()), role)));
         }
         return new Health(404, path + " not found; available paths:\n" + INDEX.strip());
+    }
+
+    private boolean admitsGuests() {
+        return guests && watch.reading().filter(Reading::aclEnabled).isEmpty();
+    }
+
+    /** A health check needs no login, so its reason must not show more than a guest may see. */
+    private Health forGuests(Health health) {
+        return admitsGuests() ? health : health.withoutReason();
     }
 
     /** What is known of a state that cannot be read any more is no answer. */
@@ -143,6 +156,13 @@ final class Endpoint implements AutoCloseable {
     }
 
     private static Optional<Health> refusal(Logins known, HttpExchange exchange) {
+        if (!(exchange instanceof HttpsExchange)
+                && !exchange.getRemoteAddress().getAddress().isLoopbackAddress()) {
+            return Optional.of(new Health(
+                    403,
+                    "the metrics require a login, and a login requires TLS; set metrics.guests=no in management.conf,"
+                            + " restart the node, and use https"));
+        }
         if (known == null) {
             return Optional.of(new Health(503, "login is unavailable until the node's management has started"));
         }
@@ -154,7 +174,7 @@ final class Endpoint implements AutoCloseable {
     }
 
     private void metrics(HttpExchange exchange) throws IOException {
-        Optional<Health> refusal = logins.flatMap(known -> refusal(known.get(), exchange));
+        Optional<Health> refusal = admitsGuests() ? Optional.empty() : refusal(logins.get(), exchange);
         if (refusal.isPresent()) {
             say(exchange, refusal.get());
             return;

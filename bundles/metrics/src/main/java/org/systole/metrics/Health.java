@@ -34,6 +34,17 @@ record Health(int status, String text) {
                                 .collect(Collectors.joining()));
     }
 
+    /** As {@link #cluster}, without the names of nodes and resources. */
+    static Health verdict(Reading reading) {
+        Health health = cluster(reading);
+        return new Health(health.status(), health.text().lines().findFirst().orElse(""));
+    }
+
+    /** The same without a reason that can name a node or a resource. */
+    Health withoutReason() {
+        return status == YES || status == NO ? new Health(status, status == YES ? "yes" : "no") : this;
+    }
+
     /** Whether this node takes part and may run services. */
     static Health ready(Reading reading) {
         String self = reading.self();

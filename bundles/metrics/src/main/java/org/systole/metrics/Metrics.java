@@ -3,7 +3,6 @@ package org.systole.metrics;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -99,10 +98,11 @@ public final class Metrics {
                             settings.address(),
                             settings.port(),
                             settings.listener().base()),
-                    settings.listener().tls(!settings.guests(), () -> cluster.snapshot()
+                    settings.listener().tls(settings.asksForLogin(), () -> cluster.snapshot()
                             .self()
                             .value()),
-                    settings.guests() ? Optional.empty() : Optional.of(() -> logins),
+                    settings.guests(),
+                    () -> logins,
                     watch);
             log.info(
                     "Serving metrics on port {} of {}.",

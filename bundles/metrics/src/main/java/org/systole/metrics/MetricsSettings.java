@@ -11,10 +11,12 @@ import org.systole.management.login.ManagementConfig;
  * {@code metrics.} is for other bundles.
  *
  * @param port {@code metrics.port}, 9664 unless set; 0 for no metrics
- * @param guests {@code metrics.guests}, whether they are given without a login
+ * @param guests {@code metrics.guests}, whether they are given without a login while ACLs are off
+ * @param asksForLogin whether guests are excluded explicitly. Only then does the port switch to TLS by itself, because
+ *     load balancers that check the health over plain HTTP share it.
  * @param problems what in the file makes no sense, in sentences; the usual values are used instead
  */
-record MetricsSettings(int port, Listener listener, boolean guests, List<String> problems) {
+record MetricsSettings(int port, Listener listener, boolean guests, boolean asksForLogin, List<String> problems) {
     /** That of {@code ha_cluster_exporter}, so that what scrapes it goes on. */
     static final int PORT = 9664;
 
@@ -28,11 +30,11 @@ record MetricsSettings(int port, Listener listener, boolean guests, List<String>
     static MetricsSettings of(Path file) {
         ManagementConfig config = ManagementConfig.read(file);
         config.checkNames(name -> name.startsWith("metrics."), KNOWN);
-        return new MetricsSettings(
-                config.port("metrics.port", PORT),
-                config.listener("metrics"),
-                config.isAllowed("metrics.guests"),
-                config.problems());
+        int port = config.port("metrics.port", PORT);
+        Listener listener = config.listener("metrics");
+        boolean guests = config.admitsGuests("metrics", listener.address().isLoopbackAddress());
+        boolean asksForLogin = !config.text("metrics.guests", "yes").equals("yes");
+        return new MetricsSettings(port, listener, guests, asksForLogin, config.problems());
     }
 
     InetAddress address() {

@@ -8,6 +8,7 @@ import org.systole.cib.report.ClusterReport.Clone;
 import org.systole.cib.report.ClusterReport.Group;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
+import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.TimedConfiguration;
 import org.systole.core.command.ClusterAccess.Snapshot;
@@ -69,6 +70,10 @@ record Reading(
                 item instanceof Group ? item.id() : item instanceof Clone clone && clone.ofGroup() ? clone.child() : "";
         item.instances()
                 .forEach(instance -> out.add(new Copy(instance, group, item instanceof Clone ? item.id() : "")));
+    }
+
+    boolean aclEnabled() {
+        return ClusterOptions.aclEnabled(configuration(snapshot));
     }
 
     String self() {

@@ -40,6 +40,7 @@ class MetricsTest {
                     port,
                     new Listener("metrics", InetAddress.getLoopbackAddress(), "", "", Path.of("")),
                     true,
+                    false,
                     List.of()));
 
     @TempDir
@@ -189,8 +190,39 @@ class MetricsTest {
                 .isEqualTo(new MetricsSettings(
                         0,
                         new Listener("metrics", InetAddress.getByName("0.0.0.0"), "", "", directory),
-                        true,
+                        false,
+                        false,
                         List.of()));
+    }
+
+    @Test
+    void anotherAddressNeedsAStatementForGuestsAndForTls() throws IOException {
+        Path file = directory.resolve("management.conf");
+        assertThat(MetricsSettings.of(Files.writeString(file, "metrics.address=192.0.2.1\nmetrics.guests=yes")))
+                .extracting(MetricsSettings::guests, MetricsSettings::asksForLogin)
+                .containsExactly(true, false);
+        assertThat(MetricsSettings.of(Files.writeString(file, "metrics.address=192.0.2.1\nmetrics.guests=no")))
+                .extracting(MetricsSettings::guests, MetricsSettings::asksForLogin)
+                .containsExactly(false, true);
+    }
+
+    @Test
+    void underAclsGuestsGetTheHealthButNoName() throws IOException, InterruptedException {
+        cluster.group("web", "node2").node("node3", "unclean");
+        awaitSeries("ha_cluster_corosync_quorate", 1);
+        assertThat(Scraped.of(port, "/health/cluster").text()).contains("node3");
+
+        cluster.option("enable-acl", "true").elected();
+
+        await().atMost(SOON)
+                .untilAsserted(
+                        () -> assertThat(Scraped.of(port, "/metrics").text()).startsWith("login is unavailable"));
+        for (Map.Entry<String, Integer> check :
+                Map.of("ready", 200, "cluster", 503, "group/web", 503).entrySet()) {
+            Scraped health = Scraped.of(port, "/health/" + check.getKey());
+            assertThat(health.status()).isEqualTo(check.getValue());
+            assertThat(health.text()).doesNotContain("node", "web");
+        }
     }
 
     @Test

@@ -56,18 +56,24 @@ record ConsoleSettings(
             certificate = "";
             key = "";
         }
+        int port = config.port("console.port", PORT);
+        String address = readAddress(config);
         return new ConsoleSettings(
-                config.port("console.port", PORT),
-                readAddress(config),
+                port,
+                address,
                 certificate,
                 key,
                 readNodes(config),
-                config.isAllowed("console.guests"),
+                config.admitsGuests("console", isLoopback(address)),
                 config.problems());
     }
 
     /** Whether only this machine can reach it. */
     boolean loopback() {
+        return isLoopback(address);
+    }
+
+    private static boolean isLoopback(String address) {
         return Listener.literal(address).filter(InetAddress::isLoopbackAddress).isPresent();
     }
 

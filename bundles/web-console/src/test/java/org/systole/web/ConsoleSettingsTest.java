@@ -53,6 +53,14 @@ class ConsoleSettingsTest {
     }
 
     @Test
+    void anotherAddressAdmitsGuestsOnlyOnRequest() throws IOException {
+        assertThat(of("console.address=0.0.0.0").guests()).isFalse();
+        assertThat(of("console.address=10.0.0.1").guests()).isFalse();
+        assertThat(of("console.address=::1").guests()).isTrue();
+        assertThat(of("console.address=10.0.0.1\nconsole.guests=yes").guests()).isTrue();
+    }
+
+    @Test
     void acceptsIpv6Addresses() throws IOException {
         assertThat(of("console.address=fd77::1").problems()).isEmpty();
         assertThat(of("console.address=::").loopback()).isFalse();

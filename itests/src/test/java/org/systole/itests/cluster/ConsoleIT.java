@@ -49,7 +49,9 @@ class ConsoleIT {
         try (TestCluster started = TestCluster.start(
                 "console",
                 ClusterSpec.empty(3)
-                        .withFile("management.conf", "console.address=0.0.0.0\njolokia.port=0\njmx.port=0\n"))) {
+                        .withFile(
+                                "management.conf",
+                                "console.address=0.0.0.0\nconsole.guests=yes\njolokia.port=0\njmx.port=0\n"))) {
             cluster = started;
             configure();
             Bed bed = cluster.bed();

@@ -82,9 +82,13 @@ public final class ManagementConfig {
         return defaultPort;
     }
 
-    /** Returns whether the setting is {@code yes} or missing. An invalid value or file counts as no. */
-    public boolean isAllowed(String name) {
-        String value = text(name, unreadable ? "no" : "yes");
+    /**
+     * Returns whether {@code PREFIX.guests} is {@code yes}, which is the default only for a loopback address. An
+     * invalid value or file counts as no.
+     */
+    public boolean admitsGuests(String prefix, boolean loopback) {
+        String name = prefix + ".guests";
+        String value = text(name, loopback && !unreadable ? "yes" : "no");
         if (!value.matches("yes|no")) {
             addProblem(name + "=" + value + " is invalid (expected yes or no); using no");
         }

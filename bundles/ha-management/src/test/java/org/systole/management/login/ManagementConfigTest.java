@@ -23,7 +23,8 @@ class ManagementConfigTest {
         ManagementConfig config = ManagementConfig.read(file);
 
         assertThat(config.port("a.port", 80)).isEqualTo(80);
-        assertThat(config.isAllowed("a.guests")).isTrue();
+        assertThat(config.admitsGuests("a", true)).isTrue();
+        assertThat(config.admitsGuests("a", false)).isFalse();
         assertThat(config.listener("a").address().isLoopbackAddress()).isTrue();
         assertThat(config.problems()).isEmpty();
     }
@@ -34,7 +35,7 @@ class ManagementConfigTest {
                 ManagementConfig.read(Files.writeString(file, "# comment\na.port = 65535 \r\na.guests: no\na.key=k "));
 
         assertThat(config.port("a.port", 80)).isEqualTo(65535);
-        assertThat(config.isAllowed("a.guests")).isFalse();
+        assertThat(config.admitsGuests("a", true)).isFalse();
         assertThat(config.text("a.key", "")).isEqualTo("k");
         assertThat(config.problems()).isEmpty();
     }
@@ -47,7 +48,7 @@ class ManagementConfigTest {
         config.checkNames(name -> name.startsWith("a."), List.of("a.port", "a.guests"));
 
         assertThat(config.port("a.port", 80)).isEqualTo(80);
-        assertThat(config.isAllowed("a.guests")).isFalse();
+        assertThat(config.admitsGuests("a", true)).isFalse();
         assertThat(config.problems())
                 .containsExactly(
                         file + ": unknown setting a.y; valid settings: a.port, a.guests",
