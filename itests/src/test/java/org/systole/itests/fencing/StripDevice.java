@@ -13,6 +13,7 @@ import org.systole.powerstrip.Front;
 import org.systole.powerstrip.Hook;
 import org.systole.powerstrip.PowerStrip;
 import org.systole.powerstrip.Settings;
+import org.systole.strip.terminal.KnownHostKeys;
 import org.systole.strip.terminal.Login;
 import org.systole.strip.terminal.Terminal;
 import org.systole.testkit.FencingCalls;
@@ -57,6 +58,7 @@ record StripDevice(PowerStrip strip, FencingCalls calls, Optional<Terminal> visi
         Optional<Terminal> visitor = fault == Fault.SECOND_SESSION
                 ? Optional.of(Terminal.open(
                         new Login("127.0.0.1", strip.sshPort(), "user", PASSWORD, "", false),
+                        KnownHostKeys.of(Optional.empty()),
                         Deadline.in(Duration.ofSeconds(60), Ticker.system())))
                 : Optional.empty();
         misbehave(strip, fault, "late 20");

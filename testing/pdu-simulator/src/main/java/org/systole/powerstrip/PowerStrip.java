@@ -89,6 +89,11 @@ public final class PowerStrip implements AutoCloseable {
         return sshPorts.get(0);
     }
 
+    /** From now on the console shows another SSH host key, as a replaced device does. */
+    public void replaceHostKey() {
+        doors.forEach(SshDoor::generateHostKey);
+    }
+
     /** Where it listens, in the order asked for. */
     public List<InetSocketAddress> addresses() {
         return List.copyOf(addresses);

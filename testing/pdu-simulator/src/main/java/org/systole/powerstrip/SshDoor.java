@@ -27,12 +27,16 @@ final class SshDoor implements AutoCloseable {
         this.dialogue = dialogue;
         this.faults = faults;
         this.journal = journal;
+        generateHostKey();
+        server.setPasswordAuthenticator((user, password, session) -> admitted(user, password));
+        server.setShellFactory(channel -> new Visit());
+    }
+
+    void generateHostKey() {
         SimpleGeneratorHostKeyProvider keys = new SimpleGeneratorHostKeyProvider();
         keys.setAlgorithm("EC");
         keys.setKeySize(256);
         server.setKeyPairProvider((KeyPairProvider) keys);
-        server.setPasswordAuthenticator((user, password, session) -> admitted(user, password));
-        server.setShellFactory(channel -> new Visit());
     }
 
     /** Opens; port 0 takes a free one. Returns the port. */

@@ -21,7 +21,7 @@ final class HostKey implements HostKeyVerifier {
             List.of("ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521"),
             List.of("rsa-sha2-512", "rsa-sha2-256", "ssh-rsa"));
 
-    private static final String FINGERPRINT = "SHA256:[A-Za-z0-9+/]{43}=?";
+    static final String FINGERPRINT = "SHA256:[A-Za-z0-9+/]{43}=?";
 
     private final String wanted;
     private final List<String> kinds;
@@ -49,6 +49,11 @@ final class HostKey implements HostKeyVerifier {
         throw new IllegalArgumentException("parameter ssh_host_key=" + text
                 + " is neither a fingerprint, SHA256: and 43 characters as ssh-keygen -l prints it, nor a public key as"
                 + " ssh-keyscan prints it");
+    }
+
+    /** The fingerprint that the key must have; empty if any is accepted. */
+    String expected() {
+        return wanted;
     }
 
     /** The fingerprint of the key that was shown; empty before one was. */

@@ -7,7 +7,7 @@ import org.systole.strip.Given;
 /**
  * Where to log in, and as whom. Its text form holds no secret.
  *
- * @param hostKey the fingerprint the device's key must have, {@code SHA256:...}; empty to take any key
+ * @param hostKey the fingerprint the device's key must have, {@code SHA256:...}; empty for the one seen first
  * @param oldAlgorithms whether the weak algorithms that cards of the last century offer may be used
  * @param identityFile the path of a private key that is tried before the password; empty for none
  */
@@ -45,7 +45,7 @@ public record Login(
                     "ssh_host_key",
                     "",
                     "one of the device's host keys, as ssh-keyscan prints it, or its fingerprint (SHA256:...);"
-                            + " by default any key"),
+                            + " by default the key seen first"),
             Parameter.optional(
                     "ssh_old_algorithms", "false", "true: allow SHA-1, CBC and ssh-rsa, which old cards need"));
 

@@ -46,13 +46,15 @@ public final class Terminal implements AutoCloseable {
     private final Login login;
     private final SSHClient client;
     private final HostKey key;
+    private final KnownHostKeys known;
     private final Screen screen = new Screen();
     private volatile OutputStream keyboard = OutputStream.nullOutputStream();
 
-    private Terminal(Login login, List<String> kinds) {
+    private Terminal(Login login, KnownHostKeys known, HostKey key) {
+        this.known = known;
         this.login = login;
         this.client = new SSHClient(Algorithms.config(login.oldAlgorithms()));
-        this.key = new HostKey(login.hostKey(), kinds);
+        this.key = key;
         client.addHostKeyVerifier(key);
     }
 
@@ -61,13 +63,12 @@ public final class Terminal implements AutoCloseable {
      *
      * @throws Trouble silent when the device cannot be reached, refused when it does not let us in
      */
-    public static Terminal open(Login login, Deadline deadline) throws Trouble, InterruptedException {
-        if (login.hostKey().isEmpty()) {
-            return open(new Terminal(login, List.of()), deadline);
-        }
+    public static Terminal open(Login login, KnownHostKeys known, Deadline deadline)
+            throws Trouble, InterruptedException {
+        String expected = known.expected(login);
         Trouble wrong = null;
         for (List<String> kinds : HostKey.KINDS) {
-            Terminal terminal = new Terminal(login, kinds);
+            Terminal terminal = new Terminal(login, known, new HostKey(expected, kinds));
             try {
                 return open(terminal, deadline);
             } catch (Trouble trouble) {
@@ -80,10 +81,20 @@ public final class Terminal implements AutoCloseable {
         throw wrong;
     }
 
+    /** Remembers the host key of a device whose key is not known yet, without logging in. */
+    public static void learnHostKey(Login login, KnownHostKeys known, Deadline deadline)
+            throws Trouble, InterruptedException {
+        if (known.expected(login).isEmpty()) {
+            try (Terminal terminal = new Terminal(login, known, new HostKey("", List.of()))) {
+                terminal.connect(deadline, false);
+            }
+        }
+    }
+
     private static Terminal open(Terminal terminal, Deadline deadline) throws Trouble, InterruptedException {
         boolean opened = false;
         try {
-            terminal.connect(deadline);
+            terminal.connect(deadline, true);
             opened = true;
             return terminal;
         } finally {
@@ -93,7 +104,7 @@ public final class Terminal implements AutoCloseable {
         }
     }
 
-    private void connect(Deadline deadline) throws Trouble, InterruptedException {
+    private void connect(Deadline deadline, boolean withLogin) throws Trouble, InterruptedException {
         int millis =
                 (int) Math.max(1, Math.min(Integer.MAX_VALUE, deadline.left().toMillis()));
         client.setConnectTimeout(millis);
@@ -102,18 +113,10 @@ public final class Terminal implements AutoCloseable {
         background("ssh-login", () -> {
             try {
                 client.connect(login.host(), login.port());
-                PasswordFinder password =
-                        PasswordUtils.createOneOff(login.password().toCharArray());
-                PasswordFinder again =
-                        PasswordUtils.createOneOff(login.password().toCharArray());
-                List<AuthMethod> methods = new ArrayList<>();
-                if (!login.identityFile().isEmpty()) {
-                    methods.add(new AuthPublickey(client.loadKeys(login.identityFile())));
+                known.remember(login, key.seen());
+                if (withLogin) {
+                    logIn();
                 }
-                methods.add(new AuthPassword(password));
-                methods.add(new AuthKeyboardInteractive(new PasswordResponseProvider(again)));
-                client.auth(login.user(), methods);
-                shell();
                 done.complete(null);
             } catch (IOException | RuntimeException e) {
                 done.completeExceptionally(e);
@@ -126,6 +129,19 @@ public final class Terminal implements AutoCloseable {
         } catch (ExecutionException e) {
             throw reason(e.getCause());
         }
+    }
+
+    private void logIn() throws IOException {
+        PasswordFinder password = PasswordUtils.createOneOff(login.password().toCharArray());
+        PasswordFinder again = PasswordUtils.createOneOff(login.password().toCharArray());
+        List<AuthMethod> methods = new ArrayList<>();
+        if (!login.identityFile().isEmpty()) {
+            methods.add(new AuthPublickey(client.loadKeys(login.identityFile())));
+        }
+        methods.add(new AuthPassword(password));
+        methods.add(new AuthKeyboardInteractive(new PasswordResponseProvider(again)));
+        client.auth(login.user(), methods);
+        shell();
     }
 
     private void shell() throws IOException {
@@ -148,6 +164,13 @@ public final class Terminal implements AutoCloseable {
     }
 
     private Trouble reason(Throwable cause) {
+        if (key.isWrong() && login.hostKey().isEmpty()) {
+            return new Trouble(
+                    Trouble.Kind.REFUSED,
+                    "the host key of " + login.host() + " is " + key.seen() + ", but this node remembers "
+                            + key.expected() + "; nothing was sent to it. If the device was replaced or has a new key,"
+                            + " set its parameter ssh_host_key=" + key.seen());
+        }
         if (key.isWrong()) {
             return new Trouble(
                     Trouble.Kind.REFUSED,
@@ -166,7 +189,7 @@ public final class Terminal implements AutoCloseable {
 
     /** Who it is, and the fingerprint of its key. */
     public String description() {
-        return login + " (" + key.seen() + (login.hostKey().isEmpty() ? ", not verified" : "") + ")";
+        return login + " (" + key.seen() + (key.expected().isEmpty() ? ", seen for the first time" : "") + ")";
     }
 
     /** Types the text as it is. */

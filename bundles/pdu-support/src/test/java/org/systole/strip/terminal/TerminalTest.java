@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +20,8 @@ import org.systole.powerstrip.Settings;
 import org.systole.strip.Trouble;
 
 class TerminalTest {
+    private final KnownHostKeys known = KnownHostKeys.of(Optional.empty());
+
     private static final List<Pattern> PROMPT = List.of(Pattern.compile("apc>\\z"));
 
     private PowerStrip device;
@@ -35,7 +38,7 @@ class TerminalTest {
 
     @Test
     void talksInLinesWithoutControlSequences() throws Exception {
-        try (Terminal terminal = Terminal.open(login("s3cr3t", ""), in(20))) {
+        try (Terminal terminal = Terminal.open(login("s3cr3t", ""), known, in(20))) {
             terminal.await("the prompt", in(20), PROMPT);
             terminal.enter("olStatus 2");
             Terminal.Seen seen = terminal.await("an answer", in(20), PROMPT);
@@ -45,7 +48,7 @@ class TerminalTest {
 
     @Test
     void aWaitThatFailedTellsWhatWasSeenLastAndNoSecret() throws Exception {
-        try (Terminal terminal = Terminal.open(login("s3cr3t", ""), in(20))) {
+        try (Terminal terminal = Terminal.open(login("s3cr3t", ""), known, in(20))) {
             terminal.await("the prompt", in(20), PROMPT);
             terminal.type("s3cr3t and more");
             assertThatThrownBy(() -> terminal.await("a miracle", in(1), List.of(Pattern.compile("miracle"))))
@@ -58,7 +61,7 @@ class TerminalTest {
 
     @Test
     void aSessionTheDeviceEndsIsNoticedAtOnce() throws Exception {
-        try (Terminal terminal = Terminal.open(login("s3cr3t", ""), in(20))) {
+        try (Terminal terminal = Terminal.open(login("s3cr3t", ""), known, in(20))) {
             terminal.await("the prompt", in(20), PROMPT);
             terminal.enter("exit");
             assertThatThrownBy(() -> terminal.await("a prompt", in(60), PROMPT))
@@ -69,7 +72,7 @@ class TerminalTest {
 
     @Test
     void aWrongPasswordIsRefused() {
-        assertThatThrownBy(() -> Terminal.open(login("wrong", ""), in(20)))
+        assertThatThrownBy(() -> Terminal.open(login("wrong", ""), known, in(20)))
                 .isInstanceOfSatisfying(
                         Trouble.class, trouble -> assertThat(trouble.kind()).isEqualTo(Trouble.Kind.REFUSED))
                 .hasMessageContaining("check username and password");
@@ -77,9 +80,9 @@ class TerminalTest {
 
     @Test
     void aSecondVisitorIsRefusedWhileOneIsThere() throws Exception {
-        try (Terminal first = Terminal.open(login("s3cr3t", ""), in(20))) {
+        try (Terminal first = Terminal.open(login("s3cr3t", ""), known, in(20))) {
             first.await("the prompt", in(20), PROMPT);
-            assertThatThrownBy(() -> Terminal.open(login("s3cr3t", ""), in(20)))
+            assertThatThrownBy(() -> Terminal.open(login("s3cr3t", ""), known, in(20)))
                     .isInstanceOf(Trouble.class)
                     .hasMessageContaining("another user");
         }
@@ -88,7 +91,7 @@ class TerminalTest {
     @Test
     void aKeyThatIsNotTheDemandedOneGetsNoPassword() {
         String demanded = "SHA256:" + "x".repeat(43);
-        assertThatThrownBy(() -> Terminal.open(login("s3cr3t", demanded), in(20)))
+        assertThatThrownBy(() -> Terminal.open(login("s3cr3t", demanded), known, in(20)))
                 .isInstanceOf(Trouble.class)
                 .hasMessageContaining(demanded);
         assertThat(device.journal().lines("login")).isEmpty();
@@ -99,7 +102,7 @@ class TerminalTest {
         try (ServerSocket mute = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
             Login login = new Login("127.0.0.1", mute.getLocalPort(), "apc", "s3cr3t", "", false);
             long start = System.nanoTime();
-            assertThatThrownBy(() -> Terminal.open(login, in(1)))
+            assertThatThrownBy(() -> Terminal.open(login, known, in(1)))
                     .isInstanceOfSatisfying(
                             Trouble.class, trouble -> assertThat(trouble.kind()).isEqualTo(Trouble.Kind.SILENT));
             assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));

@@ -3,13 +3,20 @@ package org.systole.stonith.apc;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.osgi.service.component.ComponentContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.systole.api.agent.Steps;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.process.Deadline;
@@ -17,6 +24,8 @@ import org.systole.api.process.Ticker;
 import org.systole.strip.Strip;
 import org.systole.strip.StripRequest;
 import org.systole.strip.Trouble;
+import org.systole.strip.terminal.KnownHostKeys;
+import org.systole.strip.terminal.Terminal;
 import org.systole.support.DaemonThreads;
 
 /**
@@ -33,15 +42,27 @@ public final class ApcDriver implements FencingDriver {
     /** How long logging out and closing the connection may take. */
     private static final Duration SSH_FAREWELL = Duration.ofMillis(2500);
 
-    private final Ticker ticker;
+    /** A firewall that drops SSH must not slow down every check. */
+    private static final Duration LEARNING_PAUSE = Duration.ofMinutes(50);
 
-    @Activate
+    private static final Logger log = LoggerFactory.getLogger(ApcDriver.class);
+
+    private final Ticker ticker;
+    private final Map<String, Deadline> learningPauses = new ConcurrentHashMap<>();
+    private volatile KnownHostKeys hostKeys = KnownHostKeys.of(Optional.empty());
+
     public ApcDriver() {
         this(Ticker.system());
     }
 
     ApcDriver(Ticker ticker) {
         this.ticker = ticker;
+    }
+
+    @Activate
+    void activate(ComponentContext context) {
+        String base = context.getBundleContext().getProperty("systole.base");
+        hostKeys = KnownHostKeys.of(Optional.ofNullable(base));
     }
 
     @Override
@@ -56,8 +77,37 @@ public final class ApcDriver implements FencingDriver {
 
     @Override
     public Outcome fence(Request request) throws InterruptedException {
+        Deadline deadline = Deadline.in(request.timeout(), ticker).earlierBy(SSH_FAREWELL);
+        AtomicReference<Device> read = new AtomicReference<>();
+        Outcome outcome = serve(request, read::set);
+        if (outcome instanceof Outcome.Confirmed && request.kind() != Kind.OFF && request.kind() != Kind.ON) {
+            learnHostKeyOfFallback(read.get(), deadline);
+        }
+        return outcome;
+    }
+
+    /** Otherwise the first SSH connection, which trusts any key, would be made when SNMP has just failed. */
+    private void learnHostKeyOfFallback(Device device, Deadline deadline) throws InterruptedException {
+        if (device.snmp().isEmpty() || device.ssh().isEmpty() || deadline.passed()) {
+            return;
+        }
+        Device.Ssh ssh = device.ssh().get();
+        Deadline pause = learningPauses.get(ssh.login().toString());
+        if (pause == null || pause.passed()) {
+            try {
+                Terminal.learnHostKey(ssh.login(), hostKeys, deadline.within(ssh.loginTimeout()));
+            } catch (Trouble e) {
+                learningPauses.put(ssh.login().toString(), Deadline.in(LEARNING_PAUSE, ticker));
+                log.debug("The SSH host key of {} is still unknown: {}", device.address(), e.getMessage());
+            }
+        }
+    }
+
+    /** Reading the parameters can run programs, so the device is passed on instead of being read twice. */
+    private Outcome serve(Request request, Consumer<Device> read) throws InterruptedException {
         return StripRequest.serve(request, Device.PARAMETERS, ticker, steps -> {
             Device device = Device.of(request.parameters());
+            read.accept(device);
             Duration login = device.snmp()
                     .map(way -> way.loginTimeout().multipliedBy(QUESTIONS))
                     .orElse(Duration.ZERO)
@@ -80,7 +130,7 @@ public final class ApcDriver implements FencingDriver {
         Optional<StripRequest.Opening> snmp = device.snmp()
                 .map(way -> deadline -> SnmpStrip.open(resolve(device.address(), deadline), way, deadline));
         Optional<StripRequest.Opening> ssh = device.ssh()
-                .map(way -> deadline -> ConsoleStrip.open(way.login(), way.loginTimeout(), ticker, deadline));
+                .map(way -> deadline -> ConsoleStrip.open(way.login(), hostKeys, way.loginTimeout(), ticker, deadline));
         if (snmp.isPresent() && ssh.isPresent()) {
             return deadline -> FallbackStrip.open(snmp.get(), ssh.get(), steps, deadline);
         }

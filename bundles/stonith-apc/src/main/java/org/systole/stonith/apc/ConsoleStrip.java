@@ -13,6 +13,7 @@ import org.systole.strip.Reading;
 import org.systole.strip.Sessions;
 import org.systole.strip.Strip;
 import org.systole.strip.Trouble;
+import org.systole.strip.terminal.KnownHostKeys;
 import org.systole.strip.terminal.Login;
 import org.systole.strip.terminal.Terminal;
 
@@ -21,18 +22,18 @@ final class ConsoleStrip implements Strip {
     private final Sessions<ConsoleSession> sessions;
     private String description;
 
-    private ConsoleStrip(Login login, Duration loginTimeout, Ticker ticker) {
+    private ConsoleStrip(Login login, KnownHostKeys known, Duration loginTimeout, Ticker ticker) {
         this.description = "APC strip at " + login.host();
         this.sessions = new Sessions<>(deadline -> {
-            Terminal terminal = Terminal.open(login, deadline.within(loginTimeout));
+            Terminal terminal = Terminal.open(login, known, deadline.within(loginTimeout));
             description = "APC strip at " + terminal.description() + " over SSH";
             return new ConsoleSession(terminal, ticker);
         });
     }
 
-    static ConsoleStrip open(Login login, Duration loginTimeout, Ticker ticker, Deadline deadline)
+    static ConsoleStrip open(Login login, KnownHostKeys known, Duration loginTimeout, Ticker ticker, Deadline deadline)
             throws Trouble, InterruptedException {
-        ConsoleStrip strip = new ConsoleStrip(login, loginTimeout, ticker);
+        ConsoleStrip strip = new ConsoleStrip(login, known, loginTimeout, ticker);
         String dialect =
                 strip.sessions.connect(deadline, session -> session.console().description());
         strip.description += ", " + dialect;

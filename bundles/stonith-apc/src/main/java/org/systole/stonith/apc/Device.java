@@ -89,7 +89,7 @@ record Device(
                     "ssh_host_key",
                     "",
                     "one of the device's host keys, as ssh-keyscan prints it, or its fingerprint (SHA256:...);"
-                            + " by default any key"),
+                            + " by default the key seen first"),
             text("ssh_old_algorithms", "false", "true: allow SHA-1, CBC and ssh-rsa, which old cards need"),
             text(
                     "ssh_login_timeout",

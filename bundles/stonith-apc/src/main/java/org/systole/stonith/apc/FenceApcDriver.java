@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.osgi.service.component.ComponentContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.systole.api.agent.ResourceAgent.Parameter;
@@ -14,11 +15,11 @@ import org.systole.api.fencing.FencingDriver;
  */
 @Component(service = FencingDriver.class, property = FencingDriver.TYPE + "=fence_apc")
 public final class FenceApcDriver implements FencingDriver {
-    private final FencingDriver driver;
+    private final ApcDriver driver = new ApcDriver();
 
     @Activate
-    public FenceApcDriver() {
-        this.driver = new ApcDriver();
+    void activate(ComponentContext context) {
+        driver.activate(context);
     }
 
     @Override

@@ -154,6 +154,19 @@ class ConsoleTrapsTest {
     }
 
     @Test
+    void aCheckOverSnmpRemembersTheHostKeyOfTheFallback() throws Exception {
+        try (StripBench bench = StripBench.console(Dialect.APC_CLI)) {
+            FencingCalls auto = bench.calls().with("transport", "auto").with("community", "public");
+            assertThat(auto.status("2")).isInstanceOf(Outcome.Confirmed.class);
+            bench.strip().replaceHostKey();
+
+            assertThat(auto.off("2")).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
+                    .contains("this node remembers", "ssh_host_key=SHA256:"));
+            assertThat(bench.strip().journal().lines("login")).isEmpty();
+        }
+    }
+
+    @Test
     void saysBothReasonsWhereNeitherWayWorks() throws Exception {
         try (StripBench bench = StripBench.console(Dialect.APC_V3)) {
             FencingCalls calls = bench.calls()

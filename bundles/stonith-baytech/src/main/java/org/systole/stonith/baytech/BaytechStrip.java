@@ -15,6 +15,7 @@ import org.systole.strip.Reading;
 import org.systole.strip.Sessions;
 import org.systole.strip.Strip;
 import org.systole.strip.Trouble;
+import org.systole.strip.terminal.KnownHostKeys;
 import org.systole.strip.terminal.Terminal;
 
 /**
@@ -27,20 +28,20 @@ final class BaytechStrip implements Strip {
     private final Map<String, StatusTable> lastTables = new HashMap<>();
     private String description;
 
-    private BaytechStrip(BaytechDevice device, Ticker ticker) {
+    private BaytechStrip(BaytechDevice device, KnownHostKeys known, Ticker ticker) {
         this.device = device;
         this.description = "Baytech device at " + device.login().host();
         this.sessions = new Sessions<>(deadline -> {
-            Terminal terminal = Terminal.open(device.login(), deadline.within(device.loginTimeout()));
+            Terminal terminal = Terminal.open(device.login(), known, deadline.within(device.loginTimeout()));
             description = "Baytech device at " + terminal.description();
             return new Conversation(terminal, device, ticker);
         });
     }
 
     /** Logs in. */
-    static BaytechStrip open(BaytechDevice device, Ticker ticker, Deadline deadline)
+    static BaytechStrip open(BaytechDevice device, KnownHostKeys known, Ticker ticker, Deadline deadline)
             throws Trouble, InterruptedException {
-        BaytechStrip strip = new BaytechStrip(device, ticker);
+        BaytechStrip strip = new BaytechStrip(device, known, ticker);
         strip.sessions.connect(deadline, conversation -> conversation);
         return strip;
     }

@@ -152,6 +152,20 @@ class BaytechTrapsTest {
     }
 
     @Test
+    void theHostKeyOfTheFirstCheckIsRequiredUntilAnotherIsConfirmed() throws Exception {
+        assertThat(bench.calls().monitor()).isInstanceOf(Outcome.Confirmed.class);
+        bench.strip().replaceHostKey();
+
+        Outcome refused = bench.calls().off("2");
+
+        assertThat(refused).isInstanceOf(Outcome.Failed.class);
+        assertThat(bench.strip().journal().lines("login")).hasSize(1);
+        String key = ((Outcome.Failed) refused).reason().replaceFirst(".*ssh_host_key=", "");
+        assertThat(bench.calls().with("ssh_host_key", key).monitor()).isInstanceOf(Outcome.Confirmed.class);
+        assertThat(bench.calls().off("2")).isInstanceOf(Outcome.Confirmed.class);
+    }
+
+    @Test
     void theHostKeyThatIsNotedCanBeDemanded() throws Exception {
         String step = bench.calls().monitor().steps().get(0).what();
         String key = step.replaceFirst(".*(SHA256:[^ ,)]+).*", "$1");
