@@ -56,9 +56,11 @@ public record RebootTurn(
                 fields.group(6) == null ? "" : fields.group(6));
     }
 
-    /** Whether a node with these attributes is in standby, because of an operator or of its turn. */
+    /** Whether a node with these attributes is in standby, because of an operator, its turn or its unfencing. */
     public static boolean isStandby(Map<String, String> attributes) {
-        return attributes.containsKey(ATTRIBUTE) || Text.truth(attributes.getOrDefault("standby", ""), false);
+        return attributes.containsKey(ATTRIBUTE)
+                || attributes.containsKey(WorkerDeclarations.UNFENCING_BLOCKED)
+                || Text.truth(attributes.getOrDefault("standby", ""), false);
     }
 
     /** The value of the attribute. */

@@ -16,6 +16,9 @@ public final class WorkerDeclarations {
     /** The attribute of {@code <status>} that lists the workers of a running cluster. */
     public static final String STATUS_ATTRIBUTE = "workers";
 
+    /** The transient attribute of a worker that cannot be unfenced. It counts as a standby. */
+    public static final String UNFENCING_BLOCKED = "#unfencing-blocked";
+
     private WorkerDeclarations() {}
 
     /** The nodes that a configuration declares as workers. Guest nodes are not among them. */

@@ -13,10 +13,12 @@ import org.systole.cib.change.NodeRetention;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.model.Position;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
+import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.KeptSecrets;
@@ -105,7 +107,6 @@ final class ConfigurationChangeQueue {
         CibRequest request = change.verb().request();
         Element patch = patch(known.state, edited.cib());
         long term = known.leadership.term();
-        busyTerm = term;
         KeptSecrets secrets = SecretReferences.withRenamed(
                 known.state,
                 edited.cib().childOrEmpty("configuration"),
@@ -115,6 +116,14 @@ final class ConfigurationChangeQueue {
         String sentence = onlySecrets ? "the new secret is stored in the cluster" : edited.sentence();
         Entry entry =
                 new Entry.Configure(patch, request.user(), request.client(), request.reason(), known.at(), secrets);
+        Optional<String> refusal =
+                WorkerUnfencing.refusal(known.state, () -> Applier.apply(known.state, new Position(term, 1), entry)
+                        .state());
+        if (refusal.isPresent()) {
+            known.effect(NodeController.refuse(change.ticket(), Outcome.INVALID, refusal.get()));
+            return;
+        }
+        busyTerm = term;
         known.submit(entry, s -> {
             busyTerm = busyTerm == term ? NO_TERM : busyTerm;
             boolean outdated = s.how() == How.REFUSED

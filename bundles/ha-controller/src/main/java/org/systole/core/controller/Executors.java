@@ -3,7 +3,6 @@ package org.systole.core.controller;
 import java.util.Comparator;
 import java.util.List;
 import org.systole.api.fencing.FencingDriver.Kind;
-import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology.Level;
@@ -29,11 +28,14 @@ final class Executors {
                 .filter(n -> kind == Kind.ON || survivesWithout(n, target))
                 .filter(n -> level.devices().stream().allMatch(d -> drives(n, d)))
                 .toList();
-        if (kind == Kind.ON && (able.isEmpty() || level.devices().stream().anyMatch(this::isOnTarget))) {
+        if (kind == Kind.ON
+                && (able.isEmpty()
+                        || level.devices().stream().anyMatch(d -> WorkerUnfencing.isOnTarget(known.state, d)))) {
             NodeRecord itself = known.state.node(target);
             boolean drivesAll = itself.online()
                     && known.view.members().containsKey(target)
-                    && level.devices().stream().allMatch(d -> drives(itself, d));
+                    && level.devices().stream()
+                            .allMatch(d -> drives(itself, d) && !WorkerUnfencing.lacksSecret(known.state, itself, d));
             return drivesAll ? List.of(target) : List.of();
         }
         List<NodeRecord> members = able.stream().filter(NodeRecord::online).toList();
@@ -49,12 +51,6 @@ final class Executors {
         return !TwoNodeMode.isActive(known.state)
                 || !known.voters().contains(target)
                 || (known.voters().contains(executor.node()) && TwoNodeMode.holdsVote(executor));
-    }
-
-    /** Whether only the target itself can execute the {@code on} of this device. */
-    boolean isOnTarget(Device device) {
-        return known.state.nodes().values().stream()
-                .anyMatch(n -> n.capabilities().hasTrait(Trait.ON_TARGET, device.type()));
     }
 
     static boolean drives(NodeRecord node, Device device) {

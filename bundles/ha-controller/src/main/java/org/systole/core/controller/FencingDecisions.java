@@ -1,6 +1,7 @@
 package org.systole.core.controller;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -44,6 +45,7 @@ final class FencingDecisions {
     private final Watchdogs watchdogs;
     private final UnfencingDevices unfencing;
     private final LateUnfencingGuard lateUnfencing;
+    private final WorkerUnfencing workerUnfencing;
     private final AbandonedFencings abandoned;
     private final InterruptedReboots interrupted;
     private final SortedSet<NodeId> underWay = new TreeSet<>();
@@ -57,12 +59,14 @@ final class FencingDecisions {
         this.executors = new Executors(known);
         this.watchdogs = new Watchdogs(known);
         this.unfencing = new UnfencingDevices(known);
+        this.workerUnfencing = new WorkerUnfencing(known, unfencing);
         this.lateUnfencing = new LateUnfencingGuard(known, unfencing);
         this.abandoned = new AbandonedFencings(known);
         this.interrupted = new InterruptedReboots(known, unfencing);
     }
 
     void forget() {
+        workerUnfencing.forget();
         underWay.clear();
         notBefore.clear();
         tried.clear();
@@ -71,7 +75,8 @@ final class FencingDecisions {
     }
 
     List<String> problems() {
-        return Stream.concat(problems.values().stream(), abandoned.problems().stream())
+        return Stream.of(problems.values(), abandoned.problems(), workerUnfencing.problems())
+                .flatMap(Collection::stream)
                 .toList();
     }
 
@@ -114,6 +119,7 @@ final class FencingDecisions {
     /** @param cuts nodes whose power is to be cut now */
     void decide(SortedMap<NodeId, Walk.Fence> cuts) {
         abandoned.decide();
+        workerUnfencing.decide();
         interrupted.decide();
         SortedMap<NodeId, Walk.Fence> due = new TreeMap<>(cuts);
         known.state.fencing().demands().values().stream()
@@ -177,6 +183,9 @@ final class FencingDecisions {
     FencingRound round(NodeId target, Levels levels, Kind kind, String action) {
         List<Level> configured = levels.levels().stream()
                 .map(level -> action.equals(REBOOT) ? level.forReboot() : level)
+                .map(level -> kind == Kind.ON
+                        ? WorkerUnfencing.nextAttempt(known.state, known.state.node(target), level)
+                        : level)
                 .toList();
         FencingRound devices = FencingRound.of(configured, level -> executors.of(target, level, kind), kind, budget());
         Optional<Duration> watchdog = kind == Kind.ON ? Optional.empty() : watchdogs.wait(target);
@@ -259,7 +268,7 @@ final class FencingDecisions {
     /** A node that is off cannot unfence itself. It gets power first, and is unfenced when it has joined. */
     private Level withoutOnTarget(Level level) {
         List<Device> others = level.devices().stream()
-                .filter(device -> !executors.isOnTarget(device))
+                .filter(device -> !WorkerUnfencing.isOnTarget(known.state, device))
                 .toList();
         return others.isEmpty() ? level : new Level(others);
     }

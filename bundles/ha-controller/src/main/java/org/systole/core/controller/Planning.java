@@ -134,7 +134,9 @@ final class Planning {
         boolean changed = asked != known.state && !rests() && !gathers()
                 || !askedPresent.equals(present)
                 || !askedEarly.equals(early);
-        if (underWay.isEmpty() && (changed || isOld(known.nowMillis - askedAt))) {
+        if (underWay.isEmpty()
+                && (changed || isOld(known.nowMillis - askedAt))
+                && !WorkerUnfencing.isStandbyDue(known)) {
             asked = known.state;
             askedPresent = present;
             askedEarly = early;

@@ -195,6 +195,7 @@ final class ControllerRuntime {
         loop.start();
         repeat(Duration.ofMillis(500), watchdog::check);
         readOwnClock();
+        link.onCapabilitiesChanged(this::publishCapabilities);
         publishCapabilities();
         membership.listen(view -> {
             tell(new Event.ServiceNetwork(links.canServe()));

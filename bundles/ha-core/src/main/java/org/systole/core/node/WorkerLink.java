@@ -3,6 +3,7 @@ package org.systole.core.node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.systole.core.settings.BadSettings;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ActiveResource;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
@@ -34,6 +36,7 @@ final class WorkerLink implements ClusterLink {
     private final WorkerSession session;
     private volatile KeyRing keys;
     private volatile List<String> keyProblems = List.of();
+    private volatile Runnable capabilitiesChanged = () -> {};
 
     /** The restart must leave the resources running. */
     WorkerLink(NodeSettings settings, Consumer<String> restart) throws IOException {
@@ -75,6 +78,7 @@ final class WorkerLink implements ClusterLink {
                 keys = voters.isEmpty() || refused ? listed.with(keys) : listed;
             } else if (!refused) {
                 keys = listed;
+                capabilitiesChanged.run();
             }
             keyProblems = refused
                     ? List.of("authkeys of " + settings.self() + " has no key that all voters accept, so it could not"
@@ -97,7 +101,16 @@ final class WorkerLink implements ClusterLink {
 
     @Override
     public List<String> capabilities() {
-        return token.words(incarnation());
+        List<String> words = new ArrayList<>(token.words(incarnation()));
+        if (keys.isForWorkers()) {
+            words.add(Capabilities.WORKERS_KEY);
+        }
+        return words;
+    }
+
+    @Override
+    public void onCapabilitiesChanged(Runnable listener) {
+        capabilitiesChanged = listener;
     }
 
     @Override

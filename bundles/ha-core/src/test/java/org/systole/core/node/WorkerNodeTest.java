@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,19 @@ class WorkerNodeTest {
             Call check = new Call(Operation.MONITOR, new ResourceId("db"), masked, new TreeMap<>(), 0, LONG, false);
             assertThat(worker.agents().run(check).reason()).contains("only the workers' key");
             assertThat(voter.hasOnlyWorkersKey()).isFalse();
+
+            assertThat(publishesWorkersKey(voter)).isTrue();
+            Path file = Files.createFile(
+                    base.resolve("next"),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(file, "auth 1\n1 sha1 " + "secret".repeat(8) + "\n");
+            Files.move(file, ofWorker.base().resolve("authkeys"));
+            await().atMost(LONG).until(() -> !publishesWorkersKey(voter));
         }
+    }
+
+    private static boolean publishesWorkersKey(RunningNode voter) {
+        return voter.now().state().node(WORKER).capabilities().hasOnlyWorkersKey();
     }
 
     private NodeSettings settings(NodeId self, List<NodeId> nodes, Path base, KeyRing keys) throws IOException {

@@ -34,6 +34,7 @@ public record Capabilities(
     public static final String SPOKEN = "systole:node";
 
     public static final String WITNESS = "systole:witness";
+    public static final String WORKERS_KEY = "systole:workers-key";
     public static final String ZONE = "systole:zone:";
     public static final String WATCHDOG = "systole:watchdog:";
     public static final String WATCHDOG_BOOT = "systole:watchdog-boot:";
@@ -54,6 +55,7 @@ public record Capabilities(
     /** Prefix of {@code CLAIM:RESOURCE}: the configuration may have that device or address under another ID. */
     static final String UNRECORDED_CLAIM = "systole:unrecorded-claim:";
 
+    private static final String ON_TARGET_DRIVER = "systole:on-target:";
     private static final String PACE = "systole:pace:";
 
     static final Capabilities NONE = of(new TreeSet<>());
@@ -97,10 +99,15 @@ public record Capabilities(
     public static String word(Trait trait, String driver) {
         return switch (trait) {
             case UNFENCES -> "systole:unfences:" + driver;
-            case ON_TARGET -> "systole:on-target:" + driver;
+            case ON_TARGET -> ON_TARGET_DRIVER + driver;
             case CANNOT_BE_READ -> "systole:unreadable:" + driver;
             case OFF_ONLY -> "systole:off-only:" + driver;
         };
+    }
+
+    /** Whether it is a worker without the cluster key. Version 0.3.0 does not publish that. */
+    public boolean hasOnlyWorkersKey() {
+        return words.contains(WORKERS_KEY);
     }
 
     public boolean hasDriver(String type) {
@@ -109,6 +116,12 @@ public record Capabilities(
 
     public boolean hasTrait(Trait trait, String driver) {
         return words.contains(word(trait, driver));
+    }
+
+    /** Whether any of its drivers has the trait {@code ON_TARGET}. */
+    public boolean hasOnTargetDriver() {
+        return !words.subSet(ON_TARGET_DRIVER, ON_TARGET_DRIVER + Character.MAX_VALUE)
+                .isEmpty();
     }
 
     /** The products that were updated on disk after the node started. */

@@ -143,7 +143,14 @@ public final class FenceDevices {
     public boolean cannotUnfence(NodeId node) {
         return FencingDevices.on(node, cluster.log.committed()).all().stream()
                 .filter(FenceDevices::isFabric)
-                .anyMatch(device -> !works(device));
+                .anyMatch(device -> !works(device) || lacksPassword(node, device));
+    }
+
+    /** See the limits of the workers' key in docs/reference/security.md. */
+    private boolean lacksPassword(NodeId node, Device device) {
+        return cluster.hasWorkersKey(node)
+                && device.type().equals(RESERVATION)
+                && device.parameters().containsKey("password");
     }
 
     private Stream<List<Device>> workingLevels(NodeId node) {

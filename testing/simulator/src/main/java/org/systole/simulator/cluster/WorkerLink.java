@@ -1,6 +1,7 @@
 package org.systole.simulator.cluster;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -13,6 +14,7 @@ import org.systole.core.model.Leadership;
 import org.systole.core.node.LogMachine;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.replication.ReplicatedLog;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.transport.Messenger;
 import org.systole.core.worker.WorkerSession;
@@ -99,6 +101,10 @@ final class WorkerLink extends NodeLink {
 
     @Override
     List<String> capabilities() {
-        return token.words(process.incarnation());
+        List<String> words = new ArrayList<>(token.words(process.incarnation()));
+        if (settings.keys().isForWorkers()) {
+            words.add(Capabilities.WORKERS_KEY);
+        }
+        return words;
     }
 }

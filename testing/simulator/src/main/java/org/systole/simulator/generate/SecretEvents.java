@@ -6,7 +6,6 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.simulator.check.Resource;
-import org.systole.simulator.cluster.FenceDevices;
 import org.systole.simulator.cluster.SimulatedAgent;
 
 /** The commands that store, change and remove passwords. The agents accept those that begin with {@code right}. */
@@ -36,18 +35,15 @@ final class SecretEvents {
 
     /** Mostly one that has a password already. */
     private static Optional<Resource> owner(Moment moment) {
-        // A worker with the workers' key gets no password of a device, so it could not register with a reservation.
-        List<Resource> devices = moment.configured.devices().stream()
-                .filter(device ->
-                        !device.agent().endsWith(FenceDevices.RESERVATION) || !moment.cluster.setup.has("workers-key"))
-                .toList();
-        List<Resource> all = Stream.concat(moment.configured.primitives().stream(), devices.stream())
+        List<Resource> all = Stream.concat(
+                        moment.configured.primitives().stream(), moment.configured.devices().stream())
                 .toList();
         return moment.dice
                 .any(all.stream()
                         .filter(owner -> hasPassword(owner) && moment.dice.chance(0.7))
                         .toList())
-                .or(() -> moment.dice.any(moment.dice.chance(0.3) ? devices : moment.configured.primitives()));
+                .or(() -> moment.dice.any(
+                        moment.dice.chance(0.3) ? moment.configured.devices() : moment.configured.primitives()));
     }
 
     private static boolean hasPassword(Resource owner) {

@@ -45,6 +45,9 @@ public interface ClusterLink extends NodeServices.Service, AutoCloseable {
         return List.of();
     }
 
+    /** Sets the listener that is called after {@link #capabilities} has changed while the node runs. */
+    default void onCapabilitiesChanged(Runnable listener) {}
+
     /** Whether this node has had its address on the first network. */
     default boolean hasFirstNetwork() {
         return true;
