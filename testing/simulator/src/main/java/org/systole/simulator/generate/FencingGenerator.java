@@ -186,8 +186,8 @@ final class FencingGenerator {
     static Optional<String> interference(Moment moment) {
         return moment.dice
                 .any(List.copyOf(moment.cluster.log.committed().fencings().values()))
-                .map(attempt -> !moment.cluster.machine(attempt.target()).power
-                                && moment.cluster.devices.suppliesPower(moment.cluster.machine(attempt.target()))
+                .map(attempt -> moment.cluster.process(attempt.target()).isEmpty()
+                                && !moment.follows("repair")
                                 && moment.dice.chance(0.6)
                         ? "repair " + attempt.target()
                         : moment.dice.oneOf(
@@ -195,8 +195,9 @@ final class FencingGenerator {
                                 "reset " + attempt.executor(),
                                 "kill " + attempt.executor(),
                                 "shut-down " + attempt.executor(),
-                                "repair " + attempt.target(),
-                                moment.command("systole fence off " + attempt.target() + " --no-wait")));
+                                moment.dice.chance(0.5)
+                                        ? "repair " + attempt.target()
+                                        : moment.command("systole fence off " + attempt.target() + " --no-wait")));
     }
 
     /** Repairs the devices, or switches a node on that was left off. */

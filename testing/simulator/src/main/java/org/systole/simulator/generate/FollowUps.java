@@ -29,8 +29,9 @@ final class FollowUps {
     }
 
     /** The operator makes sure that the node is off, or goes on to the next one. */
-    private static Optional<String> whileANodeIsDown(Moment moment) {
-        return moment.node(node -> moment.cluster.process(node).isEmpty())
+    static Optional<String> whileANodeIsDown(Moment moment) {
+        return moment.node(node -> moment.cluster.process(node).isEmpty()
+                        && moment.cluster.devices.suppliesPower(moment.cluster.machine(node)))
                 .flatMap(down -> moment.dice.chance(0.5) && moment.configured.hasFencing()
                         ? Optional.of("systole fence off " + down + moment.dice.maybe(0.7, " --no-wait"))
                         : moment.node(node -> moment.cluster.process(node).isPresent())

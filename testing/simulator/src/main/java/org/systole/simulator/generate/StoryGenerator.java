@@ -53,7 +53,13 @@ public final class StoryGenerator implements Script {
     private final double repairShare;
 
     private Optional<EventKind> sequence = Optional.empty();
-    private boolean interferes;
+    /** How many of the last steps in a row have interfered with a fencing. */
+    private int interferences;
+
+    private boolean comesAtRest;
+    /** Whether the last step was planned work, whose result the operator mostly awaits. */
+    private boolean isRoutine;
+
     private boolean hasLeader;
     private int drawn;
     private String previous = "";
@@ -64,8 +70,8 @@ public final class StoryGenerator implements Script {
         configuration.addAll(FencingGenerator.configuration(setup, root.split()));
         configuration.addAll(new ConfigurationGenerator(setup, root.split()).draw());
         this.dice = root.split();
-        this.idleShare = dice.pick(List.of(0.03, 0.05, 0.15, 0.7));
-        this.followUpShare = dice.pick(List.of(0.1, 0.4, 0.7));
+        this.idleShare = dice.pick(List.of(0.03, 0.08, 0.12, 0.6));
+        this.followUpShare = dice.pick(List.of(0.1, 0.4, 0.6));
         this.repairShare = dice.pick(List.of(0.1, 0.3, 0.3));
         MembershipEvents.ofWorkers().stream()
                 .filter(kind -> !setup.workers().isEmpty() && dice.chance(0.5))
@@ -80,7 +86,7 @@ public final class StoryGenerator implements Script {
         if (dice.chance(0.4)) {
             choose(ResourceEvents.moves());
         }
-        if (dice.chance(0.2)) {
+        if (dice.chance(0.3)) {
             choose(HOLDS);
         }
         if (dice.chance(0.2)) {
@@ -122,11 +128,17 @@ public final class StoryGenerator implements Script {
         if (++drawn > STEPS) {
             return Optional.empty();
         }
-        if (interferes && dice.chance(0.7)) {
-            return Optional.of(new Timing(Timing.Trigger.THEN, 1, dice.spread(3000) - 1));
+        Timing timing = drawTiming();
+        comesAtRest = timing.isIdle();
+        return Optional.of(timing);
+    }
+
+    private Timing drawTiming() {
+        if (interferences == 1 && dice.chance(0.85)) {
+            return new Timing(Timing.Trigger.THEN, 1, dice.spread(3000) - 1);
         }
-        if (drawn == 1 || dice.chance(previous.matches(ARMS_A_FAULT) ? 0.8 : idleShare)) {
-            return Optional.of(Timing.IDLE);
+        if (drawn == 1 || dice.chance(previous.matches(ARMS_A_FAULT) ? 0.8 : isRoutine ? 0.6 : idleShare)) {
+            return Timing.IDLE;
         }
         Timing.Trigger trigger = hasLeader || dice.chance(0.3) ? dice.pick(likelyTriggers()) : Timing.Trigger.THEN;
         int count = trigger == Timing.Trigger.THEN || trigger == Timing.Trigger.JOIN
@@ -135,7 +147,7 @@ public final class StoryGenerator implements Script {
         long limit = trigger == Timing.Trigger.FENCING || trigger == Timing.Trigger.JOIN || !previous.contains("$")
                 ? 6000
                 : trigger == Timing.Trigger.THEN ? 40 : 100;
-        return Optional.of(new Timing(trigger, count, dice.spread(limit) - 1));
+        return new Timing(trigger, count, dice.spread(limit) - 1);
     }
 
     private List<Timing.Trigger> likelyTriggers() {
@@ -162,7 +174,7 @@ public final class StoryGenerator implements Script {
     public String nextEvent(SimulatedCluster cluster) {
         Moment moment = new Moment(
                 cluster, dice, List.of(previous.replaceFirst("^\\S+\\$ ", "").split(" ", -1)));
-        interferes = false;
+        isRoutine = false;
         hasLeader = cluster.log.leader().isPresent();
         Optional<String> next = sequence.filter(any -> dice.chance(0.65))
                 .flatMap(kind -> kind.draw().apply(moment));
@@ -183,16 +195,23 @@ public final class StoryGenerator implements Script {
     private Optional<String> reaction(Moment moment) {
         boolean requested = moment.cluster.log.committed().fencing().demands().values().stream()
                 .anyMatch(demand -> !demand.byCluster() && !demand.how().isEmpty());
-        Optional<String> interference = sometimes(requested ? 0.6 : 0.25, () -> FencingGenerator.interference(moment));
-        interferes = interference.isPresent();
-        return interference
-                .or(() -> sometimes(hasLeader ? followUpShare : 0, () -> FollowUps.after(previous, moment)))
-                .or(() -> sometimes(
-                        !hasLeader ? 0.6 : previous.matches(ARMS_A_FAULT) ? 0 : repairShare,
-                        () -> FaultEvents.repair(moment)))
-                .or(() -> sometimes(hasLeader ? 0.25 : 0.6, () -> FencingGenerator.repair(moment)))
+        Optional<String> event =
+                sometimes(requested && interferences < 2 ? 0.8 : 0.2, () -> FencingGenerator.interference(moment));
+        interferences = event.isPresent() ? interferences + 1 : 0;
+        if (event.isEmpty() && hasLeader) {
+            event = sometimes(followUpShare, () -> FollowUps.after(previous, moment));
+        }
+        if (event.isEmpty() && hasLeader && comesAtRest) {
+            event = sometimes(followUpShare, () -> FollowUps.whileANodeIsDown(moment));
+            isRoutine = event.filter(text -> text.contains(" drain ")).isPresent();
+        }
+        // Most of them come at rest, so that the checks have seen the state that they end.
+        double haste = comesAtRest ? 1.6 : 0.6;
+        double repairs = !hasLeader ? 0.6 : previous.matches(ARMS_A_FAULT) ? 0 : haste * repairShare;
+        return event.or(() -> sometimes(repairs, () -> FaultEvents.repair(moment)))
+                .or(() -> sometimes(hasLeader ? haste * 0.25 : 0.6, () -> FencingGenerator.repair(moment)))
                 .or(() -> sometimes(0.3, () -> ResourceEvents.release(moment)))
-                .or(() -> sometimes(0.3, () -> FollowUps.manageAgain(moment)))
+                .or(() -> sometimes(comesAtRest ? 0.6 : 0.05, () -> FollowUps.manageAgain(moment)))
                 .or(() -> sometimes(0.2, () -> ResourceEvents.ticket(moment)));
     }
 
