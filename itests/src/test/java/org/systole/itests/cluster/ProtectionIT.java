@@ -61,7 +61,7 @@ class ProtectionIT {
         assertThat(run("systole config rollback " + version)).contains("Kept", "enable-acl");
 
         assertThat(run(AS_ANA + "cibadmin -Q")).contains("enable-acl").doesNotContain("batch-limit");
-        assertThat(run(AS_ANA + "systole resource create own ocf:test:App; echo exit $?"))
+        assertThat(run(AS_ANA + "systole resource create own ocf:test:App || echo exit $?"))
                 .contains("permission denied", "exit 4");
     }
 
@@ -77,11 +77,11 @@ class ProtectionIT {
     private void aMissingSecretBlocksTheStart() {
         run("sed 's/\\bshop\\b/copy/' /var/tmp/renamed.yaml > /var/tmp/copy.yaml");
         String remedy = "systole secret set copy password";
-        assertThat(run("systole apply -f /var/tmp/copy.yaml; echo exit $?")).contains(remedy, "exit 107");
+        assertThat(run("systole apply -f /var/tmp/copy.yaml || echo exit $?")).contains(remedy, "exit 107");
 
         run("systole apply -f /var/tmp/copy.yaml --yes && systole wait");
 
-        assertThat(run("systole status; echo exit $?")).contains("secret-missing:copy", remedy, "exit 1");
+        assertThat(run("systole status || echo exit $?")).contains("secret-missing:copy", remedy, "exit 1");
         assertThat(calls()).hasSize(3);
         run("echo indigo | " + remedy);
         await().atMost(TestCluster.LONG_LIMIT)

@@ -119,6 +119,9 @@ final class History {
     private void settleIntent(Entry.Result result, ResourceRecord record, Intent intent) {
         OperationRecord line = StrayDelivery.judged(record, line(result, intent, ended(result), result.rc()));
         boolean failed = failed(intent, line);
+        if (failed && record.known() == Known.UNHEARD && MissingSecrets.isProbeWithoutSecret(state, intent)) {
+            newResources = newResources.including(result.resource()); // a stop would fail too, and fence the node
+        }
         if (intent.isProbe() && newResources.contains(result.resource()) && !record.runs()) {
             if (failed) {
                 settleFailedFirstProbe(result, record, intent);

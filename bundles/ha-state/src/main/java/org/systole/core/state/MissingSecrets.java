@@ -1,5 +1,6 @@
 package org.systole.core.state;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,14 @@ public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> k
         return parameters.keySet().stream().filter(name -> parameters.get(name).equals(KeptSecrets.REFERENCE));
     }
 
+    /** The problem of one of these primitives, if one lacks a secret. */
+    public Optional<Problem> ofAny(Collection<String> primitives) {
+        return keys.stream()
+                .filter(key -> primitives.contains(key.owner().value()))
+                .findFirst()
+                .map(this::problem);
+    }
+
     /** Without those that were missing already. */
     public MissingSecrets since(MissingSecrets earlier) {
         SortedSet<KeptSecrets.Key> added = new TreeSet<>(keys);
@@ -126,6 +135,17 @@ public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> k
                 : status.with(
                         STATUS_ATTRIBUTE,
                         keys.stream().map(key -> key.owner().value()).distinct().collect(Collectors.joining(" ")));
+    }
+
+    /** Whether the agent got a reference in place of a secret, so that a failure says nothing about the service. */
+    static boolean isProbeWithoutSecret(ClusterState state, Intent intent) {
+        return state.level() >= LogLevel.SECRETS_END
+                && intent.isProbe()
+                && intent.definition()
+                        .flatMap(definition -> references(
+                                        state.secrets().revealed(intent.resource(), definition.parameters()))
+                                .findAny())
+                        .isPresent();
     }
 
     /** Why the intent must not be executed: the agent would configure its service with the reference as the value. */

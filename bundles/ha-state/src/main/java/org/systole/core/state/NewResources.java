@@ -55,6 +55,12 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
                 .toList();
     }
 
+    NewResources including(ResourceId resource) {
+        SortedMap<ResourceId, SortedMap<NodeId, String>> all = new TreeMap<>(failures);
+        all.putIfAbsent(resource, Collections.emptySortedMap());
+        return new NewResources(all);
+    }
+
     /** Records the result of a probe; an empty failure clears an earlier one. */
     NewResources withProbe(ResourceId resource, NodeId node, Optional<String> failure) {
         return withFailures(resource, nodes -> nodes.compute(node, (key, before) -> failure.orElse(null)));

@@ -168,21 +168,25 @@ class SecretLifetimesTest {
         assertThat(stored()).contains("kept");
     }
 
-    @Test
-    void noStartIsAdmittedWithoutTheSecret() {
-        cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://"))).absent("app", "n1");
-        Intent start = new Intent(
-                "start",
+    private Intent withDefinition(String operation, int expected) {
+        return new Intent(
+                operation,
                 APP,
                 new NodeId("n1"),
                 cluster.node("n1").incarnation().orElseThrow(),
                 1000,
-                0,
+                expected,
                 "",
                 100,
                 "",
                 Optional.empty(),
                 cluster.state().view().primitive(APP).map(Primitive::definition));
+    }
+
+    @Test
+    void noStartIsAdmittedWithoutTheSecret() {
+        cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://"))).absent("app", "n1");
+        Intent start = withDefinition("start", 0);
         assertThat(Admission.refusalAtLevel(cluster.state(), start).orElseThrow())
                 .contains("secret password");
         assertThat(CibRendering.cib(cluster.state(), true)
@@ -191,6 +195,24 @@ class SecretLifetimesTest {
                 .contains("app");
         cluster.apply(new Entry.Secret(APP, "password", Optional.of("set"), 100));
         assertThat(Admission.refusalAtLevel(cluster.state(), start)).isEmpty();
+    }
+
+    @Test
+    void aProbeThatFailsWithoutTheSecretBlocksTheResourceAndStopsNothing() {
+        Element cib = StateBuilder.cib();
+        cluster = StateBuilder.cluster(
+                        cib.replacing(cib.childOrEmpty("configuration")
+                                .replacing(Element.of("resources").and(app("lrm://")))),
+                        "n1")
+                .joined("n1")
+                .knowing(LogLevel.NEWEST);
+        cluster.apply(new Entry.Intents(StateBuilder.TERM, List.of(withDefinition("monitor", 7)), 100))
+                .result("app", "n1", 1);
+        assertThat(cluster.known("app", "n1")).isEqualTo(Known.STOPPED);
+        assertThat(cluster.state().newResources().blocked(APP)).isPresent();
+        cluster.apply(new Entry.Secret(APP, "password", Optional.of("set"), 100))
+                .absent("app", "n1");
+        assertThat(cluster.state().newResources().blocked(APP)).isEmpty();
     }
 
     @Test

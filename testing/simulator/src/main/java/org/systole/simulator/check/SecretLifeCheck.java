@@ -131,8 +131,9 @@ public final class SecretLifeCheck implements Check {
             episode.seen(Observation.Kind.STOPPED, Observation.Kind.DEMOTED)
                     .filter(stop ->
                             missing.contains(stop.resource()) && step.words().contains(stop.resource()))
-                    .filter(stop -> step.startsWith(
-                            "systole resource update \\S+ password=lrm://|cibsecret delete .* --no-cib"))
+                    .filter(stop ->
+                            step.startsWith("systole resource update \\S+ password=lrm://|cibsecret delete .* --no-cib"
+                                    + "|systole resource restart"))
                     .findFirst()
                     .ifPresent(
                             stop -> facts.cluster.report("secret-missing/disturbed", stop + " for a missing secret"));

@@ -11,6 +11,8 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.model.Problem;
+import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.OutageRecord;
 
 /**
@@ -47,6 +49,15 @@ final class ResourceRestart {
                     "'" + id + "' is not running"
                             + node.map(name -> " on " + name).orElse("")
                             + ", so there is nothing to restart; systole why " + id + " shows the cause.");
+        }
+        Optional<Problem> missing = session.snapshot()
+                .missingSecrets(session.cib(), KeptSecrets.NONE)
+                .flatMap(secrets ->
+                        secrets.ofAny(resource.descendants().map(Element::id).toList()));
+        if (missing.isPresent()) {
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was stopped, because " + missing.get().cause());
         }
         ResourceRestart restart = new ResourceRestart(session, resource.id(), session.patience(PATIENCE));
         Element top = tree.need(id).get(0);
