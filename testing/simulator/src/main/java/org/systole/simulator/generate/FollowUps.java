@@ -12,13 +12,22 @@ final class FollowUps {
     private static final Pattern TAKES_A_NODE_DOWN =
             Pattern.compile("(power-cut|shut-down) node\\d+|.*\\$ systole drain node.*");
 
-    private FollowUps() {}
+    private static final Pattern MOVE = Pattern.compile(".*\\$ .*(move|ban|standby|rebalance).*");
+private static final Pattern CAUSES_PROBES = Pattern.compile("(repair|reset) .*|.*\\$ .*(refresh|cleanup).*");
+
+private FollowUps() {}
 
     static Optional<String> after(String previous, Moment moment) {
         if (HOLD.matcher(previous).matches()) {
             return Optional.of(workOnANode(moment));
         }
-        return TAKES_A_NODE_DOWN.matcher(previous).matches() ? whileANodeIsDown(moment) : Optional.empty();
+        if (MOVE.matcher(previous).matches() && moment.cluster.isBusy()) {
+return moment.dice.pick(ResourceEvents.redirections()).draw().apply(moment);
+}
+if (CAUSES_PROBES.matcher(previous).matches() && moment.cluster.isBusy()) {
+return moment.running().map(instance -> "crash " + instance + " 1");
+}
+return TAKES_A_NODE_DOWN.matcher(previous).matches() ? whileANodeIsDown(moment) : Optional.empty();
     }
 
     /** An operator holds resources in order to work on a machine, and that can go wrong. */

@@ -33,8 +33,13 @@ final class ResourceEvents {
                                 "systole resource fail " + instance.resource() + " " + instance.node()))));
     }
 
-    static List<EventKind> moves() {
-        return List.of(
+    /** The moves with which an operator corrects one that is in progress. */
+static List<EventKind> redirections() {
+return moves().stream().filter(EventKind::continues).toList();
+}
+
+static List<EventKind> moves() {
+return List.of(
                 onTop((moment, id) -> moment.dice.oneOf(
                                         "systole move " + id + " ",
                                         "systole resource move " + id + " ",

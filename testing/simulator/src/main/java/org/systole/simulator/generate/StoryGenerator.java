@@ -83,11 +83,14 @@ public final class StoryGenerator implements Script {
         if (dice.chance(0.5)) {
             choose(FaultEvents.ofNodes());
         }
-        if (dice.chance(0.4)) {
-            choose(ResourceEvents.moves());
+        if (dice.chance(configuration.stream().anyMatch(line -> line.contains("allow-migrate")) ? 0.6 : 0.3)) {
+choose(ResourceEvents.moves());
         }
-        if (dice.chance(0.3)) {
-            choose(HOLDS);
+        if (dice.chance(setup.text("slow-agents", "").endsWith("probe") ? 0.7 : 0.1)) {
+choose(ResourceEvents.repairs());
+}
+if (dice.chance(0.2)) {
+choose(HOLDS);
         }
         if (dice.chance(0.2)) {
             choose(FaultEvents.ofAgents());
