@@ -89,6 +89,11 @@ public record Origin(boolean systole, List<Rule> adopted) {
         return systole;
     }
 
+    /** An interleaved clone is placed with the clone that it is ordered after. */
+    public boolean placesInterleaved() {
+        return systole;
+    }
+
     /** A start does not wait for the fencing of a node outside the resource's discovery scope. */
     public boolean scopesFencing() {
         return follows(Rule.SCOPES_FENCING);

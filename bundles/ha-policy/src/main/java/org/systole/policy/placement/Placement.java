@@ -84,7 +84,7 @@ public final class Placement {
         Pins pins = new Pins(snapshot, whole, health);
         Capacity capacity = new Capacity(snapshot, instances, health, pins);
         Assignments table = new Assignments(health, all, capacity);
-        ResolvedColocations links = ResolvedColocations.of(snapshot.configuration(), instances);
+        ResolvedColocations links = ResolvedColocations.of(snapshot, instances);
         Assigner begin = new Assigner(snapshot, instances, health, links, table, causes, pins);
         // A running cluster reaches none, and plans what would connect it as any other resource.
         List<RemoteNode> remotes = new AssignmentOrder(snapshot, health, capacity, begin)

@@ -16,6 +16,7 @@ import org.systole.cib.view.RemoteNode;
 import org.systole.cib.view.Resource;
 import org.systole.cib.view.Score;
 import org.systole.cib.view.Text;
+import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
@@ -37,9 +38,13 @@ final class ResolvedColocations {
         this.instances = instances;
     }
 
-    static ResolvedColocations of(Configuration configuration, Instances instances) {
+    static ResolvedColocations of(ClusterSnapshot snapshot, Instances instances) {
+        Configuration configuration = snapshot.configuration();
         ResolvedColocations links = new ResolvedColocations(configuration, instances);
         configuration.colocations().forEach(links::constraint);
+        if (snapshot.origin().placesInterleaved()) {
+            ImpliedColocations.of(configuration).forEach(links::constraint);
+        }
         instances.units().forEach(links::inside);
         configuration.remotes().forEach(links::contained);
         instances.all().forEach(links::inContainer);

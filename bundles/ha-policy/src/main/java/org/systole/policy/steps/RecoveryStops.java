@@ -10,8 +10,8 @@ import org.systole.policy.state.Prerequisites;
 import org.systole.policy.state.ResourceState;
 
 /**
- * Lets the stop of a failed resource, and the steps before it, begin without the probes on other nodes. A probe is still
- * awaited if it may find the only instance of a resource, because that one would have to restart too.
+ * Lets the stop of a failed resource, and the steps before it, begin without the probes on other nodes. A probe is
+ * still awaited if it may find the only instance of a resource, because that one would have to restart too.
  */
 final class RecoveryStops {
     private RecoveryStops() {}

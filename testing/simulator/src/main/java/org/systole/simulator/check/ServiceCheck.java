@@ -121,13 +121,14 @@ public final class ServiceCheck implements Check {
                             return switch (need.kind()) {
                                 case ORDER, START_ORDER -> !need.isInterleaved()
                                         ? !places.isEmpty()
-                                        // An order does not place, so fewer instances than nodes can be assigned to the
-                                        // wrong ones.
+                                        // An asymmetrical order does not place, so a few instances can get the wrong
+                                        // nodes.
                                         : places.contains(node)
-                                                && primitive
-                                                        .top()
-                                                        .metaValues("clone-max")
-                                                        .isEmpty();
+                                                && (need.kind() == Dependency.Kind.ORDER
+                                                        || primitive
+                                                                .top()
+                                                                .metaValues("clone-max")
+                                                                .isEmpty());
                                 case TOGETHER -> places.contains(node);
                                 case APART -> isAway(need.primary(), node);
                                 case PREFERENCE -> true;
