@@ -179,7 +179,10 @@ public final class Facts {
                 || configured().related(resource).stream().anyMatch(this::isItselfHeld);
     }
 
-    /** A lost ticket with {@code loss-policy=freeze} has the effect of the meta attributes, and so has maintenance on the source of an unfinished migration. */
+    /**
+     * A lost ticket with {@code loss-policy=freeze} has the effect of the meta attributes, and so has maintenance on
+     * the source of an unfinished migration.
+     */
     boolean mayBeUnmanaged(Resource primitive) {
         return primitive.mayBeUnmanaged()
                 || lacksTicket(primitive, "freeze")

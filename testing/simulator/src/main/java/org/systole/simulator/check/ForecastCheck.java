@@ -70,7 +70,9 @@ public final class ForecastCheck implements Check {
 
     @Override
     public Optional<Violation> unmet() {
+        // A node is fenced only if there is a resource to protect.
         return prediction
+                .filter(said -> !facts.configured().primitives().isEmpty())
                 .filter(said -> said.survived()
                         || (said.healthy() && facts.cluster.nodes().size() > 1))
                 .flatMap(said -> facts.members().isEmpty()

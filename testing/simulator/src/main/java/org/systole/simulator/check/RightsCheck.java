@@ -34,7 +34,9 @@ public final class RightsCheck implements Check, CommandRecords.Listener {
         facts.cluster.log.listen((before, entry, after) -> {
             if (!before.configuration().equals(after.configuration())) {
                 changed(before, after);
-                requireProtection(new Configured(before.configuration()), new Configured(after.configuration()));
+                if (before.seeded()) {
+                    requireProtection(new Configured(before.configuration()), new Configured(after.configuration()));
+                }
             }
         });
     }

@@ -13,21 +13,21 @@ final class FollowUps {
             Pattern.compile("(power-cut|shut-down) node\\d+|.*\\$ systole drain node.*");
 
     private static final Pattern MOVE = Pattern.compile(".*\\$ .*(move|ban|standby|rebalance).*");
-private static final Pattern CAUSES_PROBES = Pattern.compile("(repair|reset) .*|.*\\$ .*(refresh|cleanup).*");
+    private static final Pattern CAUSES_PROBES = Pattern.compile("(repair|reset) .*|.*\\$ .*(refresh|cleanup).*");
 
-private FollowUps() {}
+    private FollowUps() {}
 
     static Optional<String> after(String previous, Moment moment) {
         if (HOLD.matcher(previous).matches()) {
             return Optional.of(workOnANode(moment));
         }
         if (MOVE.matcher(previous).matches() && moment.cluster.isBusy()) {
-return moment.dice.pick(ResourceEvents.redirections()).draw().apply(moment);
-}
-if (CAUSES_PROBES.matcher(previous).matches() && moment.cluster.isBusy()) {
-return moment.running().map(instance -> "crash " + instance + " 1");
-}
-return TAKES_A_NODE_DOWN.matcher(previous).matches() ? whileANodeIsDown(moment) : Optional.empty();
+            return moment.dice.pick(ResourceEvents.redirections()).draw().apply(moment);
+        }
+        if (CAUSES_PROBES.matcher(previous).matches() && moment.cluster.isBusy()) {
+            return moment.prerequisite().or(moment::running).map(instance -> "crash " + instance + " 1");
+        }
+        return TAKES_A_NODE_DOWN.matcher(previous).matches() ? whileANodeIsDown(moment) : Optional.empty();
     }
 
     /** An operator holds resources in order to work on a machine, and that can go wrong. */

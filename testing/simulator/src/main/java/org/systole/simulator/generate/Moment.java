@@ -110,6 +110,29 @@ final class Moment {
                 instance -> Stream.of(instance.resource()));
     }
 
+    /** A running instance after which a resource of the last step is ordered. */
+    Optional<Instance> prerequisite() {
+        return dice.any(configured.dependencies().stream()
+                .filter(need -> need.dependent().descendants().anyMatch(part -> follows(part.id())))
+                .flatMap(need -> need.primary().primitives().stream())
+                .flatMap(primary -> cluster.machines().stream()
+                        .filter(machine -> machine.runs(primary.id()))
+                        .map(machine -> new Instance(machine.node, primary.id())))
+                .toList());
+    }
+
+    /** Mostly a running node that does not have the resource, nor was named last. */
+    NodeId target(String resource) {
+        List<Resource> primitives = configured.resource(resource).orElseThrow().primitives();
+        return dice.any(cluster.nodes().stream()
+                        .filter(node -> cluster.process(node).isPresent() && !follows(node.value()))
+                        .filter(node -> primitives.stream()
+                                .noneMatch(primitive -> cluster.machine(node).runs(primitive.id())))
+                        .toList())
+                .filter(any -> dice.chance(0.7))
+                .orElseGet(this::node);
+    }
+
     /** A primitive on any node. */
     Optional<Instance> anywhere() {
         return primitive().map(id -> new Instance(node(), id));

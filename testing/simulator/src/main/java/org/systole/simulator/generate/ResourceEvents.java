@@ -34,17 +34,17 @@ final class ResourceEvents {
     }
 
     /** The moves with which an operator corrects one that is in progress. */
-static List<EventKind> redirections() {
-return moves().stream().filter(EventKind::continues).toList();
-}
+    static List<EventKind> redirections() {
+        return moves().stream().filter(EventKind::continues).toList();
+    }
 
-static List<EventKind> moves() {
-return List.of(
+    static List<EventKind> moves() {
+        return List.of(
                 onTop((moment, id) -> moment.dice.oneOf(
                                         "systole move " + id + " ",
                                         "systole resource move " + id + " ",
                                         "crm_resource -r " + id + " --move -N ")
-                                + moment.node())
+                                + moment.target(id))
                         .times(2)
                         .inSequence(),
                 onTop((moment, id) -> moment.dice.oneOf(

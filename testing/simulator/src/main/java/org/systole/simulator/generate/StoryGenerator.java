@@ -70,9 +70,20 @@ public final class StoryGenerator implements Script {
         configuration.addAll(FencingGenerator.configuration(setup, root.split()));
         configuration.addAll(new ConfigurationGenerator(setup, root.split()).draw());
         this.dice = root.split();
-        this.idleShare = dice.pick(List.of(0.03, 0.08, 0.12, 0.6));
-        this.followUpShare = dice.pick(List.of(0.1, 0.4, 0.6));
+        this.idleShare = dice.pick(List.of(0.03, 0.05, 0.15, 0.7));
+        // The races between plans and operations need a cluster that stays whole.
+        boolean onlyResources = dice.chance(0.2);
+        this.followUpShare = onlyResources ? 0.7 : dice.pick(List.of(0.1, 0.4, 0.7));
         this.repairShare = dice.pick(List.of(0.1, 0.3, 0.3));
+        if (onlyResources) {
+            choose(ResourceEvents.moves());
+            choose(ResourceEvents.repairs());
+        } else {
+            chooseFromAll();
+        }
+    }
+
+    private void chooseFromAll() {
         MembershipEvents.ofWorkers().stream()
                 .filter(kind -> !setup.workers().isEmpty() && dice.chance(0.5))
                 .forEach(kind -> kinds.addAll(Collections.nCopies(kind.weight(), kind)));
@@ -83,14 +94,12 @@ public final class StoryGenerator implements Script {
         if (dice.chance(0.5)) {
             choose(FaultEvents.ofNodes());
         }
-        if (dice.chance(configuration.stream().anyMatch(line -> line.contains("allow-migrate")) ? 0.6 : 0.3)) {
-choose(ResourceEvents.moves());
+        if (dice.chance(0.35)) {
+            choose(ResourceEvents.moves());
         }
-        if (dice.chance(setup.text("slow-agents", "").endsWith("probe") ? 0.7 : 0.1)) {
-choose(ResourceEvents.repairs());
-}
-if (dice.chance(0.2)) {
-choose(HOLDS);
+
+        if (dice.chance(0.3)) {
+            choose(HOLDS);
         }
         if (dice.chance(0.2)) {
             choose(FaultEvents.ofAgents());
