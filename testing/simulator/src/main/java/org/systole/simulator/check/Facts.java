@@ -135,6 +135,13 @@ public final class Facts {
                 || (cluster.machine(node).runs(primitive.id()) && lacksTicket(primitive, "fence"));
     }
 
+    /** While no resource is managed, only a pair fences a lost node; see docs/reference/fencing.md. */
+    boolean fencesNothing() {
+        return cluster.voters().size() != 2
+                && configured().primitives().stream().allMatch(this::mayBeUnmanaged)
+                && configured().devices().stream().allMatch(Resource::mayBeUnmanaged);
+    }
+
     // ---- services
 
     /** The machines on which the primitive runs with access to its storage. */

@@ -7,7 +7,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
-import org.systole.core.request.Verb;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
@@ -43,12 +42,19 @@ public final class FencingCheck implements Check {
         this.cluster = facts.cluster;
         suspects.addAll(cluster.setup.machines());
         cluster.log.listen((before, entry, after) -> {
+            if (entry instanceof Entry.FenceRequest request && request.who().endsWith(" systole") && isDrilling()) {
+                suspects.add(request.node());
+            }
             if (entry instanceof Entry.FenceRequest request
                     && Demand.isCluster(request.who())
                     && before.node(request.node()).hasLeftResources()) {
                 requireNothingBlocked(cluster.machine(request.node()));
             }
         });
+    }
+
+    private boolean isDrilling() {
+        return facts.episode().steps.stream().anyMatch(step -> step.startsWith("systole drill .*--fence"));
     }
 
     /** A node that has shut down is not fenced for a resource that waits for the operator. */
@@ -153,12 +159,7 @@ public final class FencingCheck implements Check {
         boolean ticket = facts.episode().configurations.stream()
                 .flatMap(configured -> configured.constraints("rsc_ticket"))
                 .anyMatch(constraint -> constraint.attribute("loss-policy", "").equals("fence"));
-        boolean drilled = facts.episode().steps.stream().anyMatch(step -> step.startsWith("systole drill .*--fence"))
-                && facts.cluster.requests.stream()
-                        .map(verb -> verb instanceof Verb.OnBehalf other ? other.verb() : verb)
-                        .anyMatch(verb ->
-                                verb instanceof Verb.Fence fence && fence.node().equals(node));
-        if (failed || ticket || drilled) {
+        if (failed || ticket) {
             suspects.add(node);
         } else if (!suspects.contains(node)) {
             cluster.report("fenced-without-cause", seen + ", although it has had no fault");

@@ -77,6 +77,7 @@ public final class ForecastCheck implements Check {
                         || (said.healthy() && facts.cluster.nodes().size() > 1))
                 .flatMap(said -> facts.members().isEmpty()
                                 || (!facts.unclean().isEmpty()
+                                        && !facts.fencesNothing()
                                         && facts.cluster
                                                 .log
                                                 .committed()

@@ -106,12 +106,6 @@ public final class MembershipCheck implements Check {
                                 new Violation("not-fenced", node + " stays unclean, although it could be fenced")));
     }
 
-    /** See docs/reference/fencing.md. */
-    private boolean managesNothing() {
-        return facts.configured().primitives().stream().allMatch(facts::mayBeUnmanaged)
-                && facts.configured().devices().stream().allMatch(Resource::mayBeUnmanaged);
-    }
-
     /** The exceptions of docs/reference/failure-model.md. */
     private boolean mayStayUnclean(NodeId node) {
         boolean mayHaveTripped = facts.cluster.process(node).isPresent()
@@ -120,7 +114,7 @@ public final class MembershipCheck implements Check {
         return !facts.cluster.devices.canFence(node)
                 || !facts.configured().hasFencing()
                 || mayHaveTripped
-                || (facts.cluster.voters().size() != 2 && managesNothing())
+                || facts.fencesNothing()
                 || (facts.cluster.isWorker(node) && mayStayUnfenced(node))
                 || facts.configured().is("maintenance-mode")
                 || facts.isSet(node, "maintenance")
