@@ -221,20 +221,21 @@ public final class StatusModel {
 
     private List<Problem> withFailedChecks() {
         return limited(
-                onlineNodes().stream().flatMap(this::failedCheckProblems),
+                onlineNodes().stream()
+                        .flatMap(node -> failedCheckProblems(ifLost(node).failedChecks())),
                 MAX_FAILED_CHECKS,
                 "further failed checks on failover targets: ");
     }
 
     /** An unacknowledged failure on a target of this node's services. Unlike {@link #health}, it is never outdated. */
     public Optional<Problem> failedCheckOnTargetOf(String node) {
-        return failedCheckProblems(node)
+        return failedCheckProblems(failedChecks(targetsOf(node)))
                 .filter(problem -> !isAcknowledged(problem))
                 .findFirst();
     }
 
-    private Stream<Problem> failedCheckProblems(String node) {
-        return ifLost(node).failedChecks().stream()
+    private Stream<Problem> failedCheckProblems(List<Finding> findings) {
+        return findings.stream()
                 .map(finding -> ProblemCode.FAILOVER_CHECK_FAILED.of(
                         finding.service(),
                         finding.resource() + " fails its check on its failover target " + finding.node()
@@ -306,9 +307,7 @@ public final class StatusModel {
                     .forEach(item -> destinations.put(item.id(), List.of()));
             return new Forecast(coverage.obstacle(), "", destinations, List.of(), List.of(), Optional.empty());
         }
-        if (runsResources(node)) {
-            destinations.putAll(placement.without(node, isFenced(node)));
-        }
+        destinations.putAll(targetsOf(node));
         List<String> lost = (destinations.containsValue(List.of()) ? report.resources() : List.<Item>of())
                 .stream()
                         .filter(item -> List.of().equals(destinations.get(item.id())))
@@ -326,6 +325,11 @@ public final class StatusModel {
         }
         return new Forecast(
                 Optional.empty(), method, destinations, lost, failedChecks(destinations), fileRisk(node, destinations));
+    }
+
+    /** Where the node's resources would go. A planned move takes them there even if a failover would not. */
+    public SortedMap<String, List<String>> targetsOf(String node) {
+        return runsResources(node) ? placement.without(node, isFenced(node)) : new TreeMap<>();
     }
 
     private Optional<String> fileRisk(String lost, SortedMap<String, List<String>> destinations) {

@@ -94,8 +94,7 @@ final class FailoverCheck {
 
     /** The failover targets of the node's services that have not finished their checks, so that they may be unfit. */
     static List<String> unfinishedTargets(Snapshot now, List<ResourceId> services, String node) {
-        Collection<List<String>> targets =
-                now.status().ifLost(node).destinations().values();
+        Collection<List<String>> targets = now.status().targetsOf(node).values();
         return names(result(now, services).outstanding()).stream()
                 .filter(name -> targets.stream().anyMatch(nodes -> nodes.contains(name)))
                 .toList();
