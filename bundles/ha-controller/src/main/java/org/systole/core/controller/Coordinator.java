@@ -15,6 +15,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Demand;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
@@ -448,16 +449,23 @@ final class Coordinator {
                 loseRunningMember(node, "must be fenced: " + fence.reason());
             }
         });
-        // In maintenance mode the plan has no fencing, not even one that an operator has requested.
         known.state.fencing().demands().values().stream()
-                .filter(demand ->
-                        known.inMaintenance() && demand.cuts() && !demand.how().isEmpty())
+                .filter(this::isLeftOutOfPlan)
                 .forEach(demand -> due.putIfAbsent(demand.target(), new Walk.Fence(demand.how(), demand.reason())));
         planning.current().ifPresent(plan -> Takeover.complete(known, due));
         due.keySet()
                 .removeIf(n -> known.state.node(n).life() != Life.UNCLEAN || absences.isBack(n) || hasBootedAnew(n));
         due.keySet().removeAll(workerFencing.held(planning.newest()));
         return due;
+    }
+
+    /** While no resource is managed, the plan has no fencing, not even one that an operator has requested. */
+    private boolean isLeftOutOfPlan(Demand demand) {
+        boolean omitted = !demand.byCluster()
+                && planning.current()
+                        .filter(plan -> !fences(plan, demand.target()))
+                        .isPresent();
+        return demand.cuts() && !demand.how().isEmpty() && (known.inMaintenance() || omitted);
     }
 
     /** Its machine went down meanwhile, and it is about to be taken in: an order would hit the new boot. */

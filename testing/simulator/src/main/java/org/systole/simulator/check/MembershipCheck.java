@@ -114,7 +114,14 @@ public final class MembershipCheck implements Check {
         return !facts.cluster.devices.canFence(node)
                 || !facts.configured().hasFencing()
                 || mayHaveTripped
-                || facts.fencesNothing()
+                || (facts.fencesNothing()
+                        && facts.cluster
+                                .log
+                                .committed()
+                                .fencing()
+                                .demand(node)
+                                .filter(demand -> !demand.byCluster())
+                                .isEmpty())
                 || (facts.cluster.isWorker(node) && mayStayUnfenced(node))
                 || facts.configured().is("maintenance-mode")
                 || facts.isSet(node, "maintenance")
