@@ -188,7 +188,7 @@ final class FencingGenerator {
                 .any(List.copyOf(moment.cluster.log.committed().fencings().values()))
                 .map(attempt -> moment.cluster.process(attempt.target()).isEmpty()
                                 && !moment.follows("repair")
-                                && moment.dice.chance(0.6)
+                                && moment.dice.chance(0.8)
                         ? "repair " + attempt.target()
                         : moment.dice.oneOf(
                                 "reset " + attempt.executor(),

@@ -163,7 +163,10 @@ public final class StoryGenerator implements Script {
     }
 
     private List<Timing.Trigger> likelyTriggers() {
-        if (previous.matches("(power-cut|isolate|unplug|kill|pause) .*|.* (systole fence|stonith_admin) .*")) {
+        if (previous.matches(".* (systole fence|stonith_admin) .*")) {
+            return List.of(Timing.Trigger.THEN, Timing.Trigger.FENCING, Timing.Trigger.FENCING, Timing.Trigger.FENCING);
+        }
+        if (previous.matches("(power-cut|isolate|unplug|kill|pause) .*")) {
             return List.of(
                     Timing.Trigger.THEN,
                     Timing.Trigger.THEN,
