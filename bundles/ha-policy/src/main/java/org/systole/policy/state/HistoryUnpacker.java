@@ -394,6 +394,10 @@ final class HistoryUnpacker {
 
     /** An old failure keeps the resource away from nowhere; what it left behind is to be stopped and started anew. */
     private void leftover(HistoryEntry entry) {
+        if (answer != null && LASTING.contains(answer)) {
+            role = leftBehind(entry);
+            return; // an earlier failure, such as that of a stop, has not expired
+        }
         String before = banned;
         failure(entry);
         banned = before;
