@@ -89,6 +89,10 @@ public final class DisturbanceCheck implements Check {
         if (resource.top().descendants().anyMatch(part -> reason.words().contains(part.id()))) {
             return true;
         }
+        if (configured.countsCapacity()
+                && resource.meta("resource-stickiness", "0").equals("0")) {
+            return true; // each plan places it anew
+        }
         boolean pingChanged = configured.primitives().stream()
                 .anyMatch(ping -> ping.agent().equals(SimulatedAgent.PING) && hasChanged(ping));
         return (pingChanged
