@@ -114,6 +114,11 @@ final class CloneNotices {
         }
     }
 
+    /** Whether instances are still to be notified of a completed action. */
+    boolean areOwed() {
+        return !owed.isEmpty();
+    }
+
     /** Another leader may have acted since. */
     void forget() {
         rounds.clear();

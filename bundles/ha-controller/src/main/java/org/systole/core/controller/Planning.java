@@ -224,7 +224,9 @@ final class Planning {
         walk = Walk.of(plan, notices.passed(plan), known.state, known.present(), known.brain, known.at());
         if (base == known.state
                 && walk.intents().isEmpty()
-                && plan.steps().stream().noneMatch(Plan.Step::inFlight)) {
+                && plan.steps().stream().noneMatch(Plan.Step::inFlight)
+                && Walk.notices(plan).isEmpty()
+                && !notices.areOwed()) {
             cycles.idle();
         }
         return true;

@@ -201,7 +201,7 @@ final class Colocations {
 
     /** Whether a copy goes with one copy of the other clone. It keeps away from all that it must not be with. */
     private boolean pairs(ResolvedColocation link) {
-        return links.pairs(link) && link.score() > Score.MINUS_INFINITY;
+        return links.pairs(link) && !links.avoidsAll(link);
     }
 
     /** Whether constraints form a loop, in which the first one met is placed without the last. */

@@ -17,9 +17,12 @@ import org.systole.cib.view.Score;
 final class ImpliedColocations {
     private ImpliedColocations() {}
 
-    static Stream<Colocation> of(Configuration configuration) {
+    /** Those of an asymmetrical order bind only the instances that do not run, because such an order stops nothing. */
+    static Stream<Colocation> of(Configuration configuration, boolean symmetrical) {
         return configuration.orders().stream()
-                .filter(order -> order.kind() == Order.Kind.MANDATORY && order.symmetrical() && order.requireAll())
+                .filter(order -> order.kind() == Order.Kind.MANDATORY
+                        && order.symmetrical() == symmetrical
+                        && order.requireAll())
                 .filter(order -> order.firstAction().equals("start")
                         && order.thenAction().equals("start"))
                 .filter(order -> order.first().size() == 1 && isInterleaved(configuration, order))

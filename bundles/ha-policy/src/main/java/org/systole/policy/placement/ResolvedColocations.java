@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Colocation;
@@ -17,6 +18,7 @@ import org.systole.cib.view.Resource;
 import org.systole.cib.view.Score;
 import org.systole.cib.view.Text;
 import org.systole.policy.ClusterSnapshot;
+import org.systole.policy.Origin;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
@@ -33,17 +35,22 @@ final class ResolvedColocations {
     private final Configuration configuration;
     private final Instances instances;
 
-    private ResolvedColocations(Configuration configuration, Instances instances) {
-        this.configuration = configuration;
+    private final Origin origin;
+
+    private ResolvedColocations(ClusterSnapshot snapshot, Instances instances) {
+        this.configuration = snapshot.configuration();
+        this.origin = snapshot.origin();
         this.instances = instances;
     }
 
     static ResolvedColocations of(ClusterSnapshot snapshot, Instances instances) {
         Configuration configuration = snapshot.configuration();
-        ResolvedColocations links = new ResolvedColocations(configuration, instances);
-        configuration.colocations().forEach(links::constraint);
+        ResolvedColocations links = new ResolvedColocations(snapshot, instances);
+        configuration.colocations().forEach(c -> links.constraint(c, any -> true));
         if (snapshot.origin().placesInterleaved()) {
-            ImpliedColocations.of(configuration).forEach(links::constraint);
+            ImpliedColocations.of(configuration, true).forEach(c -> links.constraint(c, any -> true));
+            ImpliedColocations.of(configuration, false)
+                    .forEach(c -> links.constraint(c, one -> one.active().isEmpty()));
         }
         instances.units().forEach(links::inside);
         configuration.remotes().forEach(links::contained);
@@ -129,6 +136,11 @@ final class ResolvedColocations {
                 && link.primary() instanceof RuntimeResource.Clone
                 && instances.unit(link.dependent().top()).orElse(null) instanceof RuntimeResource.Clone several
                 && (bundle(link.primary()) || several.config().interleave());
+    }
+
+    /** Whether it avoids every instance of the primary. Avoiding only the one beside it would move it without end. */
+    boolean avoidsAll(ResolvedColocation link) {
+        return origin.placesInterleaved() ? link.score() < 0 : link.score() <= Score.MINUS_INFINITY;
     }
 
     /** Whether it has replicas: containers with what runs in them. */
@@ -241,14 +253,15 @@ final class ResolvedColocations {
         byPrimary.computeIfAbsent(link.primary().id(), p -> new ArrayList<>()).add(link);
     }
 
-    private void constraint(Colocation c) {
+    private void constraint(Colocation c, Predicate<Instance> bound) {
         boolean idle = (c.dependentPromoted() || c.dependentUnpromoted()) && !promotable(c.dependent())
                 || (c.primaryPromoted() || c.primaryUnpromoted()) && !promotable(c.primary());
         if (c.score() == 0 || idle) {
             return; // what can never have the role is not concerned
         }
         boolean role = c.dependentPromoted() || c.dependentUnpromoted();
-        List<Instance> dependents = dependents(c.dependent(), role);
+        List<Instance> dependents =
+                dependents(c.dependent(), role).stream().filter(bound).toList();
 
         for (Instance dependent : dependents) {
             for (RuntimeResource primary : primaries(c.primary(), c.score() >= Score.INFINITY)) {

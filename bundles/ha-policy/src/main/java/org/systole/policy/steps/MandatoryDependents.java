@@ -28,9 +28,15 @@ final class MandatoryDependents {
      * @param promoted whether only while it is promoted
      * @param label what the other one is called
      * @param primary all that the other one consists of, if several: it is there as long as any of it is
+     * @param local whether only the instances on its own node count
      */
     record Follower(
-            ResourceActions work, String constraint, boolean promoted, String label, List<ResourceActions> primary) {
+            ResourceActions work,
+            String constraint,
+            boolean promoted,
+            String label,
+            List<ResourceActions> primary,
+            boolean local) {
         Follower {
             primary = List.copyOf(primary);
         }
@@ -52,6 +58,20 @@ final class MandatoryDependents {
         boolean deserted() {
             return primary.stream().noneMatch(ResourceActions::willRun);
         }
+
+        /** Whether that instance has lost its place on this one's node, and no other instance will be there. */
+        boolean desertedBy(ResourceActions unseated) {
+            return local
+                    && unseated.unseated
+                    && isBeside(unseated)
+                    && primary.stream().noneMatch(other -> other.willRun() && isBeside(other));
+        }
+
+        private boolean isBeside(ResourceActions other) {
+            return work.assignment.assigned()
+                    && other.assignment.assigned()
+                    && work.assignment.node().index() == other.assignment.node().index();
+        }
     }
 
     private MandatoryDependents() {}
@@ -65,7 +85,13 @@ final class MandatoryDependents {
                     : null;
             RuntimeResource dependent = instances.unit(c.dependent()).orElse(null);
             if (primary != null && dependent != null && !bundled(primary)) {
-                followers.bind(c, primary, dependent, works);
+                followers.bind(
+                        c,
+                        primary,
+                        dependent,
+                        works,
+                        snapshot.origin().placesInterleaved()
+                                && c.nodeAttribute().equals("#uname"));
             }
         }
         return followers;
@@ -77,7 +103,11 @@ final class MandatoryDependents {
     }
 
     private void bind(
-            Colocation c, RuntimeResource primary, RuntimeResource dependent, Map<ResourceId, ResourceActions> works) {
+            Colocation c,
+            RuntimeResource primary,
+            RuntimeResource dependent,
+            Map<ResourceId, ResourceActions> works,
+            boolean local) {
         Primary shared = primaries.computeIfAbsent(primary.id(), id -> index(primary, works));
         leaders(c, dependent)
                 .map(i -> new Follower(
@@ -85,7 +115,8 @@ final class MandatoryDependents {
                         c.id(),
                         c.dependentPromoted(),
                         primary.id().value(),
-                        shared.needed()))
+                        shared.needed(),
+                        local))
                 .forEach(shared.followers()::add);
     }
 
@@ -137,7 +168,7 @@ final class MandatoryDependents {
         boolean stuck = work.unseated || (work.managed() && work.start && !work.startable && !work.unstartable.none());
         for (Primary primary : stuck ? byPrimary.getOrDefault(work, List.of()) : List.<Primary>of()) {
             for (Follower follower : primary.followers()) {
-                if (now.test(follower) && follower.deserted() && held(follower, work)) {
+                if (now.test(follower) && (follower.deserted() || follower.desertedBy(work)) && held(follower, work)) {
                     news.add(follower.work());
                 }
             }

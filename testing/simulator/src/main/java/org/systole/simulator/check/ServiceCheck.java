@@ -121,14 +121,7 @@ public final class ServiceCheck implements Check {
                             return switch (need.kind()) {
                                 case ORDER, START_ORDER -> !need.isInterleaved()
                                         ? !places.isEmpty()
-                                        // An asymmetrical order does not place, so a few instances can get the wrong
-                                        // nodes.
-                                        : places.contains(node)
-                                                && (need.kind() == Dependency.Kind.ORDER
-                                                        || primitive
-                                                                .top()
-                                                                .metaValues("clone-max")
-                                                                .isEmpty());
+                                        : places.contains(node);
                                 case TOGETHER -> places.contains(node);
                                 case APART -> isAway(need.primary(), node);
                                 case PREFERENCE -> true;
