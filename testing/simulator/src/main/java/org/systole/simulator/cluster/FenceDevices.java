@@ -267,7 +267,7 @@ public final class FenceDevices {
         boolean on = request.kind() == Kind.ON;
         String key = unit(device) + " " + machine.node;
         long now = cluster.agenda.now();
-        boolean repeated = (fault == Fault.UNCONFIRMED || (isFabric(device) && keepsFailing()))
+        boolean repeated = (fault == Fault.UNCONFIRMED || keepsFailing())
                 && on == (isFabric(device) ? machine.storage : !machine.outletsOff.contains(unit(device)));
         if (!repeated) {
             cluster.record(
