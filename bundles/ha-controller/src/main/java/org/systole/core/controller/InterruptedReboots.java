@@ -76,8 +76,7 @@ final class InterruptedReboots {
 
     private Stream<Fencing> attempts(NodeRecord node) {
         return known.state.fencingHistory().stream()
-                .filter(attempt -> attempt.target().equals(node.node())
-                        && attempt.incarnation().equals(node.incarnation()));
+                .filter(attempt -> attempt.target().equals(node.node()) && attempt.targetsBootOf(node));
     }
 
     /** The power switches that such attempts may have left off. Fabric devices stay off, and SBD only resets. */

@@ -108,7 +108,7 @@ public final class FencingEffects {
                 NodeSnapshot now = snapshot.get();
                 return now.quorate()
                         && isPending(now.state(), attempt)
-                        && now.state().node(attempt.target()).incarnation().equals(attempt.incarnation());
+                        && attempt.targetsBootOf(now.state().node(attempt.target()));
             }
 
             /** Until {@code deadtime} has passed, the view may show a majority that this fencing has ended. */

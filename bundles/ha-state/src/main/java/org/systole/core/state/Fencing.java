@@ -92,4 +92,12 @@ public record Fencing(IntentId id, FencingOrder order, Outcome outcome, String s
     public boolean switchesOnAgain() {
         return how().equals("reboot") && !devices().contains(NodeRecord.WATCHDOG_DEVICE);
     }
+
+    /** Whether the node is still in the boot that this attempt targets. A restart of its process changes nothing. */
+    public boolean targetsBootOf(NodeRecord node) {
+        return node.incarnation().equals(incarnation())
+                || node.incarnation()
+                        .flatMap(now -> incarnation().filter(now::sameBoot))
+                        .isPresent();
+    }
 }

@@ -120,7 +120,7 @@ final class FencingRules {
                             .withoutDemands(d -> !d.cuts() && d.target().equals(entry.target())));
         }
         NodeRecord target = next.node(entry.target());
-        if (needsFencing(next, target) && isSameLife(target, attempt)) {
+        if (needsFencing(next, target) && attempt.targetsBootOf(target)) {
             String boot = target.incarnation().map(Incarnation::boot).orElse("");
             next = down(
                     next,
@@ -132,15 +132,6 @@ final class FencingRules {
 
     private static boolean needsFencing(ClusterState state, NodeRecord node) {
         return node.life() == Life.UNCLEAN || state.beingSwitchedOff(node.node());
-    }
-
-    private static boolean isSameLife(NodeRecord target, Fencing attempt) {
-        return target.incarnation().equals(attempt.incarnation())
-                || target.incarnation().isPresent()
-                        && attempt.incarnation().isPresent()
-                        && target.incarnation()
-                                .get()
-                                .sameBoot(attempt.incarnation().get());
     }
 
     ClusterState request(Entry.FenceRequest entry) throws Refused {
