@@ -1,10 +1,13 @@
 package org.systole.simulator.check;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.simulator.cluster.AgentCall;
 import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.Shell;
+import org.systole.simulator.story.Step;
 
 /** A recovery does not wait for probes on other nodes, and a failed stop is not repeated. */
 public final class RecoveryCheck implements Check {
@@ -13,13 +16,33 @@ public final class RecoveryCheck implements Check {
 
     private final Facts facts;
 
-    /** The last failed monitor, until its resource is stopped or the situation changes. */
-    private Observation unanswered;
+    /** The failed monitors and failure reports of this episode. */
+    private final List<Observation> failures = new ArrayList<>();
 
-    private int version;
+    /** When the configuration or a node last changed, either of which can delay a recovery. */
+    private long lastChange;
 
     public RecoveryCheck(Facts facts) {
         this.facts = facts;
+        facts.cluster.log.listen((before, entry, after) -> {
+            if (!before.configuration().equals(after.configuration()) || !facts.isMembershipSettled()) {
+                lastChange = facts.cluster.agenda.now();
+            }
+        });
+    }
+
+    @Override
+    public void afterCommand(Step step, Shell.Result result) {
+        if (result.succeeded()
+                && step.startsWith("systole resource fail \\S+ \\S+")
+                && !step.words().contains("--dry-run")) {
+            failures.add(new Observation(
+                    facts.cluster.agenda.now(),
+                    Observation.Kind.FAILED,
+                    new NodeId(step.words().get(4)),
+                    step.words().get(3),
+                    "monitor"));
+        }
     }
 
     @Override
@@ -28,21 +51,11 @@ public final class RecoveryCheck implements Check {
             requireFirstAttempt(seen);
             cause(seen).ifPresent(failure -> requirePromptRecovery(failure, seen));
         }
-        if (seen.is(Observation.Kind.FAILED, "monitor") && facts.isMembershipSettled()) {
-            unanswered = seen;
-            version = facts.episode().configurations.size();
-        } else if (unanswered != null && supersedes(seen)) {
-            unanswered = null;
+        if (seen.is(Observation.Kind.FAILED, "monitor")) {
+            failures.add(seen);
+        } else if (seen.resource().isEmpty()) {
+            failures.clear();
         }
-    }
-
-    /** After a cleanup, the failure counts only once its probe has found it again. */
-    private boolean supersedes(Observation seen) {
-        return seen.resource().isEmpty()
-                || seen.kind() == Observation.Kind.FAILED
-                || (seen.kind() == Observation.Kind.CALLED
-                        && seen.resource().equals(unanswered.resource())
-                        && seen.node().equals(unanswered.node()));
     }
 
     private void requireFirstAttempt(Observation stop) {
@@ -67,7 +80,7 @@ public final class RecoveryCheck implements Check {
                 .filter(call -> call.begin() < stop.at() && call.end() > stop.at() - IDLE_MILLIS)
                 .toList();
         if (stop.at() - failure.at() > IDLE_MILLIS
-                && recent.stream().allMatch(call -> !call.node().equals(failure.node()) && isDispensable(call, stop))) {
+                && recent.stream().allMatch(call -> isDispensable(call, failure, stop))) {
             recent.stream()
                     .filter(probe -> probe.begin() < stop.at() - IDLE_MILLIS
                             && probe.end() <= stop.at()
@@ -79,21 +92,29 @@ public final class RecoveryCheck implements Check {
     }
 
     /** A probe is needed if it can find a dependent on the same node, or a resource whose place is unknown. */
-    private boolean isDispensable(AgentCall call, Observation stop) {
+    private boolean isDispensable(AgentCall call, Observation failure, Observation stop) {
         List<NodeId> places = facts.places(call.resource(), false);
         return call.action().equals("probe")
                 && !call.node().equals(stop.node())
+                && !call.node().equals(failure.node())
                 && !places.contains(call.node())
                 && facts.configured()
                         .resource(call.resource())
-                        .filter(probed -> probed.isCloned() || !places.isEmpty())
+                        .filter(probed -> probed.isCloned()
+                                || !places.isEmpty()
+                                || facts.episode()
+                                        .seen(Observation.Kind.STOPPED)
+                                        .anyMatch(stopped -> stopped.resource().equals(probed.id())
+                                                && stopped.at() >= Math.max(failure.at(), lastChange)))
                         .isPresent();
     }
 
     /** A failed monitor that requires this stop, and has not been answered by a stop of its own resource yet. */
     private Optional<Observation> cause(Observation stop) {
-        return Optional.ofNullable(unanswered)
-                .filter(failure -> facts.episode().configurations.size() == version
+        return failures.stream()
+                .filter(failure -> !isAnswered(failure))
+                .filter(failure -> stop.at() - lastChange > IDLE_MILLIS
+                        && facts.isMembershipSettled()
                         && facts.configured().option("batch-limit", "0").equals("0"))
                 .filter(failure -> facts.configured()
                         .resource(failure.resource())
@@ -103,7 +124,16 @@ public final class RecoveryCheck implements Check {
                 .filter(failure -> facts.configured()
                         .resource(stop.resource())
                         .filter(stopped -> isAfter(stopped, failure.resource()))
-                        .isPresent());
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** After a cleanup, the failure counts only once its probe has found it again. */
+    private boolean isAnswered(Observation failure) {
+        return facts.cluster.calls.stream()
+                .anyMatch(call -> call.end() >= failure.at()
+                        && call.node().equals(failure.node())
+                        && call.resource().equals(failure.resource()));
     }
 
     private boolean isAfter(Resource resource, String failed) {
@@ -117,6 +147,6 @@ public final class RecoveryCheck implements Check {
 
     @Override
     public void settled() {
-        unanswered = null;
+        failures.clear();
     }
 }
