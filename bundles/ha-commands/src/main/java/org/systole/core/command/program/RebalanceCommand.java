@@ -48,10 +48,7 @@ record RebalanceCommand(Session session) {
             moved.add(id);
         }
         session.data("moves", moved, "resource node", id -> List.of(id, preferred.get(id)));
-        if (moved.isEmpty()) {
-            session.println("Nothing to move.");
-        }
-        return ExitCode.OK;
+        return moved.isEmpty() ? session.unchanged("Nothing to move.") : ExitCode.OK;
     }
 
     /** A leftover preference would send the resource back to the faulty node whenever its failure expires. */

@@ -61,6 +61,7 @@ final class ResourceRepair {
         }
         List<String> targets = FailedOperation.only(session, node, targets(session, tree, everything));
         if (targets.isEmpty()) {
+            session.requireCurrentState();
             session.println((session.words().has("resource") ? "It has no" : "No resource has")
                     + " recorded failures; nothing to clean up. To probe again anyway, run: systole resource refresh");
             return ExitCode.OK;

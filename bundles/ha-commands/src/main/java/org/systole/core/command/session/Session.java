@@ -352,16 +352,21 @@ public final class Session {
         return new ChangeSubmitter(this).submit(verb);
     }
 
-    /** Ends a command that has found nothing to change. Only a node with quorum can know that. */
+    /** Ends a command that has found nothing to change. */
     public ExitCode unchanged(String sentence) throws Refusal {
+        requireCurrentState();
+        remark(sentence);
+        return ExitCode.OK;
+    }
+
+    /** Only a node with quorum can know that there is nothing to do. */
+    public void requireCurrentState() throws Refusal {
         if (!cluster().isFile() && !snapshot().quorate()) {
             throw new Refusal(
                     ExitCode.NO_QUORUM,
                     "Nothing was changed: this node has no quorum, so its configuration may be outdated. Run the"
                             + " command on a node with quorum.");
         }
-        remark(sentence);
-        return ExitCode.OK;
     }
 
     /** Prints the line by which programs see that a change was made, unless it was only tried. */
