@@ -14,8 +14,13 @@ import java.util.regex.Pattern;
 public final class SecretNames {
     private static final Pattern NAME = Pattern.compile(
             "(?i)passw|passphrase|secret|community|token|authkey|(api|access)[_.-]?key|hexadecimal[_-]kg"
-                    + "|(\\A|[_.-])(pass|pwd|cookie)\\z");
+                    + "|((?<!by|com)pass|pwd?|(\\A|[_.-])cookie)\\z");
     private static final Pattern REFERENCE = Pattern.compile("(?i).*(_|-)(file|script|path|name|type|prot|protocol)");
+
+    /** Settings about a secret. Unlike {@link #REFERENCE}, this has no part in the replicated state. */
+    private static final Pattern ABOUT = Pattern.compile(
+            "(?i)\\A(no|ask)-|(file|dir|[_.-](stdin|prompt|ttl|timeout|length|empty|enabled|required))\\z");
+
     private static final Pattern UNDECLARED = Pattern.compile(
             "(?i)((?<!host|host[_-]|pub|public[_-])key|creds|credentials?|auth|authorization|\\bsig)\\z");
     private static final Set<String> DECLARED = new ConcurrentSkipListSet<>();
@@ -39,11 +44,13 @@ public final class SecretNames {
 
     /** Whether a parameter of this name holds a secret, by its name or by a declaration. */
     public static boolean isSecret(String name) {
-        return DECLARED.contains(name) || holdsSecret(name);
+        return DECLARED.contains(name)
+                || (holdsSecret(name) && !ABOUT.matcher(name).find());
     }
 
     /** More names count where nobody can declare one: inside a value, and in the settings of a plug-in. */
     public static boolean isSecretWhereUndeclared(String name) {
-        return isSecret(name) || UNDECLARED.matcher(name).find();
+        return isSecret(name)
+                || (UNDECLARED.matcher(name).find() && !ABOUT.matcher(name).find());
     }
 }

@@ -6,9 +6,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.support.SecretScanner.Span;
 
@@ -35,7 +37,12 @@ public final class SecretRule {
 
     /** Whether the whole value is a secret, and not only says where one is. */
     public static boolean isSecret(String name, String value) {
-        return SecretNames.isSecret(name) && !value.isBlank() && !value.startsWith("file:/") && !value.equals("lrm://");
+        return SecretNames.isSecret(name) && isLiteral(value);
+    }
+
+    /** Whether the value is neither blank nor a reference to a file or to the secret store. */
+    public static boolean isLiteral(String value) {
+        return !value.isBlank() && !value.startsWith("file:/") && !value.equals("lrm://");
     }
 
     /** Whether the value is a secret or has one inside. */
@@ -103,19 +110,25 @@ public final class SecretRule {
         if (shown(name, stored).equals(given)) {
             return Optional.of(stored);
         }
-        Map<String, Deque<Span>> old = byLabel(SecretScanner.scan(name, stored));
+        List<Span> storedSpans = SecretScanner.scan(name, stored);
+        Map<String, Deque<Span>> old = byLabel(storedSpans);
         List<Span> spans = SecretScanner.scan(name, given);
-        Map<String, Deque<Span>> remaining = byLabel(spans);
+        Map<String, Deque<Span>> edited = byLabel(spans);
+        // Secrets of the same label are told apart by their order, which holds only if nothing between them was edited.
+        boolean inOrder = textsBetween(storedSpans, stored).equals(textsBetween(spans, given));
+        Set<String> unique = old.keySet().stream()
+                .filter(label -> old.get(label).size() == 1
+                        && edited.containsKey(label)
+                        && edited.get(label).size() == 1)
+                .collect(Collectors.toSet());
         StringBuilder result = new StringBuilder();
         List<Span> inserted = new ArrayList<>();
         int copied = 0;
         for (Span span : spans) {
             Deque<Span> candidates = old.getOrDefault(span.label(), new ArrayDeque<>());
-            boolean certain = candidates.size() == remaining.get(span.label()).size();
-            remaining.get(span.label()).remove();
             Span source = candidates.poll();
             if (span.in(given).equals(STARS)) {
-                if (!certain) {
+                if (source == null || !(inOrder || unique.contains(span.label()))) {
                     return Optional.empty();
                 }
                 int start = result.append(given, copied, span.start()).length();
@@ -126,6 +139,19 @@ public final class SecretRule {
         }
         return Optional.of(result.append(given, copied, given.length()).toString())
                 .filter(value -> covers(SecretScanner.scan(name, value), inserted));
+    }
+
+    private static List<String> textsBetween(List<Span> spans, String value) {
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < spans.size(); i++) {
+            texts.add(spans.get(i).label());
+            texts.add(
+                    i + 1 < spans.size()
+                            ? value.substring(
+                                    spans.get(i).end(), spans.get(i + 1).start())
+                            : "");
+        }
+        return texts;
     }
 
     private static Map<String, Deque<Span>> byLabel(List<Span> spans) {

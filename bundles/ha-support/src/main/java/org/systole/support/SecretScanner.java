@@ -1,6 +1,8 @@
 package org.systole.support;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -22,9 +24,10 @@ final class SecretScanner {
             Set.of("yes", "no", "true", "false", "on", "off", "none", "0", "1", "-");
 
     private static final Pattern PORT = Pattern.compile("\\d*+[,;)]?");
+    private static final Pattern KEY_FILE = Pattern.compile("[\\w./-]+\\.(key|pem|crt)");
     private static final Pattern CHAT_WEBHOOK =
             Pattern.compile("(?i)\\A(hooks\\.|chat\\.googleapis\\.com|api\\.telegram\\.org"
-                    + "|[^/]*\\.webhook\\.)|/(web)?hook\\w*+/|/services/T\\w++/B");
+                    + "|[^/]*\\.webhook\\.)|/(web)?hook\\w*+/.{12}|/services/T\\w++/B");
 
     /** How much of a URL decides whether it is a chat webhook. */
     private static final int WEBHOOK_PREFIX = 160;
@@ -32,10 +35,11 @@ final class SecretScanner {
     private static final int SHORTEST_BEARER_TOKEN = 8;
 
     private final String text;
-    private final boolean isRecipient;
+    private final String parameter;
     private final List<Span> spans = new ArrayList<>();
     private boolean inDoubleQuotes;
     private boolean inSingleQuotes;
+    private boolean isCurl;
     private int wordEnd = -1;
     private int lastAtSign = -1;
 
@@ -53,9 +57,9 @@ final class SecretScanner {
         }
     }
 
-    private SecretScanner(String text, boolean isRecipient) {
+    private SecretScanner(String text, String parameter) {
         this.text = text;
-        this.isRecipient = isRecipient;
+        this.parameter = parameter;
     }
 
     /** The secrets in the value of this name, in order and without overlaps. */
@@ -63,7 +67,7 @@ final class SecretScanner {
         if (SecretRule.isSecret(name, value)) {
             return List.of(new Span("", 0, value.length()));
         }
-        SecretScanner scanner = new SecretScanner(value, name.equals(SecretRule.RECIPIENT));
+        SecretScanner scanner = new SecretScanner(value, name);
         for (int i = 0; i < value.length(); ) {
             i = scanner.step(i);
         }
@@ -81,6 +85,7 @@ final class SecretScanner {
         if (c == '\n') {
             inDoubleQuotes = false;
             inSingleQuotes = false;
+            isCurl = false;
         } else if (c == '"' || c == '\'') {
             // An apostrophe opens nothing.
             setOpen(c, !isOpen(c) && !Character.isLetterOrDigit(at(i - 1)));
@@ -93,12 +98,16 @@ final class SecretScanner {
             return url(text.substring(start, end).toLowerCase(Locale.ROOT).matches("https?"), end + 3);
         }
         if (isAuthorizationScheme(start)) {
-            return bearerToken(end);
+            return bearerToken(start, end);
+        }
+        int afterLogin = loginWithoutScheme(start, end);
+        if (afterLogin > end) {
+            return afterLogin;
         }
         boolean quoted = isOpen(at(end)) && at(start - 1) == at(end);
         int separator = skipBlanks(quoted ? end + 1 : end);
         boolean assigned = at(separator) == '=' || (at(separator) == ':' && (quoted || separator == end));
-        boolean option = !assigned && text.startsWith("--", start) && at(end) == ' ' && at(separator) != '-';
+        boolean option = !assigned && at(start) == '-' && at(end) == ' ' && at(separator) != '-';
         if (!assigned && !option) {
             return end;
         }
@@ -120,6 +129,30 @@ final class SecretScanner {
             return end;
         }
         return value(name, start, value);
+    }
+
+    /** Records the password that follows a user in the forms of some programs, and returns where to continue. */
+    private int loginWithoutScheme(int start, int end) {
+        String word = text.substring(start, end);
+        isCurl |= word.equals("curl");
+        if (isCurl && at(end) == ' ' && (word.equals("-u") || word.equals("--user"))) {
+            return value(Span.LOGIN, start, skipBlanks(end));
+        }
+        if (at(end) == '=' && (word.equals("user") || word.equals("username")) && "?&".indexOf(at(start - 1)) < 0) {
+            int user = end + 1; // CIFS: user=DOMAIN/USER%PASSWORD
+            while (isNameCharacter(at(user)) || "/\\@".indexOf(at(user)) >= 0) {
+                user++;
+            }
+            return user > end + 1 && at(user) == '%' ? value("password", start, user + 1) : end;
+        }
+        int host = at(end) == ':' ? lastAtSignOfWord(start) : -1;
+        boolean isOracle = host > end && text.startsWith("oracle:", start - 7) && at(nameEnd(end + 1)) == '/';
+        int password = (isOracle ? nameEnd(end + 1) : end) + 1;
+        if (host > password && (isOracle || text.startsWith("@tcp(", host) || text.startsWith("@unix(", host))) {
+            spans.add(new Span("@", password, host));
+            return host;
+        }
+        return end;
     }
 
     /** Tells a header or a line of YAML from a sentence such as "cannot read the token: file not found". */
@@ -155,7 +188,8 @@ final class SecretScanner {
         }
         int end = quote.isEmpty() ? unquotedEnd(nameStart, start) : quotedEnd(quote, start);
         String value = text.substring(start, end);
-        if (!value.isBlank() && !SWITCHES.contains(value.toLowerCase(Locale.ROOT))) {
+        boolean isFile = !SecretNames.isSecret(name) && KEY_FILE.matcher(value).matches();
+        if (!isFile && !value.isBlank() && !SWITCHES.contains(value.toLowerCase(Locale.ROOT))) {
             spans.add(new Span(name, start, end));
         }
         return text.startsWith(quote, end) ? end + quote.length() : end;
@@ -174,7 +208,7 @@ final class SecretScanner {
         if (text.startsWith(STARS, start) && SEPARATORS.indexOf(at(start + STARS.length())) >= 0) {
             return start + STARS.length();
         }
-        char before = at(nameStart - 1);
+        char before = nameStart == 0 && parameter.equals("options") ? ',' : at(nameStart - 1);
         char list = before == '?' || text.startsWith("&amp;", nameStart - 5) ? '&' : before;
         int i = start;
         while (!closesQuote(i)) {
@@ -206,8 +240,8 @@ final class SecretScanner {
         return text.regionMatches(true, i, "bearer ", 0, 7) || text.regionMatches(true, i, "basic ", 0, 6);
     }
 
-    /** A word of lower-case letters is prose, as in "basic authentication". */
-    private int bearerToken(int schemeEnd) {
+    /** A word of lower-case letters is prose, as in "bearer authentication". */
+    private int bearerToken(int scheme, int schemeEnd) {
         int start = skipBlanks(schemeEnd);
         int end = start;
         boolean prose = true;
@@ -217,11 +251,21 @@ final class SecretScanner {
         }
         if (text.startsWith(STARS, start)) {
             end = start + STARS.length();
-        } else if (prose || end - start < SHORTEST_BEARER_TOKEN) {
+        } else if (end - start < SHORTEST_BEARER_TOKEN
+                || (schemeEnd - scheme == "basic".length() ? !isEncodedLogin(text.substring(start, end)) : prose)) {
             return schemeEnd;
         }
         spans.add(new Span("bearer", start, end));
         return end;
+    }
+
+    private static boolean isEncodedLogin(String word) {
+        try {
+            String login = new String(Base64.getDecoder().decode(word), StandardCharsets.UTF_8);
+            return login.contains(":") && login.chars().noneMatch(c -> c < ' ' || c == 0xFFFD);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private int url(boolean isHttp, int start) {
@@ -239,7 +283,7 @@ final class SecretScanner {
             prefixEnd++;
         }
         if (endsWord(path)
-                || !(isRecipient
+                || !(parameter.equals(SecretRule.RECIPIENT)
                         || CHAT_WEBHOOK.matcher(text).region(host, prefixEnd).find())) {
             return host;
         }

@@ -23,7 +23,7 @@ class SecretNamesTest {
     }
 
     @Test
-    void passCountsOnlyAsAWholeName() {
+    void passCountsOnlyAtTheEndOfAName() {
         assertThat(List.of("bypass", "passive", "ip", "")).noneMatch(SecretNames::matches);
     }
 }

@@ -22,6 +22,12 @@ class SecretRuleTest {
             "--env=MASTER_KEY=%",
             "--password=%",
             "--creds %",
+            "--requirepass %",
+            "-password %",
+            "-DdbPass=%",
+            "-Ddb.pw=%",
+            "jdbc:oracle:thin:scott/%@db",
+            "app:%@tcp(db:3306)/shop",
             "password = '%'",
             "passwd=\"%\"",
             "{\"secret\": \"%\"}",
@@ -85,13 +91,18 @@ class SecretRuleTest {
                     """
                     passwd    | a b                                    | ***
                     options   | username=app,password=a,,b,ro          | username=app,password=***,ro
+                    options   | password=a,noatime,ro                  | password=***,noatime,ro
+                    options   | user=dom/app%a,vers=3.0                | user=dom/app%***,vers=3.0
+                    check     | curl -s -u app:a http://h --user b:c   | curl -s -u *** http://h --user ***
+                    check     | curl -u 'app:a b' http://h             | curl -u '***' http://h
+                    run_opts  | -e SECRET_KEY_BASE=a --password2 b     | -e SECRET_KEY_BASE=*** --password2 ***
                     run_opts  | -e DB_PASSWORD=a,b;c'd -e MODE=a       | -e DB_PASSWORD=*** -e MODE=a
                     run_opts  | -e "DB_PASSWORD=a b" --rm              | -e "DB_PASSWORD=***" --rm
                     conninfo  | host=db password='a \\' b' port=1      | host=db password='***' port=1
                     url       | mysql://app:a/b@c@db/x                 | mysql://***@db/x
                     url       | a://u:p@one,a://u:q@two                | a://***@one,a://***@two
-                    url       | https://chat.example.org/hooks/abc     | https://chat.example.org/***
-                    url       | https://discord.com/api/webhooks/1/abc | https://discord.com/***
+                    url       | https://chat.example.org/hooks/0123456789abcdef | https://chat.example.org/***
+                    url       | https://discord.com/api/webhooks/1/0123456789abcdef | https://discord.com/***
                     url       | https://api.telegram.org/bot1:a/send   | https://api.telegram.org/***
                     recipient | http://u:p@[::1]:8080/a?b              | http://***@[::1]:8080/***
                     log       | sent Basic YWRtaW46aHVzaA==            | sent Basic ***
@@ -112,11 +123,23 @@ class SecretRuleTest {
                 "-o PasswordAuthentication=no -e DB_PASSWORD -e TOKEN= --password --rm",
                 "qemu+ssh://root@host/system docker://registry:5000/image@sha256:1 http://localhost/server-status",
                 "cannot read the token: file not found; basic authentication failed; set passwd=-",
+                "Basic PostgreSQL service, Basic high-availability address",
+                "name=admin,secretfile=/etc/ceph/s,user=app,ro",
+                "--no-password mydb --password-stdin registry.example --token-ttl 30 --key server.key",
+                "--user 1000:1000 -u www:www bypass=cache http://h/?user=a%40b User=%i",
+                "http://localhost/webhooks/health",
                 "pin it with ssh_host_key=SHA256:abc",
                 "<lrm_rsc_op operation_key=\"a_start_0\" transition-key=\"1:2:0:x\"/>"
             })
     void keeps(String text) {
         assertThat(SecretRule.masked(text)).isEqualTo(text);
+    }
+
+    @Test
+    void aSwitchOrAFileOfASecretIsNone() {
+        assertThat(SecretRule.shown("check_passwd_use_empty", "true")).isEqualTo("true");
+        assertThat(SecretRule.shown("secretfile", "/etc/s")).isEqualTo("/etc/s");
+        assertThat(SecretRule.shown("passwd", "true")).isEqualTo("***");
     }
 
     @Test
@@ -133,6 +156,10 @@ class SecretRuleTest {
         assertThat(SecretRule.restored("", "pass=a token=b", "token=***,ro")).contains("token=b,ro");
         assertThat(SecretRule.restored("", "pass=a pass=b", "pass=***")).isEmpty();
         assertThat(SecretRule.restored("", "pass=a", "token=***")).isEmpty();
+        assertThat(SecretRule.restored("", "a://u:p@h1 a://u:q@h2", "a://***@h2 a://***@h1"))
+                .isEmpty();
+        assertThat(SecretRule.restored("", "h=1 pass=a h=2 pass=b", "h=2 pass=*** h=1 pass=***"))
+                .isEmpty();
         assertThat(SecretRule.restored("", "pass='a b'", "pass=***"))
                 .as("b would become visible")
                 .isEmpty();
@@ -193,6 +220,11 @@ class SecretRuleTest {
                 "http://a/",
                 "<a b='",
                 "<a",
+                "a:",
+                "user=",
+                "curl -u ",
+                "key=a",
+                "basic a",
                 "pass=a,b"
             })
     void takesLinearTime(String repeated) {
