@@ -76,7 +76,7 @@ public final class CibChanges {
                         Outcome.BAD_DATA,
                         "the value " + Secrets.STARS + " of " + lost.get()
                                 + " is a placeholder for a hidden secret, but no secret is stored there; specify the"
-                                + " actual secret")
+                                + " actual secret. To rename an object, change only its name, and apply with --prune")
                 : judged(cib, edited, request, done.note(), witnesses);
     }
 

@@ -2,10 +2,12 @@ package org.systole.cib.verify;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
@@ -38,13 +40,39 @@ public final class Renames {
     /** The first document with the new ids of the second. */
     static Element applied(Element before, Element after) {
         Map<String, String> renames = between(before, after);
-        return renames.isEmpty() ? before : renamed(before, renames);
+        if (renames.isEmpty()) {
+            return before;
+        }
+        Map<String, Element> created = new TreeMap<>();
+        objects(after).forEach(object -> created.put(object.id(), object));
+        return renamed(before, id -> Optional.ofNullable(renames.get(id)).map(created::get));
     }
 
-    private static Element renamed(Element element, Map<String, String> renames) {
-        return isObject(element) && renames.containsKey(element.id())
-                ? element.with("id", renames.get(element.id()))
-                : element.mapChildren(child -> renamed(child, renames));
+    private static Element renamed(Element element, Function<String, Optional<Element>> successor) {
+        if (!isObject(element)) {
+            return element.mapChildren(child -> renamed(child, successor));
+        }
+        return successor
+                .apply(element.id())
+                .map(next -> element.with("id", next.id()).mapChildren(part -> renamedPart(part, element, next)))
+                .orElse(element);
+    }
+
+    /** The id of a recipient often contains that of its alert. It is recognized by an address that no other has. */
+    private static Element renamedPart(Element part, Element before, Element after) {
+        List<Element> successors = sameRecipients(part, after);
+        return successors.size() == 1 && sameRecipients(part, before).size() == 1
+                ? part.with("id", successors.get(0).id())
+                : part;
+    }
+
+    private static List<Element> sameRecipients(Element part, Element alert) {
+        return alert.children("recipient")
+                .filter(other -> other.name().equals(part.name())
+                        && Secrets.covered(other)
+                                .attribute("value")
+                                .equals(Secrets.covered(part).attribute("value")))
+                .toList();
     }
 
     private static boolean isObject(Element element) {
@@ -68,8 +96,8 @@ public final class Renames {
         return sections(document).stream().flatMap(Element::descendants).filter(Renames::isObject);
     }
 
-    /** Secrets count as masked, because an exported file has them so. */
-    private static String definition(Element object) {
+    /** The agent and parameters of a primitive or an alert. Secrets count as masked, as in an exported file. */
+    public static String definition(Element object) {
         Element masked = Secrets.masked(object);
         Stream<String> agent =
                 Stream.of("class", "provider", "type", "template", "path").map(name -> masked.attribute(name, ""));
@@ -80,6 +108,7 @@ public final class Renames {
                 .filter(part -> part.attribute("value").isPresent()
                         || part.attribute("id-ref").isPresent())
                 .map(part -> part.attribute("name", "") + "=" + part.attribute("value", part.attribute("id-ref", "")))
+                .map(setting -> setting.replaceFirst("=lrm://\\z", "=" + Secrets.STARS))
                 .sorted();
         return Stream.concat(agent, settings).collect(Collectors.joining("\0"));
     }

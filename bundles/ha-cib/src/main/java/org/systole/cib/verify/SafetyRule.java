@@ -2,6 +2,7 @@ package org.systole.cib.verify;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.systole.support.SecretRule;
 
 /** Settings that are allowed and seldom meant: quorum ignored, secrets in clear, a schema nobody else reads. */
 final class SafetyRule implements Rule {
@@ -65,11 +66,11 @@ final class SafetyRule implements Rule {
     private static void secret(Occurrence nvpair, Report report) {
         String name = nvpair.element().attribute("name", "");
         String value = nvpair.element().attribute("value", "");
-        if (Secrets.inClear(name, value)) {
+        if (SecretRule.containsSecret(name, value)) {
             report.warning(
                     "plain-text-secret",
                     nvpair,
-                    nvpair.text() + " contains " + name
+                    nvpair.text() + " contains " + (Secrets.inClear(name, value) ? "" : "a secret in ") + name
                             + " in plain text, visible to every user who can read the configuration",
                     secretRemedy(nvpair, name) + "; change the secret if this configuration was ever shared");
         }

@@ -117,8 +117,17 @@ public final class Secrets {
 
     /** Whether an agent would get stars in place of a secret, also of one from the secret store. */
     public static boolean anyMasked(Map<String, String> parameters) {
-        return parameters.entrySet().stream()
-                .anyMatch(p -> p.getValue().equals(STARS) || SecretRule.hasStars(p.getKey(), p.getValue()));
+        return parameters.entrySet().stream().anyMatch(p -> isMasked(p.getKey(), p.getValue()));
+    }
+
+    /** Whether the value, or a secret inside it, is replaced by stars. */
+    public static boolean isMasked(String name, String value) {
+        return value.equals(STARS) || SecretRule.hasStars(name, value);
+    }
+
+    /** Whether the secret store can take the value: it is complete, and does not only say where a secret is. */
+    public static boolean isStorable(String name, String value) {
+        return SecretRule.isLiteral(value) && !isMasked(name, value);
     }
 
     /** Whether there are stars in place of a part of a value. */

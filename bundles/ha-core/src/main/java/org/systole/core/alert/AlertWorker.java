@@ -33,6 +33,7 @@ import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.registry.Offers;
+import org.systole.core.state.KeptSecrets;
 import org.systole.support.DaemonThreads;
 
 /**
@@ -422,6 +423,11 @@ public final class AlertWorker implements AutoCloseable {
     }
 
     private Attempt attempt(ClusterEvent event, Destination destination, long number) {
+        Optional<String> missing =
+                KeptSecrets.firstMissing(destination.recipient().parameters());
+        if (missing.isPresent()) {
+            return Attempt.local(new Delivery.TryAgain("its secret " + missing.get() + " is not stored"));
+        }
         try {
             Optional<Attempt> elsewhere = destination.isAgent()
                     ? remote.runAgent(destination.name(), destination.request(event), number)

@@ -35,6 +35,7 @@ import org.systole.core.registry.MaskedFailure;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.Offers.Lease;
 import org.systole.core.registry.PluginCall;
+import org.systole.core.state.KeptSecrets;
 import org.systole.core.thread.EssentialThread;
 
 /**
@@ -189,6 +190,14 @@ final class DeviceCalls implements DeviceAccess {
     private record Prepared(List<Problem> unknown, Request request, Duration limit) {}
 
     private Outcome drive(Call call, BooleanSupplier wanted) {
+        Optional<String> missing = KeptSecrets.firstMissing(call.device().parameters());
+        if (missing.isPresent()) {
+            return new Outcome.Failed(
+                    "the device was not contacted, because its secret " + missing.get()
+                            + " is not stored; run systole secret set "
+                            + call.device().id() + " " + missing.get(),
+                    List.of());
+        }
         Optional<CallResult<Prepared>> result =
                 drivers.call(call.device().type(), "metadata", METADATA, driver -> prepare(call, driver));
         if (result.isEmpty()) {

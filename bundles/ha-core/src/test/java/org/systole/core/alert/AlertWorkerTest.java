@@ -95,6 +95,17 @@ class AlertWorkerTest {
     }
 
     @Test
+    void anAlertWhoseSecretIsMissingIsNotSent() throws Xml.Malformed {
+        notifiers.add(bell, Map.of(Notifier.TYPE, "bell"));
+        String content = "<instance_attributes id='i'><nvpair id='p' name='password' value='lrm://'/>"
+                + "</instance_attributes><recipient id='r' value='ana'/>";
+
+        assertThat(worker.test(alert("bell", content), "", true).get(0).outcome())
+                .contains("secret password is not stored");
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
     void nobodyIsToldWhatHeDidNotChoose() throws Xml.Malformed {
         notifiers.add(bell, Map.of(Notifier.TYPE, "bell"));
         String choice = "<meta_attributes id='m'><nvpair id='n' name='nodes' value='%s'/></meta_attributes>";

@@ -266,6 +266,15 @@ class FencingWorkerTest {
     }
 
     @Test
+    void aDeviceWhoseSecretIsMissingIsNotContacted() throws Exception {
+        FencingDevices.Device device = device("pdu", Map.of("passwd", "lrm://"));
+
+        assertThat(worker.reach(device, LIMIT).orElseThrow()).contains("systole secret set pdu passwd");
+        assertThat(outcome(fence("node2", "off", device))).startsWith("FAILED: the device was not contacted");
+        assertThat(strip.asked).isEmpty();
+    }
+
+    @Test
     void theDriverOfSbdAloneIsToldOnWhichDisksTheTargetIsWatched() throws Exception {
         FakeMailboxDriver sbd = new FakeMailboxDriver();
         drivers.add(sbd, Map.of(FencingDriver.TYPE, "fence_sbd"));

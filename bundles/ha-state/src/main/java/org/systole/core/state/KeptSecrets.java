@@ -2,11 +2,15 @@ package org.systole.core.state;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 
 /**
@@ -19,6 +23,9 @@ import org.systole.cib.Element;
 public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, SortedMap<Key, Lifetime> lifetimes) {
     /** What the configuration has in place of such a value. */
     public static final String REFERENCE = "lrm://";
+
+    /** Separates the name of a parameter from a version, in the key of a retained value. */
+    private static final String RETAINED = " until ";
 
     public static final KeptSecrets NONE = new KeptSecrets(new TreeMap<>());
 
@@ -73,7 +80,7 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         return stored(key).filter(any -> !hasEnded(key));
     }
 
-    private Optional<String> stored(Key key) {
+    Optional<String> stored(Key key) {
         return Optional.ofNullable(
                 all.getOrDefault(key.owner(), new TreeMap<>()).get(key.name()));
     }
@@ -86,9 +93,42 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         return lifetimes.getOrDefault(key, Lifetime.REFERENCED).ended();
     }
 
-    /** The value that ended with its owner, and that a rollback can still restore. */
-    public Optional<String> retained(Key key) {
-        return stored(key).filter(any -> hasEnded(key) && !lifetimes.get(key).equals(Lifetime.DELETED));
+    /** Where a rollback finds the secret of an owner that was deleted from this version. */
+    static Key retainedKey(Key key, CibVersion version) {
+        return new Key(key.owner(), key.name() + RETAINED + version.adminEpoch() + "." + version.epoch());
+    }
+
+    /** The keys of the values that ended with an owner of this name, by the last version that had it. */
+    SortedMap<CibVersion, Key> retainedKeys(Key key) {
+        SortedMap<CibVersion, Key> keys = new TreeMap<>();
+        Pattern retained = Pattern.compile(Pattern.quote(key.name() + RETAINED) + "(\\d{1,18})\\.(\\d{1,18})");
+        for (String name : all.getOrDefault(key.owner(), new TreeMap<>()).keySet()) {
+            Matcher version = retained.matcher(name);
+            if (version.matches()) {
+                keys.put(
+                        new CibVersion(Long.parseLong(version.group(1)), Long.parseLong(version.group(2)), 0),
+                        new Key(key.owner(), name));
+            }
+        }
+        return keys;
+    }
+
+    /** Whether a rollback can still restore a value that ended with an owner of this name. */
+    public boolean isRetained(Key key) {
+        return !retainedKeys(key).isEmpty();
+    }
+
+    /** The first value that ended with its owner between these two versions. */
+    Optional<String> retained(Key key, CibVersion from, CibVersion to) {
+        return retainedKeys(key).entrySet().stream()
+                .filter(entry -> entry.getKey().compareTo(withoutUpdates(from)) >= 0
+                        && entry.getKey().compareTo(withoutUpdates(to)) < 0)
+                .findFirst()
+                .flatMap(entry -> stored(entry.getValue()));
+    }
+
+    private static CibVersion withoutUpdates(CibVersion version) {
+        return new CibVersion(version.adminEpoch(), version.epoch(), 0);
     }
 
     KeptSecrets includingEnded() {
@@ -125,6 +165,13 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         revealed.replaceAll(
                 (name, value) -> value.equals(REFERENCE) ? value(owner, name).orElse(value) : value);
         return revealed;
+    }
+
+    /** The first of these {@link #revealed} parameters whose secret is missing. */
+    public static Optional<String> firstMissing(Map<String, String> revealed) {
+        return revealed.keySet().stream()
+                .filter(name -> revealed.get(name).equals(REFERENCE))
+                .findFirst();
     }
 
     public Stream<Element> write() {

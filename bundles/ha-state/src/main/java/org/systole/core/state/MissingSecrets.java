@@ -117,14 +117,26 @@ public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> k
         String owner = key.owner().value();
         boolean isAlert = configuration.childOrEmpty("alerts").children("alert").anyMatch(alert -> alert.id()
                 .equals(owner));
+        boolean isDevice = configuration
+                .childOrEmpty("resources")
+                .descendants()
+                .filter(element -> element.id().equals(owner))
+                .map(element -> configuration
+                        .childOrEmpty("resources")
+                        .children("template")
+                        .filter(template -> template.id().equals(element.attribute("template", "")))
+                        .findFirst()
+                        .orElse(element))
+                .anyMatch(element -> element.attribute("class", "").equals("stonith"));
         String command = isAlert
                 ? "systole alert update " + owner + " " + key.name() + "=-"
                 : "systole secret set " + owner + " " + key.name();
         return ProblemCode.SECRET_MISSING
                 .of(
                         owner,
-                        "the secret " + key.name() + " of " + owner + " is not stored"
-                                + (isAlert ? "" : ", so " + owner + " cannot start") + "; set it with: " + command)
+                        "the secret " + key.name() + " of " + owner + " is not stored" + ", so " + owner
+                                + (isAlert ? " sends nothing" : isDevice ? " cannot fence" : " cannot start")
+                                + "; set it with: " + command)
                 .withRemedy("To store it: " + command);
     }
 

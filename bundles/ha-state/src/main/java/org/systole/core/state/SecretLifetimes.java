@@ -26,7 +26,7 @@ final class SecretLifetimes {
 
     /**
      * Ends the secrets whose owner is absent before or after a configuration change, so that no later resource of that
-     * name gets them.
+     * name gets them. A rollback gets a copy, which the secret of such a resource does not overwrite.
      */
     static ClusterState endWithOwners(ClusterState before, ClusterState after) {
         if (before.level() < LogLevel.SECRETS_END || after.secrets().all().isEmpty()) {
@@ -35,12 +35,18 @@ final class SecretLifetimes {
         Set<String> owners = objects(before);
         owners.retainAll(objects(after));
         KeptSecrets secrets = after.secrets();
-        SortedMap<KeptSecrets.Key, Lifetime> lifetimes = new TreeMap<>(secrets.lifetimes());
-        secrets.keys().stream()
-                .filter(key -> !owners.contains(key.owner().value()))
-                .forEach(key -> lifetimes.put(
-                        key, new Lifetime(expiry(after, lifetimes.getOrDefault(key, Lifetime.REFERENCED)), true)));
-        return after.withSecrets(new KeptSecrets(secrets.all(), lifetimes));
+        for (KeptSecrets.Key key : secrets.keys()) {
+            if (!owners.contains(key.owner().value()) && secrets.has(key)) {
+                Optional<String> value = secrets.stored(key);
+                long expiry = expiry(after, secrets.lifetimes().getOrDefault(key, Lifetime.REFERENCED));
+                secrets = secrets.with(key, value, Optional.of(Lifetime.DELETED))
+                        .with(
+                                KeptSecrets.retainedKey(key, before.version()),
+                                value,
+                                Optional.of(new Lifetime(expiry, true)));
+            }
+        }
+        return after.withSecrets(secrets);
     }
 
     private static Set<String> objects(ClusterState state) {
@@ -58,7 +64,12 @@ final class SecretLifetimes {
     static ClusterState set(ClusterState state, Entry.Secret entry) {
         KeptSecrets secrets = state.secrets();
         KeptSecrets.Key key = new KeptSecrets.Key(entry.resource(), entry.name());
-        Optional<String> current = secrets.includingEnded().value(key.owner(), key.name());
+        Optional<String> current = secrets.stored(key);
+        if (entry.value().isEmpty() && state.level() >= LogLevel.SECRETS_END) {
+            for (KeptSecrets.Key retained : secrets.retainedKeys(key).values()) {
+                secrets = secrets.with(retained, Optional.empty(), Optional.empty());
+            }
+        }
         return state.withSecrets(
                 entry.value().isEmpty() && current.isPresent() && state.level() >= LogLevel.SECRETS_END
                         ? secrets.with(key, current, Optional.of(Lifetime.DELETED))

@@ -67,10 +67,9 @@ public final class SetAsideChanges {
 
     private static Map<String, ?> secrets(ClusterState state) {
         Map<String, String> all = new TreeMap<>();
-        state.secrets()
-                .all()
-                .forEach((resource, values) ->
-                        values.forEach((name, value) -> all.put(name + " of " + resource, value)));
+        KeptSecrets secrets = state.secrets();
+        secrets.keys().forEach(key -> secrets.value(key.owner(), key.name())
+                .ifPresent(value -> all.put(key.name() + " of " + key.owner(), value)));
         return all;
     }
 

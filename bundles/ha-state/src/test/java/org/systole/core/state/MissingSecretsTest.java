@@ -20,6 +20,9 @@ class MissingSecretsTest {
               <primitive id="overrides" template="base">
                 <instance_attributes id="o"><nvpair id="o1" name="password" value="file:/etc/p"/></instance_attributes>
               </primitive>
+              <primitive id="power" class="stonith" type="fence_x">
+                <instance_attributes id="p"><nvpair id="p1" name="passwd" value="lrm://"/></instance_attributes>
+              </primitive>
               <primitive id="stored" template="base"/>
               <primitive id="watched" class="ocf" provider="x" type="Y"><operations>
                 <op id="m" name="monitor" interval="10s">
@@ -42,9 +45,12 @@ class MissingSecretsTest {
                 .containsExactly(
                         "To store it: systole secret set inherits password",
                         "To store it: systole alert update mail password=-",
+                        "To store it: systole secret set power passwd",
                         "To store it: systole secret set watched pin");
+        assertThat(missing.problems().get(0).cause()).contains("so inherits cannot start");
+        assertThat(missing.problems().get(2).cause()).contains("so power cannot fence");
         Element status = missing.markedIn(Element.of("status"));
-        assertThat(status.attribute(MissingSecrets.STATUS_ATTRIBUTE)).contains("inherits mail watched");
+        assertThat(status.attribute(MissingSecrets.STATUS_ATTRIBUTE)).contains("inherits mail power watched");
         assertThat(missing.since(missing).markedIn(status)).isEqualTo(Element.of("status"));
     }
 }

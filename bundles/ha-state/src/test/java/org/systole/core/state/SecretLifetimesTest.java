@@ -57,7 +57,7 @@ class SecretLifetimesTest {
         cluster.apply(change(KeptSecrets.NONE, "resources"));
         waitFor(SecretLifetimes.RETENTION.minusSeconds(1));
         assertThat(stored()).isEmpty();
-        assertThat(cluster.state().secrets().retained(KEY)).isPresent();
+        assertThat(cluster.state().secrets().isRetained(KEY)).isTrue();
         cluster.knowing(LogLevel.ENFORCED_MINIMUM - 1);
         assertThat(LogLevel.inUse(cluster.state())).noneMatch(use -> use.level() == LogLevel.SECRETS_WITH_CHANGES);
         waitFor(Duration.ofSeconds(1));
@@ -78,7 +78,7 @@ class SecretLifetimesTest {
         cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://"))).intent("monitor", "app", "n1");
         assertThat(stored()).isEmpty();
         assertThat(ofTheInstance()).isEmpty();
-        assertThat(cluster.state().secrets().retained(KEY)).contains("s3cret <&");
+        assertThat(cluster.state().secrets().isRetained(KEY)).isTrue();
     }
 
     private Optional<String> ofTheInstance() {
@@ -93,7 +93,7 @@ class SecretLifetimesTest {
                 .started("app", "n1");
         cluster.apply(new Entry.Secret(APP, "password", Optional.empty(), 100));
         assertThat(stored()).isEmpty();
-        assertThat(cluster.state().secrets().retained(KEY)).isEmpty();
+        assertThat(cluster.state().secrets().isRetained(KEY)).isFalse();
         assertThat(ofTheInstance()).contains("s3cret <&");
         cluster.intent("stop", "app", "n1").result("app", "n1", 0);
         assertThat(cluster.state().secrets()).isEqualTo(KeptSecrets.NONE);

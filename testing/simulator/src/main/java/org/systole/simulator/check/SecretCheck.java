@@ -111,6 +111,7 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
         // A rollback needs a secret for a week after its resource was deleted.
         before.secrets().keys().stream()
                 .filter(key -> !after.secrets().keys().contains(key)
+                        && !after.secrets().isRetained(key)
                         && !deleted.contains(key.owner().value()))
                 .findFirst()
                 .ifPresent(key -> facts.cluster.report("secret-lost", "the password of " + key.owner() + " is gone"));

@@ -3,7 +3,9 @@ package org.systole.simulator.check;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
 import org.systole.simulator.cluster.Observation;
@@ -20,6 +22,9 @@ public final class SecretLifeCheck implements Check {
 
     /** The passwords of deleted resources. */
     private final Map<String, String> ended = new TreeMap<>();
+
+    /** The names that were given to a resource without a password, which a rollback may restore as it was. */
+    private final Set<String> reused = new TreeSet<>();
 
     private List<String> missingBefore = List.of();
 
@@ -61,9 +66,11 @@ public final class SecretLifeCheck implements Check {
                 facts.cluster.report(
                         "secret-inherited", "the new " + resource.id() + " has the deleted one's password");
             }
-            if (old.isPresent()
-                    && SecretCheck.isLost(after, resource)
-                    && steps.stream().allMatch(step -> step.startsWith("systole config rollback"))) {
+            boolean isRollback = steps.stream().allMatch(step -> step.startsWith("systole config rollback"));
+            if (!isRollback && SecretCheck.isLost(after, resource)) {
+                reused.add(resource.id());
+            }
+            if (old.isPresent() && SecretCheck.isLost(after, resource) && !reused.contains(resource.id())) {
                 facts.cluster.report("secret-lost/rollback", resource.id() + " is back without its password");
             }
         }

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.systole.cib.Element;
 import org.systole.cib.XmlCharacters;
 import org.systole.cib.verify.Secrets;
@@ -18,6 +19,7 @@ import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.state.KeptSecrets;
 import org.systole.support.InputLimit;
+import org.systole.support.SecretRule;
 
 /** Reads a subcommand's operands from left to right. No message repeats a value, which may be a secret. */
 public final class Arguments {
@@ -121,13 +123,17 @@ public final class Arguments {
 
     /** The {@code NAME=VALUE} operands that come next, in their order. */
     Map<String, String> assignments() throws UsageError, Refusal {
+        return assignments(name -> false);
+    }
+
+    private Map<String, String> assignments(Predicate<String> holdsSecret) throws UsageError, Refusal {
         Map<String, String> all = new LinkedHashMap<>();
         while (!remaining.isEmpty() && !hasName()) {
             String[] parts = nextText("an assignment").split("=", 2);
             if (!parts[0].matches("[A-Za-z_][\\w.-]{0,254}")) {
                 throw new UsageError("an assignment has no valid name; write NAME=VALUE without spaces around the =");
             }
-            if (all.put(parts[0], value(parts[0], parts[1])) != null) {
+            if (all.put(parts[0], value(parts[0], parts[1], holdsSecret.test(parts[0]))) != null) {
                 throw new UsageError(parts[0] + " is given twice; remove one");
             }
         }
@@ -139,17 +145,19 @@ public final class Arguments {
      * input, or any with {@code --store-secrets}, goes to the secret store, and its reference is returned.
      */
     Map<String, String> parameters(Element owner) throws UsageError, Refusal {
-        Map<String, String> all = assignments();
         if (!owner.name().matches("primitive|alert")) {
-            return all;
+            return assignments();
         }
         Map<String, String> previous = NameValueSets.PARAMETERS.read(owner);
+        Predicate<String> holdsSecret = name -> KeptSecrets.REFERENCE.equals(previous.get(name))
+                || SecretRule.containsSecret(name, previous.getOrDefault(name, ""));
+        Map<String, String> all = assignments(holdsSecret);
         for (Map.Entry<String, String> parameter : all.entrySet()) {
             String name = parameter.getKey();
             String value = parameter.getValue();
             if ((hasOption("store-secrets") || readFromInput.equals(Optional.of(name)))
-                    && Secrets.inClear(name, value)
-                    && !value.equals(Secrets.STARS)
+                    && (holdsSecret.test(name) || SecretRule.containsSecret(name, value))
+                    && Secrets.isStorable(name, value)
                     && session.secrets()
                             .add(
                                     session.cluster(),
@@ -166,8 +174,8 @@ public final class Arguments {
         return all;
     }
 
-    private String value(String name, String given) throws Refusal, UsageError {
-        if (!Secrets.inClear(name, given)) {
+    private String value(String name, String given, boolean holdsSecret) throws Refusal, UsageError {
+        if (!Secrets.inClear(name, given) && !(holdsSecret && given.equals("-"))) {
             return given;
         }
         if (!given.equals("-")) {

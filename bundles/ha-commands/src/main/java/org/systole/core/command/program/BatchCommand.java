@@ -1,10 +1,15 @@
 package org.systole.core.command.program;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.verify.Renames;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.check.Mistake;
 import org.systole.core.command.check.Mistakes;
@@ -17,6 +22,8 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.SecretReferences;
 import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
@@ -72,6 +79,11 @@ final class BatchCommand {
     private static Element edit(Session session, Element cib, String prefix, List<String> lines, Set<String> forced)
             throws Refusal {
         Draft draft = new Draft(cib.childOrEmpty("configuration"));
+        SortedMap<ResourceId, Element> withSecrets = SecretReferences.owners(draft.configuration());
+        withSecrets
+                .values()
+                .removeIf(owner -> SecretReferences.in(owner).findAny().isEmpty());
+        SortedMap<ResourceId, Element> deleted = new TreeMap<>();
         for (int number = 1; number <= lines.size(); number++) {
             try {
                 List<String> arguments = split(lines.get(number - 1)).stream()
@@ -83,6 +95,13 @@ final class BatchCommand {
                     Element before = cib.replacing(draft.configuration());
                     new ObjectCommand(session, parsed).edit(draft, Optional.empty());
                     check(session, new ProposedChange(before, cib.replacing(draft.configuration())), parsed, forced);
+                    if (!withSecrets.isEmpty()) {
+                        SortedMap<ResourceId, Element> absent = new TreeMap<>(withSecrets);
+                        absent.keySet()
+                                .removeAll(SecretReferences.owners(draft.configuration())
+                                        .keySet());
+                        deleted.putAll(absent);
+                    }
                 }
             } catch (UsageError e) {
                 throw new Refusal(ExitCode.USAGE, prefix + number + ": " + e.getMessage());
@@ -90,7 +109,32 @@ final class BatchCommand {
                 throw new Refusal(e.code(), prefix + number + ": " + e.getMessage());
             }
         }
+        for (Map.Entry<ResourceId, Element> old : deleted.entrySet()) {
+            refuseInheritance(
+                    session,
+                    old.getValue(),
+                    SecretReferences.owners(draft.configuration()).get(old.getKey()));
+        }
         return cib.replacing(draft.configuration());
+    }
+
+    /** The cluster sees only the result of a batch, in which an object that was deleted and created is just changed. */
+    private static void refuseInheritance(Session session, Element deleted, Element created) throws Refusal {
+        if (created == null || Renames.definition(deleted).equals(Renames.definition(created))) {
+            return;
+        }
+        Optional<String> inherited = SecretReferences.in(created)
+                .map(pair -> pair.attribute("name", ""))
+                .filter(name -> SecretReferences.in(deleted, name).findAny().isPresent())
+                .filter(name -> !session.secrets().has(new KeptSecrets.Key(new ResourceId(created.id()), name)))
+                .findFirst();
+        if (inherited.isPresent()) {
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed: the new " + created.id() + " would get the secret " + inherited.get()
+                            + " of the deleted one. Give its own value with --store-secrets, or keep the secret by"
+                            + " using update.");
+        }
     }
 
     /** The review of the whole change would find the same, but not know the line. */

@@ -89,10 +89,7 @@ final class Cibsecret implements Command {
         return Values.isId(owner)
                 && session.cib().childOrEmpty("configuration").descendants().noneMatch(e -> e.id().equals(owner))
                 && (session.cluster().secret(new ResourceId(owner), name).isPresent()
-                        || session.snapshot()
-                                .secrets()
-                                .retained(new KeptSecrets.Key(new ResourceId(owner), name))
-                                .isPresent());
+                        || session.snapshot().secrets().isRetained(new KeptSecrets.Key(new ResourceId(owner), name)));
     }
 
     /** Whoever is on the machine can read a command line, and nobody the standard input. */
@@ -160,6 +157,12 @@ final class Cibsecret implements Command {
             if (value.isEmpty() || value.equals(Secrets.STARS) || value.equals(KeptSecrets.REFERENCE)) {
                 throw new Refusal(ExitCode.DATA, "A secret cannot be empty, *** or lrm://.");
             }
+            if (Secrets.isMasked(name, value)) {
+                throw new Refusal(
+                        ExitCode.DATA,
+                        "The value has *** in place of a secret. Give the complete value, or move the configured one"
+                                + " with: systole secret stash " + resource.id() + " " + name);
+            }
             if (!bare
                     && resource.name().equals("primitive")
                     && session.secrets().add(session.cluster(), resource.id(), name, value, false)) {
@@ -194,7 +197,7 @@ final class Cibsecret implements Command {
 
         ExitCode stash() throws Refusal {
             String value = configured().orElseThrow(() -> none("The configuration has no parameter"));
-            if (value.equals(Secrets.STARS)) {
+            if (Secrets.isMasked(name, value)) {
                 throw new Refusal(
                         ExitCode.NOT_ALLOWED,
                         "permission denied: " + session.terminal().user()

@@ -21,6 +21,8 @@ import org.systole.core.command.session.ChangeReview;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.RollbackSecrets;
 
 /** {@code systole config}: the versions the configuration has had, and the way back to one. */
 final class ConfigurationHistory {
@@ -87,9 +89,35 @@ final class ConfigurationHistory {
     ExitCode rollback() throws Refusal, UsageError {
         Element current = session.cib().childOrEmpty("configuration");
         Element wanted = restorable(session, configuration(2));
-        session.secrets().addRetained(session.cluster(), wanted);
+        restoreSecrets(version(versions, session.words().operand(2, "the version")), wanted);
         ConfigurationEdit.make(session, ChangeReview.Policy.EARLIER_VERSION, current, wanted);
         return ExitCode.OK;
+    }
+
+    private void restoreSecrets(CibVersion earlier, Element wanted) throws Refusal {
+        RollbackSecrets secrets = new RollbackSecrets(session.snapshot().secrets(), earlier, wanted);
+        boolean knowsSecrets = session.snapshot()
+                .missingSecrets(session.cib(), KeptSecrets.NONE)
+                .isPresent();
+        if (secrets.isEmpty() || !knowsSecrets || !session.cluster().storesSecretsWithChanges()) {
+            return;
+        }
+        ConfigurationVersions stored = session.cluster().versions();
+        versions.stream()
+                .map(Version::version)
+                .filter(version -> version.compareTo(earlier) > 0)
+                .forEach(later -> stored.configuration(later).ifPresent(found -> secrets.advance(later, found)));
+        secrets.advance(CibVersion.of(session.cib()), session.cib().childOrEmpty("configuration"));
+        Optional<KeptSecrets.Key> conflict = secrets.conflict();
+        if (conflict.isPresent()) {
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed: the current " + conflict.get().owner()
+                            + " is another object than that of version " + name(earlier)
+                            + ", and one would get the other's secret "
+                            + conflict.get().name() + ". Delete or rename the current one, and repeat the rollback.");
+        }
+        session.secrets().addAll(secrets.values());
     }
 
     /** An earlier {@code <configuration>} with the current nodes, and the settings that no user wrote. Prints those. */
@@ -143,16 +171,19 @@ final class ConfigurationHistory {
      * @param given as the history names it, or with the third number that {@code cibadmin -Q} shows beside it
      */
     static Element configuration(ConfigurationVersions versions, String given) throws Refusal {
-        List<Version> all = versions.all();
-        CibVersion version = all.stream()
+        CibVersion version = version(versions.all(), given);
+        return versions.configuration(version)
+                .orElseThrow(() -> new Refusal(
+                        ExitCode.NO_SUCH_OBJECT, "Version " + name(version) + " cannot be read on this node."));
+    }
+
+    private static CibVersion version(List<Version> all, String given) throws Refusal {
+        return all.stream()
                 .map(Version::version)
                 .filter(v ->
                         given.equals(name(v)) || given.startsWith(name(v) + ".") && given.matches("\\d+\\.\\d+\\.\\d+"))
                 .findFirst()
                 .orElseThrow(() -> new Refusal(ExitCode.NO_SUCH_OBJECT, unknown(all, given)));
-        return versions.configuration(version)
-                .orElseThrow(() -> new Refusal(
-                        ExitCode.NO_SUCH_OBJECT, "Version " + name(version) + " cannot be read on this node."));
     }
 
     private static String unknown(List<Version> all, String given) {

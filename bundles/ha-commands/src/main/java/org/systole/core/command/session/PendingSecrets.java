@@ -2,11 +2,9 @@ package org.systole.core.command.session;
 
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.request.NotAllowed;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.SecretReferences;
 
 /** The secrets that a command has read. They are stored in the same log entry as its configuration change. */
 public final class PendingSecrets {
@@ -30,13 +28,14 @@ public final class PendingSecrets {
         return true;
     }
 
-    /** Adds the secrets that ended with their owners, if this earlier {@code <configuration>} refers to them. */
-    public void addRetained(ClusterAccess cluster, Element earlier) {
-        KeptSecrets stored = cluster.snapshot().secrets();
-        SecretReferences.owners(earlier).forEach((id, owner) -> SecretReferences.in(owner)
-                .map(pair -> new KeptSecrets.Key(id, pair.attribute("name", "")))
-                .forEach(key -> stored.retained(key)
-                        .ifPresent(value -> values = values.with(id, key.name(), Optional.of(value)))));
+    /** Adds those that a rollback restores. */
+    public void addAll(KeptSecrets restored) {
+        restored.keys()
+                .forEach(key -> values = values.with(key.owner(), key.name(), restored.value(key.owner(), key.name())));
+    }
+
+    public boolean has(KeptSecrets.Key key) {
+        return values.has(key);
     }
 
     private static boolean isStored(ClusterAccess cluster, ResourceId owner, String name, String value) {

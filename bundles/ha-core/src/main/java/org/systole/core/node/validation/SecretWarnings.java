@@ -34,7 +34,8 @@ final class SecretWarnings {
             for (Element pair : SecretReferences.in(owner).toList()) {
                 String name = pair.attribute("name", "");
                 boolean known = before.containsKey(id)
-                        && SecretReferences.in(before.get(id), name).findAny().isPresent();
+                        && SecretReferences.in(before.get(id), name).findAny().isPresent()
+                        && state.secrets().value(id, name).isPresent();
                 if (known && given.value(id, name).isPresent() && isService(owner) && isActive(state, id)) {
                     warnings.add(id + " is not restarted for the new value of " + name
                             + "; if it reads the value only when it starts, run: systole resource restart " + id);

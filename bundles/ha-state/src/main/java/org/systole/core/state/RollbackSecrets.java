@@ -1,0 +1,145 @@
+package org.systole.core.state;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.CibVersion;
+import org.systole.cib.Element;
+import org.systole.cib.verify.Renames;
+import org.systole.cib.verify.Secrets;
+import org.systole.core.state.KeptSecrets.Key;
+
+/**
+ * Finds the secrets for a rollback. It follows each owner of the earlier version through the later ones, across renames
+ * and deletions, because its name alone may now belong to another server.
+ */
+public final class RollbackSecrets {
+    private final KeptSecrets stored;
+    private final List<Trail> trails;
+    private Version last;
+
+    private record Version(CibVersion number, Element configuration, SortedMap<ResourceId, Element> owners) {
+        Version(CibVersion number, Element configuration) {
+            this(number, configuration, SecretReferences.owners(configuration));
+        }
+    }
+
+    /** Starts at the version to restore. */
+    public RollbackSecrets(KeptSecrets stored, CibVersion version, Element configuration) {
+        this.stored = stored;
+        this.last = new Version(version, configuration);
+        this.trails = last.owners().entrySet().stream()
+                .flatMap(owner -> SecretReferences.in(owner.getValue())
+                        .map(pair -> new Key(owner.getKey(), pair.attribute("name", ""))))
+                .distinct()
+                .map(Trail::new)
+                .toList();
+    }
+
+    /** Whether the version refers to no secret. */
+    public boolean isEmpty() {
+        return trails.isEmpty();
+    }
+
+    /** Continues with a later {@code <configuration>}. The last call must give the current one. */
+    public void advance(CibVersion version, Element configuration) {
+        Version next = new Version(version, configuration);
+        Map<String, String> renames = Renames.between(last.configuration(), configuration);
+        trails.forEach(trail -> trail.advance(next, renames));
+        last = next;
+    }
+
+    /** Those that the rollback must store. */
+    public KeptSecrets values() {
+        KeptSecrets values = KeptSecrets.NONE;
+        for (Trail trail : trails) {
+            if (!(trail.isInPlace() && stored.has(trail.wanted))) {
+                values = values.with(trail.wanted.owner(), trail.wanted.name(), trail.value());
+            }
+        }
+        return values;
+    }
+
+    /** A secret whose owner's name belongs to another object now. One of the two would get the other's value. */
+    public Optional<Key> conflict() {
+        return trails.stream()
+                .filter(trail -> last.owners().containsKey(trail.wanted.owner()) && !trail.isInPlace())
+                .filter(trail -> trail.value().isPresent() || stored.has(trail.wanted))
+                .map(trail -> trail.wanted)
+                .findFirst();
+    }
+
+    /** What has become of the owner of one secret. */
+    private final class Trail {
+        private final Key wanted;
+
+        /** Under each of its names. An object that is created with one of them is the same owner. */
+        private final Map<ResourceId, Set<String>> definitions = new TreeMap<>();
+
+        private ResourceId id;
+        private boolean exists = true;
+        private boolean isNameTaken;
+        private Optional<String> retained = Optional.empty();
+
+        Trail(Key wanted) {
+            this.wanted = wanted;
+            this.id = wanted.owner();
+        }
+
+        void advance(Version next, Map<String, String> renames) {
+            if (exists) {
+                definitions
+                        .computeIfAbsent(id, any -> new TreeSet<>())
+                        .add(Renames.definition(last.owners().get(id)));
+                if (renames.containsKey(id.value())) {
+                    id = new ResourceId(renames.get(id.value()));
+                    return;
+                }
+            }
+            // This also reveals a deletion in a version that the node has not stored.
+            Optional<String> ended = isNameTaken
+                    ? Optional.empty()
+                    : stored.retained(new Key(id, wanted.name()), last.number(), next.number());
+            retained = ended.or(() -> retained);
+            if (!exists || ended.isPresent() || !next.owners().containsKey(id)) {
+                Optional<ResourceId> again = definitions.keySet().stream()
+                        .filter(name -> next.owners().containsKey(name)
+                                && definitions
+                                        .get(name)
+                                        .contains(
+                                                Renames.definition(next.owners().get(name))))
+                        .findFirst();
+                exists = again.isPresent();
+                id = again.orElse(id);
+                isNameTaken = !exists && (isNameTaken || next.owners().containsKey(id));
+            }
+        }
+
+        boolean isInPlace() {
+            return exists && id.equals(wanted.owner());
+        }
+
+        Optional<String> value() {
+            return isNameTaken
+                    ? retained
+                    : stored.value(id, wanted.name()).or(this::configured).or(() -> retained);
+        }
+
+        /** The value may have been moved from the store into the configuration. */
+        private Optional<String> configured() {
+            return Stream.ofNullable(last.owners().get(id))
+                    .flatMap(owner -> owner.children("instance_attributes"))
+                    .flatMap(set -> set.children("nvpair"))
+                    .filter(pair -> pair.attribute("name", "").equals(wanted.name()))
+                    .map(pair -> pair.attribute("value", ""))
+                    .reduce((first, second) -> "") // a rule selects one
+                    .filter(value -> Secrets.isStorable(wanted.name(), value));
+        }
+    }
+}
