@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -278,6 +279,16 @@ public final class ClusterSnapshot {
     /** Whether the primitive refers to a secret that the cluster has not stored. */
     public boolean lacksSecret(Primitive primitive) {
         return withoutSecret.contains(primitive.id().value());
+    }
+
+    /** Those of the primitives that lack a secret which were found active, and were never started with one. */
+    public List<String> adoptedWithoutSecret() {
+        return Stream.of(input.cib()
+                        .childOrEmpty("status")
+                        .attribute("adopted-without-secret", "")
+                        .split(" ", -1))
+                .filter(withoutSecret::contains)
+                .toList();
     }
 
     /** Whether some node is known to lack an agent. */

@@ -19,6 +19,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Known;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.MissingSecrets;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord;
 import org.systole.core.state.ResourceRecord;
@@ -114,6 +115,7 @@ final class Watching {
         if (followed != null
                 && !maintenanceChanged
                 && state().options().cancelRemoved() == followedView.options().cancelRemoved()
+                && followed.secrets().equals(state().secrets())
                 && followed.level() == state().level()
                 && followed.node(known.self()).agents().equals(me.agents())) {
             SortedSet<ResourceId> changed = new TreeSet<>(me.changedSince(followed.node(known.self())));
@@ -167,6 +169,7 @@ final class Watching {
         ResourceRecord record = me().resources().get(resource);
         if (record != null
                 && record.pending().isEmpty()
+                && !MissingSecrets.preventsMonitor(state(), known.self(), resource)
                 && state().view()
                         .primitive(resource)
                         .filter(Primitive::maintenance)

@@ -43,7 +43,7 @@ public final class PinConditions {
         cib.childOrEmpty("status").descendants().forEach(element -> {
             switch (element.name()) {
                 case "node_state" -> append(text, element, "uname", "in_ccm", "crmd", "expected", "missing-agents");
-                case "status" -> element.attribute("missing-secrets").ifPresent(text::append);
+                case "status" -> append(text, element, "missing-secrets", "adopted-without-secret");
                 case "ticket_state" -> append(text, element, "id", "granted", "standby");
                 case "nvpair" -> {
                     if (conditions.includes(element.attribute("name", ""))) {

@@ -10,8 +10,8 @@ import org.systole.cib.view.Primitive;
  * Whether the cluster may start and stop an instance (Pacemaker Explained, Resources, is-managed and maintenance;
  * Cluster Options, maintenance-mode).
  *
- * @param rule code of the rule that forbids it: NO-DEVICE, UNMANAGED, MAINTENANCE, TICKET or BLOCKED; empty while
- *     managed
+ * @param rule code of the rule that forbids it: NO-DEVICE, UNMANAGED, MAINTENANCE, SECRET-MISSING, TICKET or
+ *     BLOCKED; empty while managed
  * @param sentence the same in words
  */
 public record Management(String rule, String sentence) {
@@ -55,6 +55,12 @@ public record Management(String rule, String sentence) {
             if (health.node(state.node()).maintenance()) {
                 return new Management("MAINTENANCE", "node " + state.node() + ", where it runs, is in maintenance");
             }
+        }
+        if (health.isAdoptedWithoutSecret(instance)) {
+            return new Management(
+                    "SECRET-MISSING",
+                    instance.id()
+                            + " was found running, and is neither monitored nor stopped until its secret is stored");
         }
         if (configured && !instance.primitive().managed()) {
             return new Management("UNMANAGED", instance.id() + " is unmanaged (is-managed=false)");
@@ -102,6 +108,6 @@ public record Management(String rule, String sentence) {
 
     /** Whether monitors pause too. */
     public boolean maintenance() {
-        return rule.equals("MAINTENANCE");
+        return rule.equals("MAINTENANCE") || rule.equals("SECRET-MISSING");
     }
 }

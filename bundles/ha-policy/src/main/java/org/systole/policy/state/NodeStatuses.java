@@ -31,6 +31,7 @@ public final class NodeStatuses {
     private final Tickets tickets;
     private final ShutdownLocks locks;
     private final List<NodeId> statusOrder;
+    private final List<String> adoptedWithoutSecret;
 
     private NodeStatuses(
             List<NodeStatus> nodes,
@@ -38,7 +39,9 @@ public final class NodeStatuses {
             boolean deviceless,
             Tickets tickets,
             ShutdownLocks locks,
-            List<NodeId> statusOrder) {
+            List<NodeId> statusOrder,
+            List<String> adoptedWithoutSecret) {
+        this.adoptedWithoutSecret = adoptedWithoutSecret;
         this.statusOrder = statusOrder;
         this.deviceless = deviceless;
         this.locks = locks;
@@ -68,7 +71,8 @@ public final class NodeStatuses {
                 snapshot.deviceless(),
                 tickets,
                 ShutdownLocks.of(snapshot),
-                snapshot.statusOrder());
+                snapshot.statusOrder(),
+                snapshot.adoptedWithoutSecret());
     }
 
     /**
@@ -222,7 +226,7 @@ public final class NodeStatuses {
             boolean known = node.remote() != null && (guests || !node.guest());
             all.add(known ? Connections.after(this, node, seated) : node);
         }
-        return new NodeStatuses(all, quorate, deviceless, tickets, locks, statusOrder);
+        return new NodeStatuses(all, quorate, deviceless, tickets, locks, statusOrder, adoptedWithoutSecret);
     }
 
     /** Whether the connection to a remote node broke and is made again only later (see {@link Connections}). */
@@ -308,6 +312,10 @@ public final class NodeStatuses {
     /** The tickets of the site. */
     public Tickets tickets() {
         return tickets;
+    }
+
+    boolean isAdoptedWithoutSecret(Instance instance) {
+        return adoptedWithoutSecret.contains(instance.primitive().id().value());
     }
 
     /** Whether there is no device though nodes are to be fenced: then nothing is started, stopped or fenced. */

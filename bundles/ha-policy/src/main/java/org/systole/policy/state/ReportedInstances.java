@@ -186,7 +186,8 @@ public final class ReportedInstances {
 
     private Set<Flag> flags(Instance instance, Management management) {
         Set<Flag> flags = EnumSet.noneOf(Flag.class);
-        if (management.maintenance() || snapshot.configuration().options().maintenance()) {
+        if (management.rule().equals("MAINTENANCE")
+                || snapshot.configuration().options().maintenance()) {
             flags.add(Flag.MAINTENANCE);
         }
         if (instance.primitive().promotable() && instance.primitive().targetRole() == TargetRole.UNPROMOTED) {

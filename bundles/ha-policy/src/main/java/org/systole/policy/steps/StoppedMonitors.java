@@ -33,6 +33,7 @@ final class StoppedMonitors {
         }
         byWork.forEach((work, steps) -> {
             boolean silent = work.management.maintenance()
+                    || snapshot.lacksSecret(work.instance.primitive())
                     || work.instance.orphan()
                     || work.instance.primitive().cloned()
                     || work.instance.inside() != null;

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Derived;
 import org.systole.cib.Element;
@@ -29,6 +31,9 @@ import org.systole.core.model.ProblemCode;
 public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> keys) {
     /** The attribute of {@code <status>} that lists their owners for the scheduler. */
     public static final String STATUS_ATTRIBUTE = "missing-secrets";
+
+    /** The one that lists those which a probe has found active. They can be neither monitored nor stopped. */
+    public static final String ADOPTED_ATTRIBUTE = "adopted-without-secret";
 
     private static final Derived<Boolean> IN_OBJECT =
             new Derived<>(object -> SecretReferences.in(object).findAny().isPresent());
@@ -147,6 +152,44 @@ public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> k
                 : status.with(
                         STATUS_ATTRIBUTE,
                         keys.stream().map(key -> key.owner().value()).distinct().collect(Collectors.joining(" ")));
+    }
+
+    /** Adds {@link #ADOPTED_ATTRIBUTE} to a {@code <status>} that was {@linkplain #markedIn marked}. */
+    static Element withAdopted(ClusterState state, Element status) {
+        if (status.attribute(STATUS_ATTRIBUTE).isEmpty()) {
+            return status;
+        }
+        Set<String> owners = Set.of(status.attribute(STATUS_ATTRIBUTE, "").split(" ", -1));
+        SortedSet<String> adopted = new TreeSet<>();
+        state.nodes().forEach((node, known) -> known.resources().forEach((id, record) -> {
+            String owner = KeptSecrets.owner(id).value();
+            if (owners.contains(owner) && isActiveWithoutSecret(state, node, id)) {
+                adopted.add(owner);
+            }
+        }));
+        return adopted.isEmpty() ? status : status.with(ADOPTED_ATTRIBUTE, String.join(" ", adopted));
+    }
+
+    /** Whether the agent would get a reference if it had to monitor or stop this instance. */
+    public static boolean isActiveWithoutSecret(ClusterState state, NodeId node, ResourceId id) {
+        return Optional.ofNullable(state.node(node).resources().get(id))
+                .flatMap(ResourceRecord::definition)
+                .filter(definition -> !definition.fencing())
+                .flatMap(definition -> KeptSecrets.firstMissing(
+                        SecretReferences.forInstance(state, node, id).revealed(id, definition.parameters())))
+                .isPresent();
+    }
+
+    /** The same, also for the monitor of a stopped instance, which gets the configured parameters. */
+    public static boolean preventsMonitor(ClusterState state, NodeId node, ResourceId id) {
+        ResourceRecord record = state.node(node).resources().get(id);
+        return (record != null && record.certainlyInactive())
+                ? state.view()
+                        .primitive(id)
+                        .flatMap(primitive ->
+                                KeptSecrets.firstMissing(state.secrets().revealed(id, primitive.parameters())))
+                        .isPresent()
+                : isActiveWithoutSecret(state, node, id);
     }
 
     /** Whether the agent got a reference in place of a secret, so that a failure says nothing about the service. */

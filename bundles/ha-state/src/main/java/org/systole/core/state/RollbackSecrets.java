@@ -13,7 +13,6 @@ import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Renames;
 import org.systole.cib.verify.Secrets;
-import org.systole.core.state.KeptSecrets.Key;
 
 /**
  * Finds the secrets for a rollback. It follows each owner of the earlier version through the later ones, across renames
@@ -36,7 +35,7 @@ public final class RollbackSecrets {
         this.last = new Version(version, configuration);
         this.trails = last.owners().entrySet().stream()
                 .flatMap(owner -> SecretReferences.in(owner.getValue())
-                        .map(pair -> new Key(owner.getKey(), pair.attribute("name", ""))))
+                        .map(pair -> new KeptSecrets.Key(owner.getKey(), pair.attribute("name", ""))))
                 .distinct()
                 .map(Trail::new)
                 .toList();
@@ -67,7 +66,7 @@ public final class RollbackSecrets {
     }
 
     /** A secret whose owner's name belongs to another object now. One of the two would get the other's value. */
-    public Optional<Key> conflict() {
+    public Optional<KeptSecrets.Key> conflict() {
         return trails.stream()
                 .filter(trail -> last.owners().containsKey(trail.wanted.owner()) && !trail.isInPlace())
                 .filter(trail -> trail.value().isPresent() || stored.has(trail.wanted))
@@ -77,7 +76,7 @@ public final class RollbackSecrets {
 
     /** What has become of the owner of one secret. */
     private final class Trail {
-        private final Key wanted;
+        private final KeptSecrets.Key wanted;
 
         /** Under each of its names. An object that is created with one of them is the same owner. */
         private final Map<ResourceId, Set<String>> definitions = new TreeMap<>();
@@ -87,7 +86,7 @@ public final class RollbackSecrets {
         private boolean isNameTaken;
         private Optional<String> retained = Optional.empty();
 
-        Trail(Key wanted) {
+        Trail(KeptSecrets.Key wanted) {
             this.wanted = wanted;
             this.id = wanted.owner();
         }
@@ -105,7 +104,7 @@ public final class RollbackSecrets {
             // This also reveals a deletion in a version that the node has not stored.
             Optional<String> ended = isNameTaken
                     ? Optional.empty()
-                    : stored.retained(new Key(id, wanted.name()), last.number(), next.number());
+                    : stored.retained(new KeptSecrets.Key(id, wanted.name()), last.number(), next.number());
             retained = ended.or(() -> retained);
             if (!exists || ended.isPresent() || !next.owners().containsKey(id)) {
                 Optional<ResourceId> again = definitions.keySet().stream()

@@ -9,6 +9,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Renames;
+import org.systole.cib.view.Definition;
 
 /** Finds the parameters of primitives and alerts in a {@code <configuration>} that refer to stored secrets. */
 public final class SecretReferences {
@@ -68,7 +69,31 @@ public final class SecretReferences {
                         || record.pending()
                                 .filter(pending -> !pending.intent().isProbe())
                                 .isPresent());
-        return started || state.facts().of(resource).isEmpty() ? state.secrets().includingEnded() : state.secrets();
+        KeptSecrets secrets = started || state.facts().of(resource).isEmpty()
+                ? state.secrets().includingEnded()
+                : state.secrets();
+        return record == null
+                ? secrets
+                : record.definition()
+                        .map(known -> withConfigured(state, resource, known, secrets))
+                        .orElse(secrets);
+    }
+
+    /** An instance that was adopted without its secret is stopped with the value that has replaced the reference. */
+    private static KeptSecrets withConfigured(
+            ClusterState state, ResourceId resource, Definition known, KeptSecrets secrets) {
+        ResourceId owner = KeptSecrets.owner(resource);
+        KeptSecrets all = secrets;
+        for (Map.Entry<String, String> parameter : known.parameters().entrySet()) {
+            String name = parameter.getKey();
+            if (parameter.getValue().equals(KeptSecrets.REFERENCE)
+                    && secrets.value(owner, name).isEmpty()) {
+                all = all.with(owner, name, state.view().primitive(owner).map(primitive -> primitive
+                        .parameters()
+                        .get(name)));
+            }
+        }
+        return all;
     }
 
     /** The configuration with the secrets of its alerts filled in. Use it only to deliver alerts. */

@@ -7,8 +7,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
+import org.systole.core.state.MissingSecrets;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.SimulatedCluster;
 import org.systole.simulator.story.Step;
@@ -191,7 +194,12 @@ public final class Facts {
      * the source of an unfinished migration.
      */
     boolean mayBeUnmanaged(Resource primitive) {
+        ClusterState state = cluster.log.committed();
         return primitive.mayBeUnmanaged()
+                || (SecretCheck.isLost(state, primitive)
+                        && state.nodes().keySet().stream()
+                                .anyMatch(node -> MissingSecrets.isActiveWithoutSecret(
+                                        state, node, new ResourceId(primitive.id()))))
                 || lacksTicket(primitive, "freeze")
                 || sources.stream()
                         .anyMatch(arrival -> arrival.resource().equals(primitive.id())

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Definition;
 import org.systole.core.controller.Event;
 import org.systole.core.state.OperationRecord;
@@ -105,17 +106,28 @@ public final class SimulatedAgent {
                 : exit(code);
     }
 
-    /** Like an agent that sets a password, it accepts any. A service that a probe has adopted is not judged. */
+    /** Like an agent that sets a password, it accepts any. An adopted service may need a stop without it. */
     private void requireSecret(Call call) {
         if (!"lrm://".equals(call.parameters().get("password"))) {
             adoptedWithoutSecret.remove(call.resource());
         } else if (call.action().equals("probe")) {
             adoptedWithoutSecret.add(call.resource());
-        } else if (call.action().matches("start|reload-agent") || !adoptedWithoutSecret.contains(call.resource())) {
+        } else if (call.action().matches("start|reload-agent|monitor")
+                || !adoptedWithoutSecret.contains(call.resource())
+                || hasPassword(call.resource())) {
             cluster.report(
                     "secret-missing/" + call.action(),
                     call.resource() + " has got the password lrm:// on " + machine.node);
         }
+    }
+
+    private boolean hasPassword(String resource) {
+        return cluster.log
+                .committed()
+                .view()
+                .primitive(new ResourceId(resource))
+                .filter(primitive -> primitive.parameters().containsKey("password"))
+                .isPresent();
     }
 
     /** A monitor that keeps failing in the same way is no new event. */

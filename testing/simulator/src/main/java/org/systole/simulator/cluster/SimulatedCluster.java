@@ -222,6 +222,11 @@ public final class SimulatedCluster implements SimulatedLog.Environment {
         }
     }
 
+    /** An operator starts a service without the cluster. */
+    public void startService(NodeId node, String resource) {
+        machine(node).services.putIfAbsent(resource, new Machine.Service(new TreeMap<>()));
+    }
+
     /** An operator repairs the machine and its cables, and starts what is not running. No outlet is switched on. */
     public void repair(NodeId node) {
         Machine machine = machine(node);

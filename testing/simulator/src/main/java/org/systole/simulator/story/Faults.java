@@ -125,6 +125,7 @@ public final class Faults {
                 "remove-program NODE RESOURCE",
                 (cluster, given) ->
                         cluster.machine(given.node()).faults.withoutProgram.add(given.text(1)));
+        add("start-by-hand NODE RESOURCE", (cluster, given) -> cluster.startService(given.node(), given.text(1)));
         add("hang-checks NODE", (cluster, given) -> cluster.machine(given.node()).faults.checksHang = true);
         add("undeploy NODE", (cluster, given) -> {
             cluster.machine(given.node()).faults.undeployed = true;

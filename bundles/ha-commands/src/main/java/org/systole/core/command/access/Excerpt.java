@@ -109,7 +109,9 @@ final class Excerpt {
 
     private Element withoutTraces(Element cib) {
         return cib.mapChildren(section -> section.name().equals("status")
-                ? withoutTrace(section).without(MissingSecrets.STATUS_ATTRIBUTE)
+                ? withoutTrace(section)
+                        .without(MissingSecrets.STATUS_ATTRIBUTE)
+                        .without(MissingSecrets.ADOPTED_ATTRIBUTE)
                 : section);
     }
 

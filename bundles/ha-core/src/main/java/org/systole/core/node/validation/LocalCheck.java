@@ -160,8 +160,15 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
         Question q =
                 asked.with(kept.revealed(asked.resource(), asked.is()), kept.revealed(asked.resource(), asked.was()));
         return (q.agent().startsWith(DEVICE) ? device(q) : ask(q, end))
+                .filter(f -> !isAboutMissingSecret(f, q))
                 .map(f -> new Finding(
                         f.resource(), f.byProgram(), f.old(), f.rc(), Secrets.redact(f.text(), asked.is(), q.is())));
+    }
+
+    /** Such a value is validated when it is stored. */
+    private static boolean isAboutMissingSecret(Finding finding, Question revealed) {
+        return KeptSecrets.firstMissing(revealed.is()).isPresent()
+                && finding.text().contains(KeptSecrets.REFERENCE);
     }
 
     private Optional<Finding> device(Question question) {

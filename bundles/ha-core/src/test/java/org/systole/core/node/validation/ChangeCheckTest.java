@@ -251,6 +251,15 @@ class ChangeCheckTest {
     }
 
     @Test
+    void theReferenceToAMissingSecretIsNotJudged() throws Exception {
+        assertThat(change(Operation.MODIFY, MISTYPED.replace("maybe", "lrm://"), false))
+                .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.warnings())
+                        .singleElement()
+                        .asString()
+                        .contains("systole secret set web mode"));
+    }
+
+    @Test
     void forceChangesItAllTheSameAndSaysSo() throws Exception {
         assertThat(change(Operation.MODIFY, MISTYPED, true))
                 .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.warnings())
