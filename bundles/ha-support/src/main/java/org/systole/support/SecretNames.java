@@ -44,8 +44,12 @@ public final class SecretNames {
 
     /** Whether a parameter of this name holds a secret, by its name or by a declaration. */
     public static boolean isSecret(String name) {
-        return DECLARED.contains(name)
-                || (holdsSecret(name) && !ABOUT.matcher(name).find());
+        return DECLARED.contains(name) || isSecretByName(name);
+    }
+
+    /** Whether the name needs no declaration. */
+    public static boolean isSecretByName(String name) {
+        return holdsSecret(name) && !ABOUT.matcher(name).find();
     }
 
     /** More names count where nobody can declare one: inside a value, and in the settings of a plug-in. */

@@ -17,6 +17,13 @@ class SecretNamesTest {
     }
 
     @Test
+    void aSettingAboutASecretNeedsADeclarationToBeOne() {
+        assertThat(List.of("tokenfile", "token_ttl", "no-password")).noneMatch(SecretNames::isSecretByName);
+        SecretNames.declare(List.of("tokenfile"));
+        assertThat(SecretNames.isSecret("tokenfile")).isTrue();
+    }
+
+    @Test
     void matchesSecretsInAnyCaseAndPosition() {
         assertThat(List.of("pass", "PASSWORD", "snmp_priv_passwd", "community", "api-token", "authkey"))
                 .allMatch(SecretNames::matches);

@@ -107,7 +107,7 @@ public final class DeclaredSecrets implements AutoCloseable {
 
     private void add(Collection<String> found) {
         List<String> needed = found.stream()
-                .filter(name -> SecretNamesFile.isValidName(name) && !SecretNames.holdsSecret(name))
+                .filter(name -> SecretNamesFile.isValidName(name) && !SecretNames.isSecretByName(name))
                 .toList();
         SecretNames.declare(needed);
         if (names.addAll(needed)) {
