@@ -7,3 +7,4 @@ configure constraint order r0-clone then r1-clone symmetrical=false
 configure resource create r2 ocf:sim:Service op monitor interval=4s op start on-fail=standby meta priority=1
 configure constraint order set r1-clone r2
 configure constraint colocation set r1-clone r2
+idle: wait 1

@@ -1,4 +1,4 @@
-# A request to fence the only voter is refused. It would stay unclean for ever.
+# A request to fence the only voter is refused. It would stay unclean indefinitely.
 seed 1000072
 setup voters 1
 setup workers 1

@@ -93,6 +93,12 @@ public final class DisturbanceCheck implements Check {
                 && resource.meta("resource-stickiness", "0").equals("0")) {
             return true; // each plan places it anew
         }
+        if (configured
+                .dependentsOf(resource)
+                .anyMatch(need -> !need.isOrder()
+                        && need.dependent().primitives().stream().anyMatch(this::hasFailed))) {
+            return true; // a colocated resource that looks for a node can displace it
+        }
         boolean pingChanged = configured.primitives().stream()
                 .anyMatch(ping -> ping.agent().equals(SimulatedAgent.PING) && hasChanged(ping));
         return (pingChanged
@@ -103,6 +109,11 @@ public final class DisturbanceCheck implements Check {
                         .needsOf(resource)
                         .filter(need -> need.kind() != Dependency.Kind.PREFERENCE)
                         .anyMatch(need -> hasChanged(need.primary()));
+    }
+
+    private boolean hasFailed(Resource primitive) {
+        return facts.episode().seen(Observation.Kind.FAILED).anyMatch(seen -> seen.resource()
+                .equals(primitive.id()));
     }
 
     /** As in Pacemaker, a group or clone stops and starts as a whole when one of its members migrates. */
