@@ -288,7 +288,6 @@ public interface ClusterAccess {
             return source.fencing();
         }
 
-        /** The recorded outages of the services; costs nothing. */
         /** Whether a request to fence the node, or else to unfence it, is outstanding. False if that is hidden. */
         public boolean hasFencingRequest(NodeId node, boolean cuts) {
             return source.input()
@@ -297,6 +296,7 @@ public interface ClusterAccess {
                     .isPresent();
         }
 
+        /** The recorded outages of the services; costs nothing. */
         public OutageHistory outages() {
             return source.input().outages();
         }
