@@ -99,6 +99,7 @@ class RecoveryIT {
         Matcher before = ERASED.matcher(type("node2", back[0]).strip());
         assertThat(before.find()).isTrue();
         type("node2", back[1].replace("VERSION", before.group(1)));
+        cluster.require("node2", "systole property set stonith-enabled=false"); // a rollback leaves fencing on
         awaitService("node2");
     }
 
