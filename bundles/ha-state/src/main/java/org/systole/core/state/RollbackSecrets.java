@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Renames;
 import org.systole.cib.verify.Secrets;
+import org.systole.cib.view.Configuration;
 
 /**
  * Finds the secrets for a rollback. It follows each owner of the earlier version through the later ones, across renames
@@ -132,12 +132,10 @@ public final class RollbackSecrets {
 
         /** The value may have been moved from the store into the configuration. */
         private Optional<String> configured() {
-            return Stream.ofNullable(last.owners().get(id))
-                    .flatMap(owner -> owner.children("instance_attributes"))
-                    .flatMap(set -> set.children("nvpair"))
-                    .filter(pair -> pair.attribute("name", "").equals(wanted.name()))
-                    .map(pair -> pair.attribute("value", ""))
-                    .reduce((first, second) -> "") // a rule selects one
+            return Configuration.of(Element.of("cib").and(last.configuration()))
+                    .primitive(id)
+                    .filter(primitive -> !primitive.parametersVary())
+                    .map(primitive -> primitive.parameters().get(wanted.name()))
                     .filter(value -> Secrets.isStorable(wanted.name(), value));
         }
     }
