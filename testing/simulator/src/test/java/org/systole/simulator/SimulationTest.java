@@ -20,7 +20,7 @@ import org.systole.core.controller.PolicyBrain;
  */
 class SimulationTest {
     private static final long FIRST = Long.getLong("simulation.first", 1);
-    private static final long SEEDS = Seeds.count("simulation.seeds", 27, 350);
+    private static final long SEEDS = Seeds.count("simulation.seeds", 29, 350);
     private static final int STORY_LINES = Integer.getInteger("simulation.story", 120);
     private static final int ENOUGH_FAILURES = 3;
 
