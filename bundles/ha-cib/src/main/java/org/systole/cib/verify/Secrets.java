@@ -165,7 +165,7 @@ public final class Secrets {
         return restored(given, "", values);
     }
 
-    /** The places of a text. A parameter has two: in its set, which tools may name anew, and in its object. */
+    /** The places of a text. A parameter has two: in its set, which tools may rename, and in its object. */
     private static List<String> places(String object, Element parent, Element element, String attribute) {
         if (!element.name().equals("nvpair")) {
             String owner = element.id().isEmpty() ? object : element.id();

@@ -91,7 +91,7 @@ public final class DisturbanceCheck implements Check {
         }
         if (configured.countsCapacity()
                 && resource.meta("resource-stickiness", "0").equals("0")) {
-            return true; // each plan places it anew
+            return true; // each plan can move it
         }
         if (configured
                 .dependentsOf(resource)

@@ -132,7 +132,7 @@ public final class Provisioning {
         }
     }
 
-    /** Takes effect when all that are left agree. The operator has confirmed that the others are off for good. */
+    /** Takes effect when all that are left agree. The operator has confirmed that the others stay off. */
     void outlive(NodeId node, Collection<NodeId> left) {
         outliving.add(node);
         outliving.removeIf(agreed -> cluster.process(agreed).isEmpty());
