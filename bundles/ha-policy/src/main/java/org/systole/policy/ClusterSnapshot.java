@@ -281,13 +281,13 @@ public final class ClusterSnapshot {
         return withoutSecret.contains(primitive.id().value());
     }
 
-    /** Those of the primitives that lack a secret which were found active, and were never started with one. */
+    /** The primitives, configured or not, that were found active and cannot be stopped for lack of a secret. */
     public List<String> adoptedWithoutSecret() {
         return Stream.of(input.cib()
                         .childOrEmpty("status")
                         .attribute("adopted-without-secret", "")
                         .split(" ", -1))
-                .filter(withoutSecret::contains)
+                .filter(id -> !id.isEmpty())
                 .toList();
     }
 

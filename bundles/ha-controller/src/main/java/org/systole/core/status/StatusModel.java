@@ -128,8 +128,7 @@ public final class StatusModel {
                 report, input.votes(), configuration, input.time().instant()));
         all.addAll(input.reported());
         live.ifPresent(readiness -> all.addAll(readiness.blockedResources()));
-        live.ifPresent(
-                readiness -> all.addAll(MissingSecrets.of(readiness.state()).problems()));
+        live.ifPresent(readiness -> all.addAll(MissingSecrets.problems(readiness.state())));
         if (outage(all, unclean -> !WorkerDeclarations.registered(input.cib()).contains(unclean))
                 .isEmpty()) {
             live.ifPresent(readiness -> all.addAll(readiness.problems(true)));

@@ -46,9 +46,7 @@ public record Management(String rule, String sentence) {
         if (options.maintenance()) {
             return new Management("MAINTENANCE", "the whole cluster is in maintenance (maintenance-mode)");
         }
-        // what defaults say does not count for what is not configured any more, but for a copy too many of a clone
-        boolean configured = !instance.orphan() || !instance.top().equals(instance.id());
-        if (configured && instance.primitive().maintenance()) {
+        if (isConfigured(instance) && instance.primitive().maintenance()) {
             return new Management("MAINTENANCE", instance.id() + " is in maintenance");
         }
         for (ResourceState state : instance.active()) {
@@ -62,7 +60,7 @@ public record Management(String rule, String sentence) {
                     instance.id()
                             + " was found running, and is neither monitored nor stopped until its secret is stored");
         }
-        if (configured && !instance.primitive().managed()) {
+        if (isSetUnmanaged(instance)) {
             return new Management("UNMANAGED", instance.id() + " is unmanaged (is-managed=false)");
         }
         Management held = held(instance); // which counts for what is managed only
@@ -71,6 +69,16 @@ public record Management(String rule, String sentence) {
         }
         Tickets.Lack frozen = health.tickets().freezes(instance);
         return frozen == null ? MANAGED : new Management("TICKET", frozen.sentence());
+    }
+
+    /** Whether {@code is-managed} or {@code maintenance} applies to the instance. */
+    static boolean isSetUnmanaged(Instance instance) {
+        return isConfigured(instance) && !instance.primitive().managed();
+    }
+
+    /** The defaults do not apply to a deleted resource, but they do to a surplus instance of a clone. */
+    private static boolean isConfigured(Instance instance) {
+        return !instance.orphan() || !instance.top().equals(instance.id());
     }
 
     private static Management blockedBy(Instance instance) {

@@ -127,7 +127,7 @@ public final class NodeStatuses {
         for (ResourceState state : instance.notable()) {
             asks |= state.answer() != null;
         }
-        return asks && instance.primitive().managed();
+        return asks && !Management.isSetUnmanaged(instance);
     }
 
     private static NodeStatus node(

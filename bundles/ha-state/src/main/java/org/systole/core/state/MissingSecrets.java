@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -147,27 +146,43 @@ public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> k
 
     /** The {@code <status>} with {@link #STATUS_ATTRIBUTE}, which is absent if nothing is missing. */
     public Element markedIn(Element status) {
-        return keys.isEmpty()
-                ? status.without(STATUS_ATTRIBUTE)
-                : status.with(
-                        STATUS_ATTRIBUTE,
-                        keys.stream().map(key -> key.owner().value()).distinct().collect(Collectors.joining(" ")));
+        return keys.isEmpty() ? status.without(STATUS_ATTRIBUTE) : status.with(STATUS_ATTRIBUTE, owners(keys));
     }
 
-    /** Adds {@link #ADOPTED_ATTRIBUTE} to a {@code <status>} that was {@linkplain #markedIn marked}. */
+    /** The {@code <status>} with {@link #ADOPTED_ATTRIBUTE}, if there is such a resource. */
     static Element withAdopted(ClusterState state, Element status) {
-        if (status.attribute(STATUS_ATTRIBUTE).isEmpty()) {
-            return status;
-        }
-        Set<String> owners = Set.of(status.attribute(STATUS_ATTRIBUTE, "").split(" ", -1));
-        SortedSet<String> adopted = new TreeSet<>();
-        state.nodes().forEach((node, known) -> known.resources().forEach((id, record) -> {
-            String owner = KeptSecrets.owner(id).value();
-            if (owners.contains(owner) && isActiveWithoutSecret(state, node, id)) {
-                adopted.add(owner);
-            }
-        }));
-        return adopted.isEmpty() ? status : status.with(ADOPTED_ATTRIBUTE, String.join(" ", adopted));
+        SortedSet<KeptSecrets.Key> adopted = ofActiveInstances(state);
+        return adopted.isEmpty() ? status : status.with(ADOPTED_ATTRIBUTE, owners(adopted));
+    }
+
+    /** What active instances lack. The configuration may no longer have the parameter, or the resource. */
+    private static SortedSet<KeptSecrets.Key> ofActiveInstances(ClusterState state) {
+        SortedSet<KeptSecrets.Key> keys = new TreeSet<>();
+        state.nodes().forEach((node, known) -> known.resources(Unusual.USES_SECRET, state.facts())
+                .forEach((id, record) -> references(
+                                record.definition().orElseThrow().parameters())
+                        .map(name -> new KeptSecrets.Key(KeptSecrets.owner(id), name))
+                        .filter(key -> state.secrets().stored(key).isEmpty() && isActiveWithoutSecret(state, node, id))
+                        .forEach(keys::add)));
+        return keys;
+    }
+
+    /** The problems of a running cluster, including the instances that wait for a secret to be stopped with. */
+    public static List<Problem> problems(ClusterState state) {
+        MissingSecrets configured = of(state);
+        Stream<Problem> removed = ofActiveInstances(state).stream()
+                .filter(key -> !configured.keys.contains(key))
+                .map(key -> ProblemCode.SECRET_MISSING
+                        .of(
+                                key.owner().value(),
+                                key.owner() + " was found running without its secret " + key.name()
+                                        + ", so the cluster cannot stop it")
+                        .withRemedy("Stop it by hand, and then run: systole resource refresh " + key.owner()));
+        return Stream.concat(configured.problems().stream(), removed).toList();
+    }
+
+    private static String owners(SortedSet<KeptSecrets.Key> keys) {
+        return keys.stream().map(key -> key.owner().value()).distinct().collect(Collectors.joining(" "));
     }
 
     /** Whether the agent would get a reference if it had to monitor or stop this instance. */

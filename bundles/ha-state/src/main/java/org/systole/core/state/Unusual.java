@@ -18,6 +18,8 @@ public enum Unusual {
     CLAIMING,
     /** An operation is pending, or its history has a failure. */
     PENDING_OR_FAILED,
+    /** It may be active with a reference to a secret, and is no fence device. */
+    USES_SECRET,
     /** It may run, and nobody has written down what it was started with. */
     UNDEFINED;
 
@@ -31,6 +33,11 @@ public enum Unusual {
             case PENDING_OR_FAILED -> record.pending().isPresent()
                     || record.history().containsKey(LastFailures.lineId(id));
             case UNDEFINED -> record.mayRun() && record.definition().isEmpty();
+            case USES_SECRET -> !record.certainlyInactive()
+                    && record.definition()
+                            .filter(known ->
+                                    !known.fencing() && known.parameters().containsValue(KeptSecrets.REFERENCE))
+                            .isPresent();
             case STARTING -> record.isStarting();
             case CLAIMING -> record.claim().isPresent() && !record.certainlyInactive();
             case UNCONFIGURED -> facts.of(id).isEmpty();

@@ -3,12 +3,9 @@ package org.systole.simulator.cluster;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.systole.api.model.NodeId;
-import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Definition;
 import org.systole.core.controller.Event;
 import org.systole.core.state.OperationRecord;
@@ -43,7 +40,6 @@ public final class SimulatedAgent {
     private final NodeProcess process;
     private final Machine machine;
     private final SortedMap<String, Integer> lastFailedMonitors = new TreeMap<>();
-    private final Set<String> adoptedWithoutSecret = new TreeSet<>();
 
     /** @param parameters those of the definition, with the values of secrets */
     record Call(
@@ -106,28 +102,13 @@ public final class SimulatedAgent {
                 : exit(code);
     }
 
-    /** Like an agent that sets a password, it accepts any. An adopted service may need a stop without it. */
+    /** Like an agent that sets a password, it accepts any. Only a probe may get the reference. */
     private void requireSecret(Call call) {
-        if (!"lrm://".equals(call.parameters().get("password"))) {
-            adoptedWithoutSecret.remove(call.resource());
-        } else if (call.action().equals("probe")) {
-            adoptedWithoutSecret.add(call.resource());
-        } else if (call.action().matches("start|reload-agent|monitor")
-                || !adoptedWithoutSecret.contains(call.resource())
-                || hasPassword(call.resource())) {
+        if ("lrm://".equals(call.parameters().get("password")) && !call.action().equals("probe")) {
             cluster.report(
                     "secret-missing/" + call.action(),
                     call.resource() + " has got the password lrm:// on " + machine.node);
         }
-    }
-
-    private boolean hasPassword(String resource) {
-        return cluster.log
-                .committed()
-                .view()
-                .primitive(new ResourceId(resource))
-                .filter(primitive -> primitive.parameters().containsKey("password"))
-                .isPresent();
     }
 
     /** A monitor that keeps failing in the same way is no new event. */
