@@ -246,6 +246,11 @@ public final class FencingReadiness {
                 .filter(node -> node.online() && !node.witness())
                 .forEach(node -> all.addAll(ProblemCode.FENCE_DEVICE.each(
                         node.node(), levels(node.node()).unusable())));
+        checks.forEach((device, checked) -> checked.stream()
+                .filter(report -> state.node(report.node()).online())
+                .flatMap(report -> report.warning().stream())
+                .findFirst()
+                .ifPresent(warning -> all.add(ProblemCode.FENCE_DEVICE.of(device, device + ": " + warning))));
         Predicate<Device> delays =
                 device -> device.parameters().getOrDefault("delay", "").strip().matches("0*[1-9].*");
         if (TwoNodeMode.isActive(state)) {

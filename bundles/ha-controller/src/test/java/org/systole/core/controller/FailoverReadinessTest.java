@@ -41,11 +41,16 @@ class FailoverReadinessTest {
     }
 
     private void checkPdu(NodeId executor, boolean ok, NodeId... readable) {
+        checkPdu(executor, ok, "", readable);
+    }
+
+    private void checkPdu(NodeId executor, boolean ok, String said, NodeId... readable) {
         String digest = FencingDevices.of(cluster.known.state)
                 .device("pdu")
                 .orElseThrow()
                 .digest();
-        DeviceReport report = new DeviceReport("pdu", executor, digest, ok, new TreeSet<>(List.of(readable)), "", 100);
+        DeviceReport report =
+                new DeviceReport("pdu", executor, digest, ok, new TreeSet<>(List.of(readable)), said, 100);
         cluster.apply(new Entry.DevicesProved(executor, Members.life(executor), List.of(report), 100));
     }
 
@@ -160,6 +165,16 @@ class FailoverReadinessTest {
     void aDeviceThatCannotConfirmIsNoCoverage(String type, String parameters, int uncovered) {
         configure(device("d", type, parameters), "", "stonith:" + type, Capabilities.word(Trait.CANNOT_BE_READ, type));
         assertThat(problems()).hasSize(uncovered);
+    }
+
+    @Test
+    void reportsAWarningOfAPassedCheckUntilTheNextCheck() {
+        configure(PDU, "");
+        checkPdu(new NodeId("node1"), true, "read back; warning: no fallback");
+        assertThat(problems()).containsExactly("fence-device:pdu");
+
+        checkPdu(new NodeId("node1"), true, "read back");
+        assertThat(problems()).isEmpty();
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.state.DeviceReport;
 
 /**
  * Whether a device lets this node in and which nodes' outlets can be read; switches nothing.
@@ -31,6 +32,20 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
      * @return empty if a node is just fenced with it, which tells more
      */
     static Optional<DeviceProof> of(Device device, Collection<NodeId> cluster, boolean readable, Look look) {
+        StringBuilder warnings = new StringBuilder();
+        Look collecting = kind -> {
+            Optional<Outcome> outcome = look.apply(kind);
+            outcome.stream()
+                    .flatMap(found -> found.steps().stream())
+                    .filter(step -> step.what().startsWith(DeviceReport.WARNING))
+                    .forEach(step -> warnings.append("; ").append(step.what()));
+            return outcome;
+        };
+        return check(device, cluster, readable, collecting)
+                .map(proof -> new DeviceProof(proof.ok(), proof.nodes(), proof.said() + warnings));
+    }
+
+    private static Optional<DeviceProof> check(Device device, Collection<NodeId> cluster, boolean readable, Look look) {
         if (!readable) {
             return reached(device, cluster, look)
                     .flatMap(proof -> proof.ok() && device.type().startsWith("external/")

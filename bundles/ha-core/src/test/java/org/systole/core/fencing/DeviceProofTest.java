@@ -2,6 +2,7 @@ package org.systole.core.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,11 +10,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.systole.api.agent.ResourceAgent.Step;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.state.DeviceReport;
 
 class DeviceProofTest {
     private static final List<NodeId> CLUSTER =
@@ -40,6 +43,20 @@ class DeviceProofTest {
 
         assertThat(proof.ok()).isTrue();
         assertThat(proof.nodes()).containsExactly(CLUSTER.get(0), CLUSTER.get(1));
+    }
+
+    @Test
+    void aWarningOfTheDriverReachesTheReportOfAPassedCheck() {
+        Outcome warned = new Outcome.Confirmed(
+                new TreeMap<>(Map.of("1", PowerState.ON)),
+                List.of(new Step("connected", Duration.ZERO), new Step("warning: no fallback", Duration.ZERO)));
+
+        DeviceProof proof = DeviceProof.of(
+                        device(Map.of("node1", List.of("1"))), CLUSTER, true, kind -> Optional.of(warned))
+                .orElseThrow();
+
+        assertThat(new DeviceReport("pdu", CLUSTER.get(1), "", proof.ok(), proof.nodes(), proof.said(), 0).warning())
+                .contains("no fallback");
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.systole.core.state;
 
 import java.util.Collections;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
@@ -20,11 +21,20 @@ import org.systole.api.model.NodeId;
  */
 public record DeviceReport(
         String device, NodeId node, String digest, boolean ok, SortedSet<NodeId> nodes, String said, long at) {
+    /** Begins a driver's step that the status shows as a problem. Such steps end {@link #said}. */
+    public static final String WARNING = "warning: ";
+
     public DeviceReport {
         Objects.requireNonNull(device);
         Objects.requireNonNull(node);
         Objects.requireNonNull(digest);
         nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
         Objects.requireNonNull(said);
+    }
+
+    /** What the driver warns of, although the check has passed. */
+    public Optional<String> warning() {
+        int start = said.indexOf("; " + WARNING);
+        return ok && start >= 0 ? Optional.of(said.substring(start + 2 + WARNING.length())) : Optional.empty();
     }
 }

@@ -65,12 +65,27 @@ public final class Terminal implements AutoCloseable {
      */
     public static Terminal open(Login login, KnownHostKeys known, Deadline deadline)
             throws Trouble, InterruptedException {
+        return open(login, known, deadline, true);
+    }
+
+    /**
+     * Compares the device's host key with the known one, or remembers the first, without logging in.
+     *
+     * @throws Trouble silent when the device cannot be reached, refused when it has another key
+     */
+    public static void checkHostKey(Login login, KnownHostKeys known, Deadline deadline)
+            throws Trouble, InterruptedException {
+        open(login, known, deadline, false).close();
+    }
+
+    private static Terminal open(Login login, KnownHostKeys known, Deadline deadline, boolean withLogin)
+            throws Trouble, InterruptedException {
         String expected = known.expected(login);
         Trouble wrong = null;
         for (List<String> kinds : HostKey.KINDS) {
             Terminal terminal = new Terminal(login, known, new HostKey(expected, kinds));
             try {
-                return open(terminal, deadline);
+                return open(terminal, deadline, withLogin);
             } catch (Trouble trouble) {
                 if (!terminal.key.isWrong()) {
                     throw wrong == null ? trouble : wrong;
@@ -81,20 +96,11 @@ public final class Terminal implements AutoCloseable {
         throw wrong;
     }
 
-    /** Remembers the host key of a device whose key is not known yet, without logging in. */
-    public static void learnHostKey(Login login, KnownHostKeys known, Deadline deadline)
+    private static Terminal open(Terminal terminal, Deadline deadline, boolean withLogin)
             throws Trouble, InterruptedException {
-        if (known.expected(login).isEmpty()) {
-            try (Terminal terminal = new Terminal(login, known, new HostKey("", List.of()))) {
-                terminal.connect(deadline, false);
-            }
-        }
-    }
-
-    private static Terminal open(Terminal terminal, Deadline deadline) throws Trouble, InterruptedException {
         boolean opened = false;
         try {
-            terminal.connect(deadline, true);
+            terminal.connect(deadline, withLogin);
             opened = true;
             return terminal;
         } finally {

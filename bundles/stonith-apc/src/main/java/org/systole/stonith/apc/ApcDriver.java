@@ -3,6 +3,8 @@ package org.systole.stonith.apc;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +19,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.api.agent.ResourceAgent.Step;
 import org.systole.api.agent.Steps;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.process.Deadline;
@@ -43,12 +46,12 @@ public final class ApcDriver implements FencingDriver {
     private static final Duration SSH_FAREWELL = Duration.ofMillis(2500);
 
     /** A firewall that drops SSH must not slow down every check. */
-    private static final Duration LEARNING_PAUSE = Duration.ofMinutes(50);
+    private static final Duration UNREACHABLE_PAUSE = Duration.ofMinutes(50);
 
     private static final Logger log = LoggerFactory.getLogger(ApcDriver.class);
 
     private final Ticker ticker;
-    private final Map<String, Deadline> learningPauses = new ConcurrentHashMap<>();
+    private final Map<String, Deadline> unreachablePauses = new ConcurrentHashMap<>();
     private volatile KnownHostKeys hostKeys = KnownHostKeys.of(Optional.empty());
 
     public ApcDriver() {
@@ -80,27 +83,36 @@ public final class ApcDriver implements FencingDriver {
         Deadline deadline = Deadline.in(request.timeout(), ticker).earlierBy(SSH_FAREWELL);
         AtomicReference<Device> read = new AtomicReference<>();
         Outcome outcome = serve(request, read::set);
-        if (outcome instanceof Outcome.Confirmed && request.kind() != Kind.OFF && request.kind() != Kind.ON) {
-            learnHostKeyOfFallback(read.get(), deadline);
+        if (outcome instanceof Outcome.Confirmed confirmed
+                && (request.kind() == Kind.STATUS || request.kind() == Kind.LIST)) {
+            List<Step> steps = new ArrayList<>(confirmed.steps());
+            fallbackRefusal(read.get(), deadline)
+                    .ifPresent(reason ->
+                            steps.add(new Step("warning: the SSH fallback cannot be used: " + reason, Duration.ZERO)));
+            return new Outcome.Confirmed(confirmed.observed(), steps, confirmed.names(), confirmed.verified());
         }
         return outcome;
     }
 
-    /** Otherwise the first SSH connection, which trusts any key, would be made when SNMP has just failed. */
-    private void learnHostKeyOfFallback(Device device, Deadline deadline) throws InterruptedException {
+    /** Otherwise the host key would first be learned or compared when SNMP has just failed. */
+    private Optional<String> fallbackRefusal(Device device, Deadline deadline) throws InterruptedException {
         if (device.snmp().isEmpty() || device.ssh().isEmpty() || deadline.passed()) {
-            return;
+            return Optional.empty();
         }
         Device.Ssh ssh = device.ssh().get();
-        Deadline pause = learningPauses.get(ssh.login().toString());
+        Deadline pause = unreachablePauses.get(ssh.login().toString());
         if (pause == null || pause.passed()) {
             try {
-                Terminal.learnHostKey(ssh.login(), hostKeys, deadline.within(ssh.loginTimeout()));
+                Terminal.checkHostKey(ssh.login(), hostKeys, deadline.within(ssh.loginTimeout()));
             } catch (Trouble e) {
-                learningPauses.put(ssh.login().toString(), Deadline.in(LEARNING_PAUSE, ticker));
-                log.debug("The SSH host key of {} is still unknown: {}", device.address(), e.getMessage());
+                if (e.kind() == Trouble.Kind.REFUSED) {
+                    return Optional.of(e.getMessage());
+                }
+                unreachablePauses.put(ssh.login().toString(), Deadline.in(UNREACHABLE_PAUSE, ticker));
+                log.debug("Cannot check the SSH host key of {}: {}", device.address(), e.getMessage());
             }
         }
+        return Optional.empty();
     }
 
     /** Reading the parameters can run programs, so the device is passed on instead of being read twice. */

@@ -154,11 +154,15 @@ class ConsoleTrapsTest {
     }
 
     @Test
-    void aCheckOverSnmpRemembersTheHostKeyOfTheFallback() throws Exception {
+    void aCheckOverSnmpRemembersAndComparesTheHostKeyOfTheFallback() throws Exception {
         try (StripBench bench = StripBench.console(Dialect.APC_CLI)) {
             FencingCalls auto = bench.calls().with("transport", "auto").with("community", "public");
-            assertThat(auto.status("2")).isInstanceOf(Outcome.Confirmed.class);
+            assertThat(auto.status("2").steps()).noneMatch(step -> step.what().startsWith("warning: "));
             bench.strip().replaceHostKey();
+
+            assertThat(auto.status("2")).isInstanceOfSatisfying(Outcome.Confirmed.class, checked -> assertThat(
+                            checked.steps())
+                    .anyMatch(step -> step.what().matches("warning: the SSH fallback .*ssh_host_key=SHA256:.*")));
 
             assertThat(auto.off("2")).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
                     .contains("this node remembers", "ssh_host_key=SHA256:"));
