@@ -3,18 +3,18 @@ package org.systole.cib.verify;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 
 /**
  * Recognizes the primitives and alerts that a change renames: it deletes one, and creates one with the same agent and
- * parameters. With any other difference, or several candidates, a secret could reach the wrong server.
+ * parameters. With any other difference, or several candidates, a secret could reach the wrong server. An object can
+ * also take the name of another that is renamed, as when two swap their names.
  */
 public final class Renames {
     private Renames() {}
@@ -25,16 +25,48 @@ public final class Renames {
         if (sections(before).equals(sections(after))) {
             return renames;
         }
-        Map<String, List<String>> deleted = idsByDefinition(before, after);
+        Map<String, Element> old = byId(before);
+        Map<String, Element> next = byId(after);
+        renames.putAll(pairs(old, next, id -> !old.containsKey(id) || !next.containsKey(id)));
+        SortedMap<String, String> moved = pairs(
+                old,
+                next,
+                id -> !old.containsKey(id)
+                        || !next.containsKey(id)
+                        || (!old.get(id).equals(next.get(id))
+                                && !definition(old.get(id)).equals(definition(next.get(id)))));
+        // An object that keeps its name and merely gets the parameters of another one is updated.
+        for (int size = -1; size != moved.size(); ) {
+            size = moved.size();
+            Map<String, String> known = new TreeMap<>(moved);
+            moved.entrySet()
+                    .removeIf(move -> (next.containsKey(move.getKey()) && !known.containsValue(move.getKey()))
+                            || (old.containsKey(move.getValue()) && !known.containsKey(move.getValue())));
+        }
+        renames.putAll(moved);
+        return renames;
+    }
+
+    /** Pairs those of the candidates that are the only ones with their definition on both sides. */
+    private static SortedMap<String, String> pairs(
+            Map<String, Element> before, Map<String, Element> after, Predicate<String> isCandidate) {
+        SortedMap<String, String> pairs = new TreeMap<>();
+        Map<String, List<String>> deleted = idsByDefinition(before, isCandidate);
         if (!deleted.isEmpty()) {
-            idsByDefinition(after, before).forEach((definition, created) -> {
+            idsByDefinition(after, isCandidate).forEach((definition, created) -> {
                 List<String> old = deleted.getOrDefault(definition, List.of());
                 if (old.size() == 1 && created.size() == 1) {
-                    renames.put(old.get(0), created.get(0));
+                    pairs.put(old.get(0), created.get(0));
                 }
             });
         }
-        return renames;
+        return pairs;
+    }
+
+    private static Map<String, Element> byId(Element document) {
+        Map<String, Element> objects = new TreeMap<>();
+        objects(document).forEach(object -> objects.put(object.id(), object));
+        return objects;
     }
 
     /** The first document with the new ids of the second. */
@@ -43,8 +75,7 @@ public final class Renames {
         if (renames.isEmpty()) {
             return before;
         }
-        Map<String, Element> created = new TreeMap<>();
-        objects(after).forEach(object -> created.put(object.id(), object));
+        Map<String, Element> created = byId(after);
         return renamed(before, id -> Optional.ofNullable(renames.get(id)).map(created::get));
     }
 
@@ -79,10 +110,10 @@ public final class Renames {
         return element.name().equals("primitive") || element.name().equals("alert");
     }
 
-    private static Map<String, List<String>> idsByDefinition(Element document, Element other) {
-        Set<String> others = objects(other).map(Element::id).collect(Collectors.toCollection(TreeSet::new));
-        return objects(document)
-                .filter(object -> !object.id().isEmpty() && !others.contains(object.id()))
+    private static Map<String, List<String>> idsByDefinition(
+            Map<String, Element> objects, Predicate<String> isCandidate) {
+        return objects.values().stream()
+                .filter(object -> !object.id().isEmpty() && isCandidate.test(object.id()))
                 .collect(Collectors.groupingBy(
                         Renames::definition, TreeMap::new, Collectors.mapping(Element::id, Collectors.toList())));
     }

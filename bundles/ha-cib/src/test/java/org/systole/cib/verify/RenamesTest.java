@@ -53,4 +53,15 @@ class RenamesTest {
         Element elsewhere = configuration(primitive("x", "Y", "two", "***"));
         assertThat(Secrets.restored(stored, elsewhere)).isEqualTo(elsewhere);
     }
+
+    @Test
+    void anObjectCanTakeTheNameOfAnotherThatIsRenamed() {
+        Element before = configuration(primitive("a", "one"), primitive("b", "two"));
+        assertThat(Renames.between(before, configuration(primitive("b", "one"), primitive("a", "two"))))
+                .isEqualTo(Map.of("a", "b", "b", "a"));
+        assertThat(Renames.between(before, configuration(primitive("b", "one"), primitive("c", "two"))))
+                .isEqualTo(Map.of("a", "b", "b", "c"));
+        assertThat(Renames.between(before, configuration(primitive("a", "two"), primitive("b", "three"))))
+                .isEmpty();
+    }
 }

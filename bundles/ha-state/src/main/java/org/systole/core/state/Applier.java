@@ -318,7 +318,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                         document.childOrEmpty("configuration"),
                         CibVersion.of(document),
                         entry.user() + "\t" + entry.client() + "\t" + entry.at() + "\t" + entry.reason());
-        next = SecretLifetimes.store(SecretLifetimes.endWithOwners(state, next), entry.secrets());
+        next = SecretLifetimes.store(state, SecretLifetimes.endWithOwners(state, next), entry.secrets());
         return new Applied(
                 Orphans.forgotten(NewResources.configured(state, ShutdownLocks.configured(next))), Verdict.DONE);
     }

@@ -9,9 +9,11 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
+import org.systole.cib.view.Digest;
 
 /**
  * Values of parameters for which the configuration only has a reference: known to every node through the log, and never
@@ -26,6 +28,12 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
 
     /** Separates the name of a parameter from a version, in the key of a retained value. */
     private static final String RETAINED = " until ";
+
+    /** The same for a value that was replaced together with other parameters. */
+    private static final String REPLACED = " replaced after ";
+
+    /** Separates the name of a parameter from a node, in the key of the value that an instance there runs with. */
+    private static final String RUNNING = " on ";
 
     public static final KeptSecrets NONE = new KeptSecrets(new TreeMap<>());
 
@@ -95,13 +103,43 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
 
     /** Where a rollback finds the secret of an owner that was deleted from this version. */
     static Key retainedKey(Key key, CibVersion version) {
-        return new Key(key.owner(), key.name() + RETAINED + version.adminEpoch() + "." + version.epoch());
+        return versioned(key, RETAINED, version);
     }
 
-    /** The keys of the values that ended with an owner of this name, by the last version that had it. */
-    SortedMap<CibVersion, Key> retainedKeys(Key key) {
+    /** Where a rollback finds the secret that belonged to the other parameters of this version. */
+    static Key replacedKey(Key key, CibVersion version) {
+        return versioned(key, REPLACED, version);
+    }
+
+    private static Key versioned(Key key, String kind, CibVersion version) {
+        return new Key(key.owner(), key.name() + kind + version.adminEpoch() + "." + version.epoch());
+    }
+
+    /** Where an instance that still runs with these parameters finds the secret that belongs to them. */
+    static Key runningKey(Key key, NodeId node, Map<String, String> parameters) {
+        return new Key(key.owner(), key.name() + RUNNING + node + " with " + Digest.ofParameters(parameters));
+    }
+
+    /** Whether the value is a copy for a rollback, or for an instance on another node than this. */
+    boolean isCopyUnusedOn(Key key, NodeId node) {
+        return isCopy(key) && !key.name().contains(RUNNING + node + " with ");
+    }
+
+    boolean isCopy(Key key) {
+        return hasEnded(key) && Stream.of(RETAINED, REPLACED, RUNNING).anyMatch(key.name()::contains);
+    }
+
+    /** The keys of all copies of this secret that only a rollback uses. */
+    List<Key> retainedKeys(Key key) {
+        return Stream.of(RETAINED, REPLACED)
+                .flatMap(kind -> byVersion(key, kind).values().stream())
+                .toList();
+    }
+
+    /** The keys of one kind of copies, by the last version that had the value. */
+    private SortedMap<CibVersion, Key> byVersion(Key key, String kind) {
         SortedMap<CibVersion, Key> keys = new TreeMap<>();
-        Pattern retained = Pattern.compile(Pattern.quote(key.name() + RETAINED) + "(\\d{1,18})\\.(\\d{1,18})");
+        Pattern retained = Pattern.compile(Pattern.quote(key.name() + kind) + "(\\d{1,18})\\.(\\d{1,18})");
         for (String name : all.getOrDefault(key.owner(), new TreeMap<>()).keySet()) {
             Matcher version = retained.matcher(name);
             if (version.matches()) {
@@ -113,14 +151,23 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         return keys;
     }
 
-    /** Whether a rollback can still restore a value that ended with an owner of this name. */
+    /** Whether a rollback can still restore an earlier value of this secret. */
     public boolean isRetained(Key key) {
         return !retainedKeys(key).isEmpty();
     }
 
     /** The first value that ended with its owner between these two versions. */
     Optional<String> retained(Key key, CibVersion from, CibVersion to) {
-        return retainedKeys(key).entrySet().stream()
+        return first(byVersion(key, RETAINED), from, to);
+    }
+
+    /** The first value that was replaced together with other parameters between these two versions. */
+    Optional<String> replaced(Key key, CibVersion from, CibVersion to) {
+        return first(byVersion(key, REPLACED), from, to);
+    }
+
+    private Optional<String> first(SortedMap<CibVersion, Key> keys, CibVersion from, CibVersion to) {
+        return keys.entrySet().stream()
                 .filter(entry -> entry.getKey().compareTo(withoutUpdates(from)) >= 0
                         && entry.getKey().compareTo(withoutUpdates(to)) < 0)
                 .findFirst()

@@ -237,7 +237,7 @@ public final class LogLevel {
     /** The cluster's level is a minimum: older nodes are refused, so a node that has never joined does not lower it. */
     public static final int ENFORCED_MINIMUM = 7;
 
-    /** A secret ends with its owner, a deleted one serves running instances, and nothing starts without its secret. */
+    /** A secret ends with its owner, a previous one serves running instances, and nothing starts without its secret. */
     public static final int SECRETS_END = 7;
 
     /** The only voter does not wait for a witness when it starts, and so does not have it fenced. */

@@ -191,7 +191,7 @@ public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> k
                 .flatMap(ResourceRecord::definition)
                 .filter(definition -> !definition.fencing())
                 .flatMap(definition -> KeptSecrets.firstMissing(
-                        SecretReferences.forInstance(state, node, id).revealed(id, definition.parameters())))
+                        SecretReferences.forInstance(state, node, id, definition.parameters())))
                 .isPresent();
     }
 

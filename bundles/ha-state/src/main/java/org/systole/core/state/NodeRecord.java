@@ -1,6 +1,7 @@
 package org.systole.core.state;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,6 +13,10 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.change.NodesChange.Pace;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Definition;
+import org.systole.cib.view.Primitive;
+import org.systole.cib.view.RuleContext;
 import org.systole.core.model.Incarnation;
 
 /**
@@ -322,5 +327,22 @@ public record NodeRecord(
     private NodeRecord withState(Optional<Incarnation> of, Life now, String bar, String because, FencingEffect effect) {
         return new NodeRecord(
                 node, of, now, bar, because, resources, attributes, capabilities, level, effect, failures);
+    }
+
+    /** The definition that the configuration gives a primitive on this node. */
+    public Definition configured(Primitive primitive, Configuration in, Instant now) {
+        if (!primitive.parametersVary()) {
+            return primitive.definition();
+        }
+        TreeMap<String, String> all = new TreeMap<>();
+        in.nodes().stream().filter(n -> n.id().equals(node)).forEach(n -> {
+            all.putAll(n.attributes());
+            all.put("#id", n.uuid());
+            all.put("#kind", n.kind());
+        });
+        all.putAll(attributes());
+        all.put("#uname", node.value());
+        all.putIfAbsent("#kind", "cluster");
+        return primitive.definition(RuleContext.at(now).onNode(all));
     }
 }

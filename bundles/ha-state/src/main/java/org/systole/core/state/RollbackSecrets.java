@@ -21,6 +21,7 @@ import org.systole.cib.view.Configuration;
 public final class RollbackSecrets {
     private final KeptSecrets stored;
     private final List<Trail> trails;
+    private final Element restored;
     private Version last;
 
     private record Version(CibVersion number, Element configuration, SortedMap<ResourceId, Element> owners) {
@@ -32,6 +33,7 @@ public final class RollbackSecrets {
     /** Starts at the version to restore. */
     public RollbackSecrets(KeptSecrets stored, CibVersion version, Element configuration) {
         this.stored = stored;
+        this.restored = configuration;
         this.last = new Version(version, configuration);
         this.trails = last.owners().entrySet().stream()
                 .flatMap(owner -> SecretReferences.in(owner.getValue())
@@ -58,7 +60,7 @@ public final class RollbackSecrets {
     public KeptSecrets values() {
         KeptSecrets values = KeptSecrets.NONE;
         for (Trail trail : trails) {
-            if (!(trail.isInPlace() && stored.has(trail.wanted))) {
+            if (trail.replaced.isPresent() || !(trail.isInPlace() && stored.has(trail.wanted))) {
                 values = values.with(trail.wanted.owner(), trail.wanted.name(), trail.value());
             }
         }
@@ -67,8 +69,10 @@ public final class RollbackSecrets {
 
     /** A secret whose owner's name belongs to another object now. One of the two would get the other's value. */
     public Optional<KeptSecrets.Key> conflict() {
+        Map<String, String> renames = Renames.between(last.configuration(), restored);
         return trails.stream()
                 .filter(trail -> last.owners().containsKey(trail.wanted.owner()) && !trail.isInPlace())
+                .filter(trail -> !(trail.exists && trail.wanted.owner().value().equals(renames.get(trail.id.value()))))
                 .filter(trail -> trail.value().isPresent() || stored.has(trail.wanted))
                 .map(trail -> trail.wanted)
                 .findFirst();
@@ -81,6 +85,11 @@ public final class RollbackSecrets {
         /** Under each of its names. An object that is created with one of them is the same owner. */
         private final Map<ResourceId, Set<String>> definitions = new TreeMap<>();
 
+        private final String wantedDefinition;
+
+        /** The value that the wanted definition had, if a later change has replaced both. */
+        private Optional<String> replaced = Optional.empty();
+
         private ResourceId id;
         private boolean exists = true;
         private boolean isNameTaken;
@@ -89,6 +98,7 @@ public final class RollbackSecrets {
         Trail(KeptSecrets.Key wanted) {
             this.wanted = wanted;
             this.id = wanted.owner();
+            this.wantedDefinition = Renames.definition(last.owners().get(id));
         }
 
         void advance(Version next, Map<String, String> renames) {
@@ -100,6 +110,8 @@ public final class RollbackSecrets {
                     id = new ResourceId(renames.get(id.value()));
                     return;
                 }
+                stored.replaced(new KeptSecrets.Key(id, wanted.name()), last.number(), next.number())
+                        .ifPresent(value -> replace(value, next.owners().get(id)));
             }
             // This also reveals a deletion in a version that the node has not stored.
             Optional<String> ended = isNameTaken
@@ -120,14 +132,22 @@ public final class RollbackSecrets {
             }
         }
 
+        /** A change that returns to the wanted definition brings the latest secret for it. */
+        private void replace(String previous, Element next) {
+            boolean returns = next != null
+                    && Renames.definition(next).equals(wantedDefinition)
+                    && !Renames.definition(last.owners().get(id)).equals(wantedDefinition);
+            replaced = returns ? Optional.empty() : replaced.or(() -> Optional.of(previous));
+        }
+
         boolean isInPlace() {
             return exists && id.equals(wanted.owner());
         }
 
         Optional<String> value() {
-            return isNameTaken
+            return replaced.or(() -> isNameTaken
                     ? retained
-                    : stored.value(id, wanted.name()).or(this::configured).or(() -> retained);
+                    : stored.value(id, wanted.name()).or(this::configured).or(() -> retained));
         }
 
         /** The value may have been moved from the store into the configuration. */

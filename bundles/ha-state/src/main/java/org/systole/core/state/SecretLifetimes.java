@@ -1,8 +1,8 @@
 package org.systole.core.state;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -10,8 +10,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.Definition;
+import org.systole.cib.view.Primitive;
 import org.systole.core.state.KeptSecrets.Lifetime;
 
 /**
@@ -62,11 +65,13 @@ final class SecretLifetimes {
 
     /** Sets or deletes one secret. A deleted one remains until the instances that run with it have stopped. */
     static ClusterState set(ClusterState state, Entry.Secret entry) {
-        KeptSecrets secrets = state.secrets();
         KeptSecrets.Key key = new KeptSecrets.Key(entry.resource(), entry.name());
+        KeptSecrets secrets = entry.value().isPresent() && state.level() >= LogLevel.SECRETS_END
+                ? withRunning(state, state.secrets(), key, false)
+                : state.secrets();
         Optional<String> current = secrets.stored(key);
         if (entry.value().isEmpty() && state.level() >= LogLevel.SECRETS_END) {
-            for (KeptSecrets.Key retained : secrets.retainedKeys(key).values()) {
+            for (KeptSecrets.Key retained : secrets.retainedKeys(key)) {
                 secrets = secrets.with(retained, Optional.empty(), Optional.empty());
             }
         }
@@ -76,8 +81,11 @@ final class SecretLifetimes {
                         : secrets.with(key, entry.value(), Optional.empty()));
     }
 
-    /** Adds the given secrets to which the state's configuration refers. */
-    static ClusterState store(ClusterState state, KeptSecrets given) {
+    /**
+     * Adds the given secrets to which the changed state's configuration refers. A value that is replaced together with
+     * other parameters belongs to the previous ones, so a rollback and the running instances get copies.
+     */
+    static ClusterState store(ClusterState before, ClusterState state, KeptSecrets given) {
         if (given.all().isEmpty()) {
             return state;
         }
@@ -87,10 +95,67 @@ final class SecretLifetimes {
             Element owner = owners.get(key.owner());
             if (owner != null
                     && SecretReferences.in(owner, key.name()).findAny().isPresent()) {
-                secrets = secrets.with(key, given.value(key.owner(), key.name()), Optional.of(Lifetime.REFERENCED));
+                Optional<String> value = given.value(key.owner(), key.name());
+                if (before.level() >= LogLevel.SECRETS_END
+                        && !secrets.stored(key).equals(value)) {
+                    boolean redefined = !otherSettings(before, key).equals(otherSettings(state, key));
+                    if (redefined && secrets.has(key)) {
+                        secrets = secrets.with(
+                                KeptSecrets.replacedKey(key, before.version()),
+                                secrets.stored(key),
+                                Optional.of(new Lifetime(expiry(state, Lifetime.REFERENCED), true)));
+                    }
+                    secrets = withRunning(state, secrets, key, redefined);
+                }
+                secrets = secrets.with(key, value, Optional.of(Lifetime.REFERENCED));
             }
         }
         return state.withSecrets(secrets);
+    }
+
+    /** The agent, parameters and recipients of a secret's owner, without that secret. */
+    private static Set<String> otherSettings(ClusterState state, KeptSecrets.Key key) {
+        Set<String> settings = new TreeSet<>();
+        state.view().primitive(key.owner()).ifPresent(primitive -> {
+            settings.add(primitive.agent());
+            primitive.parameters().forEach((name, value) -> settings.add(name + "=" + value));
+        });
+        Element owner = SecretReferences.owners(state.configuration()).get(key.owner());
+        if (owner != null) {
+            settings.add(owner.attribute("path", ""));
+            Stream.concat(owner.children("instance_attributes"), owner.children("recipient"))
+                    .flatMap(Element::descendants)
+                    .filter(part -> part.attribute("value").isPresent())
+                    .forEach(part -> settings.add(part.attribute("name", "") + "=" + part.attribute("value", "")));
+        }
+        settings.removeIf(setting -> setting.startsWith(key.name() + "="));
+        return settings;
+    }
+
+    /**
+     * Prepares for a new value, which is meant for the configured definition. An instance with another one keeps the
+     * current value if the owner is redefined now, or was deleted before.
+     */
+    private static KeptSecrets withRunning(
+            ClusterState state, KeptSecrets secrets, KeptSecrets.Key key, boolean redefined) {
+        Optional<Primitive> owner = state.view().primitive(key.owner());
+        if (owner.isEmpty() || secrets.stored(key).isEmpty()) {
+            return secrets;
+        }
+        KeptSecrets next = secrets;
+        for (NodeRecord node : state.nodes().values()) {
+            Definition configured = node.configured(owner.get(), state.view(), Instant.ofEpochSecond(state.time()));
+            for (Definition running : activeDefinitions(node, key.owner()).toList()) {
+                KeptSecrets.Key copy = KeptSecrets.runningKey(key, node.node(), running.parameters());
+                if (running.equals(configured)) {
+                    next = next.with(copy, Optional.empty(), Optional.empty());
+                } else if ((redefined || secrets.hasEnded(key))
+                        && next.stored(copy).isEmpty()) {
+                    next = next.with(copy, secrets.stored(key), Optional.of(Lifetime.DELETED));
+                }
+            }
+        }
+        return next;
     }
 
     /** The state after an entry, without the secrets that are no longer needed. */
@@ -126,19 +191,21 @@ final class SecretLifetimes {
 
     /** Forgets the checks of each fence device whose secrets have changed. Its digest covers only the references. */
     static ClusterState withoutOutdatedDeviceReports(ClusterState before, ClusterState after) {
-        var previous = before.secrets().all();
-        var current = after.secrets().all();
-        if (previous.equals(current) || after.level() < LogLevel.SECRETS_WITH_CHANGES) {
+        if (before.secrets().all().equals(after.secrets().all()) || after.level() < LogLevel.SECRETS_WITH_CHANGES) {
             return after;
         }
         DeviceReports reports = after.fencing().reports();
         List<DeviceReport> valid = reports.all().stream()
-                .filter(report -> {
-                    ResourceId device = new ResourceId(report.device());
-                    return Objects.equals(previous.get(device), current.get(device));
-                })
+                .filter(report -> valuesOf(before, report.device()).equals(valuesOf(after, report.device())))
                 .toList();
         return after.withFencing(after.fencing().with(new DeviceReports(valid, reports.asked())));
+    }
+
+    private static SortedMap<String, String> valuesOf(ClusterState state, String device) {
+        ResourceId owner = new ResourceId(device);
+        SortedMap<String, String> values = new TreeMap<>(state.secrets().all().getOrDefault(owner, new TreeMap<>()));
+        values.keySet().removeIf(name -> state.secrets().isCopy(new KeptSecrets.Key(owner, name)));
+        return values;
     }
 
     /** The reference may have been moved to a template or a shared set. */
@@ -158,15 +225,25 @@ final class SecretLifetimes {
                                 .findAny()
                                 .isPresent())
                         .isPresent();
-        return state.nodes().values().stream()
-                .flatMap(node -> node.resources().entrySet().stream())
-                .filter(entry -> KeptSecrets.owner(entry.getKey()).equals(key.owner()))
+        return state.nodes().values().stream().anyMatch(node -> activeDefinitions(node, key.owner())
+                .anyMatch(definition -> byOperation || uses(node.node(), definition.parameters(), key)));
+    }
+
+    private static boolean uses(NodeId node, SortedMap<String, String> parameters, KeptSecrets.Key key) {
+        return parameters.keySet().stream()
+                .filter(name -> parameters.get(name).equals(KeptSecrets.REFERENCE))
+                .anyMatch(name -> name.equals(key.name())
+                        || key.equals(
+                                KeptSecrets.runningKey(new KeptSecrets.Key(key.owner(), name), node, parameters)));
+    }
+
+    private static Stream<Definition> activeDefinitions(NodeRecord node, ResourceId owner) {
+        return node.resources().entrySet().stream()
+                .filter(entry -> KeptSecrets.owner(entry.getKey()).equals(owner))
                 .map(entry -> entry.getValue())
                 .filter(record -> !record.certainlyInactive())
                 .flatMap(record -> Stream.concat(
                         record.definition().stream(),
-                        record.pending().flatMap(ResourceRecord.Pending::definition).stream()))
-                .anyMatch(definition -> byOperation
-                        || KeptSecrets.REFERENCE.equals(definition.parameters().get(key.name())));
+                        record.pending().flatMap(ResourceRecord.Pending::definition).stream()));
     }
 }

@@ -61,8 +61,21 @@ public final class SecretReferences {
         return all;
     }
 
-    /** The secrets for a call to an agent. A started instance also gets those that have ended. */
-    public static KeptSecrets forInstance(ClusterState state, NodeId node, ResourceId resource) {
+    /** The parameters for a call to an agent, with the secrets that belong to them. A missing one stays a reference. */
+    public static SortedMap<String, String> forInstance(
+            ClusterState state, NodeId node, ResourceId resource, SortedMap<String, String> parameters) {
+        SortedMap<String, String> revealed = new TreeMap<>(parameters);
+        revealed.replaceAll((name, value) -> value.equals(KeptSecrets.REFERENCE)
+                ? state.secrets()
+                        .stored(KeptSecrets.runningKey(
+                                new KeptSecrets.Key(KeptSecrets.owner(resource), name), node, parameters))
+                        .orElse(value)
+                : value);
+        return usableBy(state, node, resource).revealed(resource, revealed);
+    }
+
+    /** A started instance also gets the secrets that have ended. */
+    private static KeptSecrets usableBy(ClusterState state, NodeId node, ResourceId resource) {
         ResourceRecord record = state.node(node).resources().get(resource);
         boolean started = record != null
                 && (record.definition().isPresent()

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Derived;
@@ -78,18 +79,28 @@ public final class WorkerView {
         return state.configuration() == other.state.configuration() && leaving.equals(other.leaving);
     }
 
-    /** The other secrets have stars, so that the worker does not report them as missing. */
+    /**
+     * The other secrets have stars, so that the worker does not report them as missing. Of the earlier values, it gets
+     * only those that its own instances run with.
+     */
     KeptSecrets secrets() {
         SortedMap<ResourceId, SortedMap<String, String>> all =
                 new TreeMap<>(state.secrets().all());
+        SortedMap<KeptSecrets.Key, KeptSecrets.Lifetime> lifetimes =
+                new TreeMap<>(state.secrets().lifetimes());
+        Predicate<KeptSecrets.Key> isWithheld = key -> reveals(key.owner())
+                ? state.secrets().isCopyUnusedOn(key, worker)
+                : state.secrets().isCopy(key);
+        lifetimes.keySet().removeIf(isWithheld);
         all.replaceAll((owner, values) -> {
             SortedMap<String, String> shown = new TreeMap<>(values);
+            shown.keySet().removeIf(name -> isWithheld.test(new KeptSecrets.Key(owner, name)));
             if (!reveals(owner)) {
                 shown.replaceAll((name, value) -> Secrets.STARS);
             }
             return shown;
         });
-        return new KeptSecrets(all, state.secrets().lifetimes());
+        return new KeptSecrets(all, lifetimes);
     }
 
     /** The {@code <configuration>} without alerts, whose recipients can contain tokens, and with masked secrets. */

@@ -16,6 +16,7 @@ class RollbackSecretsTest {
 
     private final StateBuilder cluster = StateBuilder.cluster("n1").joined("n1").knowing(LogLevel.NEWEST);
     private final List<ClusterState> history = new ArrayList<>();
+    private KeptSecrets given = KeptSecrets.NONE;
 
     @BeforeEach
     void createTheVersionToRestore() {
@@ -28,10 +29,20 @@ class RollbackSecretsTest {
     }
 
     private void configure(String id, String host, String password) {
-        change(Element.of("primitive", "id", id, "class", "ocf", "provider", "x", "type", "Y")
-                .and(Element.of("instance_attributes", "id", "set")
-                        .and(Element.of("nvpair", "id", "host", "name", "host", "value", host))
-                        .and(Element.of("nvpair", "id", "pair", "name", "password", "value", password))));
+        change(primitive(id, host, password));
+    }
+
+    private static Element primitive(String id, String host, String password) {
+        return Element.of("primitive", "id", id, "class", "ocf", "provider", "x", "type", "Y")
+                .and(Element.of("instance_attributes", "id", id + "-set")
+                        .and(Element.of("nvpair", "id", id + "-host", "name", "host", "value", host))
+                        .and(Element.of("nvpair", "id", id + "-pair", "name", "password", "value", password)));
+    }
+
+    private void replace(Element owner, String secret) {
+        given = KeptSecrets.NONE.with(APP, "password", Optional.of(secret));
+        change(owner);
+        given = KeptSecrets.NONE;
     }
 
     private void delete() {
@@ -45,7 +56,7 @@ class RollbackSecretsTest {
                 state.configuration().replacing(Element.of("resources").withChildren(List.of(resources)));
         Element changed =
                 base.with("epoch", String.valueOf(state.version().epoch() + 1)).replacing(configuration);
-        KeptSecrets renamed = SecretReferences.withRenamed(state, configuration, KeptSecrets.NONE);
+        KeptSecrets renamed = SecretReferences.withRenamed(state, configuration, given);
         cluster.apply(new Entry.Configure(CibPatch.between(base, changed), "ana", "systole", "", 100, renamed));
         history.add(cluster.state());
     }
@@ -145,5 +156,46 @@ class RollbackSecretsTest {
         set("app", null);
         assertThat(restored(0)).isEmpty();
         assertThat(cluster.state().secrets()).isEqualTo(KeptSecrets.NONE);
+    }
+
+    @Test
+    void aSecretThatWasReplacedWithOtherParametersReturnsWithThem() {
+        replace(primitive("app", "second", "lrm://"), "two");
+        set("app", "two, rotated");
+        replace(primitive("app", "third", "lrm://"), "three");
+        assertThat(restored(0)).contains("one");
+        assertThat(restored(1)).contains("two, rotated");
+
+        replace(primitive("app", "first", "lrm://"), "one");
+        replace(primitive("app", "first", "lrm://"), "one, rotated");
+        assertThat(restored(0)).isEmpty();
+        delete();
+        assertThat(restored(0)).contains("one, rotated");
+        assertThat(restored(2)).contains("three");
+        set("app", null);
+        assertThat(cluster.state().secrets()).isEqualTo(KeptSecrets.NONE);
+    }
+
+    @Test
+    void soDoesThatOfAFenceDevice() {
+        for (String host : List.of("old", "new")) {
+            Element settings = primitive("app", host, "lrm://").childOrEmpty("instance_attributes");
+            replace(
+                    Element.of("primitive", "id", "app", "class", "stonith", "type", "pdu")
+                            .and(settings),
+                    host);
+        }
+        assertThat(restored(1)).contains("old");
+    }
+
+    @Test
+    void swappedNamesTakeTheirSecretsAlongAndBack() {
+        change(primitive("app", "first", "lrm://"), primitive("web", "second", "lrm://"));
+        set("web", "two");
+        change(primitive("web", "first", "lrm://"), primitive("app", "second", "lrm://"));
+        assertThat(cluster.state().secrets().value(APP, "password")).contains("two");
+        assertThat(restored(1)).contains("one");
+        assertThat(rollback(1).values().value(new ResourceId("web"), "password"))
+                .contains("two");
     }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
@@ -82,8 +84,91 @@ class SecretLifetimesTest {
     }
 
     private Optional<String> ofTheInstance() {
-        return SecretReferences.forInstance(cluster.state(), new NodeId("n1"), APP)
-                .value(APP, "password");
+        return ofTheInstance(Map.of("password", "lrm://"));
+    }
+
+    private Optional<String> ofTheInstance(Map<String, String> parameters) {
+        return Optional.of(
+                        SecretReferences.forInstance(cluster.state(), new NodeId("n1"), APP, new TreeMap<>(parameters))
+                                .get("password"))
+                .filter(value -> !value.equals("lrm://"));
+    }
+
+    private static Element appOnAnotherHost() {
+        return app("lrm://")
+                .and(Element.of("instance_attributes", "id", "more")
+                        .and(Element.of("nvpair", "id", "host", "name", "host", "value", "new")));
+    }
+
+    private void start() {
+        cluster.apply(change(GIVEN, "resources", app("lrm://")))
+                .absent("app", "n1")
+                .started("app", "n1");
+    }
+
+    private static KeptSecrets given(String value) {
+        return KeptSecrets.NONE.with(APP, "password", Optional.of(value));
+    }
+
+    @Test
+    void anInstanceKeepsASecretThatIsReplacedWithOtherParameters() {
+        start();
+        cluster.apply(change(given("rotated"), "resources", app("lrm://")));
+        assertThat(ofTheInstance()).contains("rotated");
+        assertThat(cluster.state().secrets().keys()).containsExactly(KEY);
+
+        cluster.apply(change(given("new"), "resources", appOnAnotherHost()));
+        cluster.apply(new Entry.Secret(APP, "password", Optional.of("newer"), 100));
+        waitFor(SecretLifetimes.RETENTION);
+        assertThat(stored()).contains("newer");
+        assertThat(ofTheInstance()).contains("rotated");
+        assertThat(ofTheInstance(Map.of("password", "lrm://", "host", "new"))).contains("newer");
+
+        cluster.intent("stop", "app", "n1").result("app", "n1", 0);
+        assertThat(cluster.state().secrets().keys()).containsExactly(KEY);
+    }
+
+    @Test
+    void aRotationReachesAnInstanceWhoseDefinitionIsConfiguredAgain() {
+        start();
+        cluster.apply(change(given("new"), "resources", appOnAnotherHost()));
+        cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://")));
+        cluster.apply(new Entry.Secret(APP, "password", Optional.of("rotated"), 100));
+        assertThat(ofTheInstance()).contains("rotated");
+    }
+
+    @Test
+    void theInstanceOfADeletedResourceDoesNotGetTheSecretOfItsSuccessor() {
+        start();
+        cluster.apply(change(KeptSecrets.NONE, "resources"));
+        cluster.apply(change(KeptSecrets.NONE, "resources", appOnAnotherHost()));
+        cluster.apply(new Entry.Secret(APP, "password", Optional.of("new"), 100));
+        assertThat(ofTheInstance()).contains("s3cret <&");
+    }
+
+    @Test
+    void aWorkerGetsOnlyTheEarlierValuesThatItsInstancesRunWith() {
+        start();
+        cluster.apply(change(given("new"), "resources", appOnAnotherHost()));
+        assertThat(new WorkerView(cluster.state(), new NodeId("n1"), Optional.empty())
+                        .secrets()
+                        .all()
+                        .get(APP)
+                        .values())
+                .containsExactly("new", "s3cret <&");
+        cluster.intent("stop", "app", "n1").result("app", "n1", 0);
+        assertThat(new WorkerView(cluster.state(), new NodeId("n1"), Optional.empty())
+                        .secrets()
+                        .keys())
+                .containsExactly(KEY);
+    }
+
+    @Test
+    void beforeLevel7AReplacedSecretIsGone() {
+        cluster = ofRelease030();
+        start();
+        cluster.apply(change(given("new"), "resources", appOnAnotherHost()));
+        assertThat(cluster.state().secrets().all()).isEqualTo(given("new").all());
     }
 
     @Test

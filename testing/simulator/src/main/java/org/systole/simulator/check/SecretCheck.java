@@ -112,6 +112,7 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
         before.secrets().keys().stream()
                 .filter(key -> !after.secrets().keys().contains(key)
                         && !after.secrets().isRetained(key)
+                        && !key.name().startsWith("password on ") // the copy for an instance that has stopped
                         && !deleted.contains(key.owner().value()))
                 .findFirst()
                 .ifPresent(key -> facts.cluster.report("secret-lost", "the password of " + key.owner() + " is gone"));

@@ -10,6 +10,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Shell;
+import org.systole.simulator.cluster.SimulatedAgent;
 import org.systole.simulator.story.CommandLine;
 import org.systole.simulator.story.Step;
 
@@ -26,6 +27,9 @@ public final class SecretLifeCheck implements Check {
     /** The names that were given to a resource without a password, which a rollback may restore as it was. */
     private final Set<String> reused = new TreeSet<>();
 
+    /** For each resource, the stored passwords that it has had with each size. */
+    private final Map<String, Map<String, Set<String>>> bySize = new TreeMap<>();
+
     private List<String> missingBefore = List.of();
 
     public SecretLifeCheck(Facts facts) {
@@ -33,6 +37,8 @@ public final class SecretLifeCheck implements Check {
         facts.cluster.log.listen((before, entry, after) -> {
             if (!before.configuration().equals(after.configuration())) {
                 changed(before, after);
+                requireSwapped(before, after);
+                new Configured(after.configuration()).primitives().forEach(each -> requireMatching(after, each));
             }
         });
     }
@@ -86,6 +92,48 @@ public final class SecretLifeCheck implements Check {
         }
         deleted.forEach(resource -> password(before, resource).ifPresent(value -> ended.put(resource.id(), value)));
         steps.forEach(step -> SecretCheck.deletedOwner(step).ifPresent(ended::remove));
+        steps.forEach(step -> SecretCheck.deletedOwner(step).ifPresent(bySize::remove));
+    }
+
+    /** When two resources swap their definitions, each password stays with its definition. */
+    private void requireSwapped(ClusterState before, ClusterState after) {
+        Configured now = new Configured(after.configuration());
+        List<Resource> changed = new Configured(before.configuration())
+                .primitives().stream()
+                        .filter(old -> now.resource(old.id())
+                                .filter(next -> !definition(next).equals(definition(old)))
+                                .isPresent())
+                        .toList();
+        if (changed.size() == 2
+                && changed.stream()
+                        .allMatch(old -> password(before, old).isPresent()
+                                && definition(old).contains("lrm://"))
+                && definition(changed.get(0))
+                        .equals(definition(now.resource(changed.get(1).id()).orElseThrow()))
+                && definition(changed.get(1))
+                        .equals(definition(now.resource(changed.get(0).id()).orElseThrow()))
+                && !password(before, changed.get(0)).equals(password(after, changed.get(1)))) {
+            facts.cluster.report("secret-misdirected/swap", changed.get(1).id() + " has kept its password");
+        }
+    }
+
+    /** A rollback does not combine an earlier size with the password that was given for a later one. */
+    private void requireMatching(ClusterState state, Resource resource) {
+        Map<String, String> parameters = Resource.pairs(resource.element(), "instance_attributes");
+        String size = parameters.getOrDefault("size", "");
+        Optional<String> password = password(state, resource);
+        if (password.isEmpty() || !"lrm://".equals(parameters.get("password"))) {
+            return;
+        }
+        Set<String> known = bySize.computeIfAbsent(resource.id(), id -> new TreeMap<>())
+                .computeIfAbsent(size, any -> new TreeSet<>());
+        if (known.add(password.get())
+                && known.size() > 1
+                && !password.get().equals(SimulatedAgent.PASSWORD_OF_SIZE + size)
+                && password.get().startsWith(SimulatedAgent.PASSWORD_OF_SIZE)
+                && facts.episode().steps.stream().allMatch(step -> step.startsWith("systole config rollback"))) {
+            facts.cluster.report("secret-misdirected/rollback", resource.id() + " is back with a later password");
+        }
     }
 
     private static String definition(Resource primitive) {
@@ -102,6 +150,7 @@ public final class SecretLifeCheck implements Check {
     @Override
     public void beforeStep(Step step) {
         missingBefore = missing();
+        SecretCheck.deletedOwner(step).ifPresent(bySize::remove);
         SecretCheck.deletedOwner(step).ifPresent(ended::remove);
     }
 

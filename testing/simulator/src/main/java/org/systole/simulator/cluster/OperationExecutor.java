@@ -97,9 +97,11 @@ final class OperationExecutor {
         if (process.machine().faults.undeployed) {
             return new Event.Execution(true, OperationRecord.Ended.NOT_INSTALLED, 5, "the agent is not deployed", 0);
         }
-        SortedMap<String, String> revealed =
-                new TreeMap<>(SecretReferences.forInstance(process.controller().state(), process.node(), resource)
-                        .revealed(resource, definition.get().parameters()));
+        SortedMap<String, String> revealed = new TreeMap<>(SecretReferences.forInstance(
+                process.controller().state(),
+                process.node(),
+                resource,
+                definition.get().parameters()));
         return agent.call(new SimulatedAgent.Call(resource.value(), definition.get(), revealed, action, peer));
     }
 

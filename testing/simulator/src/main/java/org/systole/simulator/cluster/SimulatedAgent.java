@@ -22,6 +22,9 @@ public final class SimulatedAgent {
     /** It sets the node attribute {@link #PING_ATTRIBUTE} while it runs. */
     public static final String PING = "ocf:sim:Ping";
 
+    /** Followed by the value of {@code size} with which the password was given. */
+    public static final String PASSWORD_OF_SIZE = "right-size";
+
     public static final String PING_ATTRIBUTE = "pingd";
     public static final List<String> TYPES = List.of(SERVICE, STATEFUL, PING);
 
@@ -80,6 +83,7 @@ public final class SimulatedAgent {
     Event.Execution call(Call call) {
         boolean fails = machine.faults.takeFailure(call.resource(), call.action());
         requireSecret(call);
+        requireOwnSecret(call);
         int code = machine.faults.withoutProgram.contains(call.resource()) ? NOT_INSTALLED : execute(call, fails);
         boolean expected = code == OK
                 || code == PROMOTED
@@ -108,6 +112,22 @@ public final class SimulatedAgent {
             cluster.report(
                     "secret-missing/" + call.action(),
                     call.resource() + " has got the password lrm:// on " + machine.node);
+        }
+    }
+
+    /** A password that was given with a new size is not for a service that still runs with another size. */
+    private void requireOwnSecret(Call call) {
+        Machine.Service service = machine.services.get(call.resource());
+        String password = call.parameters().getOrDefault("password", "");
+        String size = call.parameters().get("size");
+        if (service != null
+                && password.startsWith(PASSWORD_OF_SIZE)
+                && !password.equals(PASSWORD_OF_SIZE + size)
+                && !password.equals(service.parameters.get("password"))
+                && Objects.equals(size, service.parameters.get("size"))) {
+            cluster.report(
+                    "secret-misdirected/" + call.action(),
+                    call.resource() + " has got the password of another definition on " + machine.node);
         }
     }
 

@@ -92,6 +92,13 @@ final class SecretEvents {
     }
 
     private static String change(Moment moment, Resource owner) {
+        if (owner.agent().equals(SimulatedAgent.SERVICE) && moment.dice.chance(0.3)) {
+            int size = moment.dice.between(10_000, 99_999);
+            return moment.follows("password=-") && moment.dice.chance(0.4)
+                    ? EditEvents.rollback(moment)
+                    : moment.change("systole resource update " + owner.id() + " size=" + size + " password=-") + " <<< "
+                            + SimulatedAgent.PASSWORD_OF_SIZE + size;
+        }
         if (!owner.isDevice() && moment.dice.chance(0.3)) {
             return moment.follows("restart")
                     ? set(moment, owner)

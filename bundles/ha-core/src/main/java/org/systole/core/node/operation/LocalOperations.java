@@ -180,7 +180,7 @@ public final class LocalOperations {
     }
 
     private SortedMap<String, String> revealed(ResourceId resource, SortedMap<String, String> parameters) {
-        return SecretReferences.forInstance(state.get(), self, resource).revealed(resource, parameters);
+        return SecretReferences.forInstance(state.get(), self, resource, parameters);
     }
 
     private void watch(ResourceId resource, OperationRunner.Outcome outcome) {

@@ -20,6 +20,7 @@ import org.systole.core.node.rpc.Requester;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.SecretReferences;
 
 /** Calls agents for an operator, and has the cluster look at what it may not know of afterwards. */
 public final class NodeAgents implements LocalAgents {
@@ -90,9 +91,11 @@ public final class NodeAgents implements LocalAgents {
     private Request request(Call call) {
         NodeSnapshot seen = now.get();
         boolean looks = call.operation() == Operation.MONITOR;
-        SortedMap<String, String> parameters = new TreeMap<>(seen.state()
-                .secrets()
-                .revealed(call.resource(), definition(seen, call).parameters()));
+        SortedMap<String, String> parameters = new TreeMap<>(SecretReferences.forInstance(
+                seen.state(),
+                seen.self(),
+                call.resource(),
+                definition(seen, call).parameters()));
         parameters.putAll(call.overrides());
         Configuration configuration = seen.state().view();
         LocalOperations.Call told =

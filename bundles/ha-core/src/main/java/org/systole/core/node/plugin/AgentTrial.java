@@ -87,8 +87,7 @@ record AgentTrial(
 
     private Result run(Offers<ResourceAgent> agents, Operation operation, ResourceId id, Definition definition)
             throws InterruptedException {
-        Map<String, String> parameters =
-                SecretReferences.forInstance(state, self, id).revealed(id, definition.parameters());
+        Map<String, String> parameters = SecretReferences.forInstance(state, self, id, definition.parameters());
         Map<String, String> meta = CallMeta.of(
                 state.view(),
                 self,

@@ -338,19 +338,7 @@ public final class ChangeCheck implements NodeServices.Service {
 
     /** Rules may choose other values for each node, by attributes that may be what is changed. */
     private static SortedMap<String, String> parameters(Primitive primitive, NodeRecord node, Configuration in) {
-        if (!primitive.parametersVary()) {
-            return primitive.parameters();
-        }
-        TreeMap<String, String> attributes = new TreeMap<>();
-        in.nodes().stream().filter(n -> n.id().equals(node.node())).forEach(n -> {
-            attributes.putAll(n.attributes());
-            attributes.put("#id", n.uuid());
-            attributes.put("#kind", n.kind());
-        });
-        attributes.putAll(node.attributes());
-        attributes.put("#uname", node.node().value());
-        attributes.putIfAbsent("#kind", "cluster");
-        return primitive.parameters(RuleContext.at(Instant.now()).onNode(attributes));
+        return node.configured(primitive, in, Instant.now()).parameters();
     }
 
     /** By the constraints that name nodes; rules may say something else tomorrow. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.verify.Renames;
 import org.systole.core.model.Problem;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.KeptSecrets;
@@ -36,7 +37,10 @@ final class SecretWarnings {
                 boolean known = before.containsKey(id)
                         && SecretReferences.in(before.get(id), name).findAny().isPresent()
                         && state.secrets().value(id, name).isPresent();
-                if (known && given.value(id, name).isPresent() && isService(owner) && isActive(state, id)) {
+                boolean rotated = known
+                        && given.value(id, name).isPresent()
+                        && Renames.definition(before.get(id)).equals(Renames.definition(owner));
+                if (rotated && isService(owner) && isActive(state, id)) {
                     warnings.add(id + " is not restarted for the new value of " + name
                             + "; if it reads the value only when it starts, run: systole resource restart " + id);
                 }
