@@ -81,8 +81,8 @@ class PinsTest {
     void capacityIsKeptEvenFromAHigherPriority() {
         String higher = FULL.replace("other uses.cpu=1", "other uses.cpu=1 priority=1");
 
-        assertThat(operations(FULL, false)).contains("stop app n1", "start other n1");
-        assertThat(operations(FULL, true)).isEmpty();
+        assertThat(operations(FULL, false)).isEmpty();
+        assertThat(operations(higher, false)).contains("stop app n1", "start other n1");
         assertThat(operations(higher, true)).isEmpty();
     }
 

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.model.Incarnation;
@@ -405,7 +406,7 @@ final class Coordinator {
             blocked.planned();
             recovery.planned(event.plan().orElseThrow(), event.request().state());
             sayWaiting();
-            event.plan().ifPresent(missingAgents::planned);
+            missingAgents.planned(event.plan().orElseThrow(), event.request().state());
             forgetting.decide(planning);
             if (!intentsUnderWay) {
                 begin(planning.intents());
@@ -419,7 +420,10 @@ final class Coordinator {
                         || workers.holdsStarts()
                         || lastVoter.holdsStarts()
                         || quorumReturn.holdsStarts());
+        Predicate<Intent> awaitsNode =
+                wanted.isEmpty() ? intent -> false : AbsentPrerequisites.holds(known.state, known.present());
         List<Intent> due = planning.announced(wanted.stream()
+                .filter(awaitsNode.negate())
                 .filter(i -> !outsiders.holds(i) && !UnrecordedActivity.isLeftToNode(known.state, i))
                 .filter(i ->
                         !unfencing.holds(i) && !(holdsStarts && i.destination().isPresent()))

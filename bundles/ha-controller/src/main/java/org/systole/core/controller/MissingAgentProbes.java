@@ -5,6 +5,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.cib.view.Definition;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
@@ -24,18 +25,20 @@ final class MissingAgentProbes {
         this.known = known;
     }
 
-    void planned(Plan plan) {
+    /** A probe that has been answered since the plan's input was taken is not blocked, but done. */
+    void planned(Plan plan, ClusterState input) {
         for (Plan.Step step : plan.steps()) {
             if (step.action() instanceof Action.ResourceAction probe
                     && probe.operation() == Action.Operation.PROBE
-                    && isBlocked(probe)) {
+                    && isBlocked(input, probe)
+                    && isBlocked(known.state, probe)) {
                 cleanUp(probe);
             }
         }
     }
 
-    private boolean isBlocked(Action.ResourceAction probe) {
-        NodeRecord node = known.state.node(probe.node());
+    private static boolean isBlocked(ClusterState state, Action.ResourceAction probe) {
+        NodeRecord node = state.node(probe.node());
         ResourceRecord record = node.resources().get(probe.resource());
         return record != null
                 && record.certainlyInactive()

@@ -52,7 +52,7 @@ final class QuorumReturn {
 
     /** Whether a missing node may still come back. The first pieces of a split network must not fence the others. */
     boolean othersMayFollow() {
-        return isRecent(regained);
+        return known.voters().size() > 1 && isRecent(regained);
     }
 
     /** Whether a resource could start beside a prerequisite that is only recorded as running. */
@@ -62,7 +62,7 @@ final class QuorumReturn {
 
     /** Beyond five nodes the pieces look for each other less often. */
     private boolean isRecent(long millis) {
-        return known.voters().size() > 1 && known.nowMillis < millis + known.stretched(VIEWS_APART_MILLIS);
+        return known.nowMillis < millis + known.stretched(VIEWS_APART_MILLIS);
     }
 
     /** The report of such a node discards its records, which ends the wait for it. */

@@ -64,7 +64,7 @@ class PlacementCyclesTest {
         CoordinatedCluster cluster = cycling();
 
         assertThat(cluster.running()).containsExactly("app on node2", "db on node1", "disk on node2");
-        assertThat(cluster.problems()).anyMatch(problem -> problem.startsWith("app is pinned"));
+        assertThat(cluster.problems()).anyMatch(problem -> problem.startsWith("db is pinned"));
         assertThat(cluster.remedies()).anyMatch(remedy -> remedy.contains("different priorities"));
     }
 

@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Resource;
 import org.systole.cib.view.Score;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
@@ -44,18 +46,33 @@ final class Capacity {
     private final Strategy strategy;
 
     private final Pins pins;
+    private final ClusterSnapshot snapshot;
+
+    /** By node, the healthy instances that need capacity there. Empty if a start may displace them. */
+    private final Map<NodeId, List<Instance>> running = new TreeMap<>();
+
     private final List<SortedMap<String, Integer>> left = new ArrayList<>();
     private final Map<ResourceId, SortedMap<String, Integer>> needs = new LinkedHashMap<>();
 
     Capacity(ClusterSnapshot snapshot, Instances instances, NodeStatuses health, Pins pins) {
 
         this.pins = pins;
+        this.snapshot = snapshot;
         this.strategy = Strategy.of(snapshot.configuration().options().get("placement-strategy", "default"));
         for (NodeStatus node : health.nodes()) {
             left.add(numbers(node.report().utilization()));
         }
         if (counts()) {
             instances.units().forEach(this::contain);
+        }
+        if (counts() && snapshot.origin().staysWithoutStickiness()) {
+            instances
+                    .all()
+                    .filter(one ->
+                            one.active().size() == 1 && !one.active().get(0).failed())
+                    .filter(one -> !need(one).isEmpty())
+                    .forEach(one -> running.computeIfAbsent(one.active().get(0).node(), node -> new ArrayList<>())
+                            .add(one));
         }
     }
 
@@ -115,20 +132,31 @@ final class Capacity {
         }
     }
 
-    /** The need of the claimants, plus what pinned instances on the node keep from them until they are placed. */
-    private SortedMap<String, Integer> plusPinned(
+    /** The need of the claimants, plus what instances on the node keep from them until they are placed. */
+    private SortedMap<String, Integer> plusKept(
             SortedMap<String, Integer> need, Set<Instance> claimants, NodeStatus node, Assignments table) {
-        if (pins.all().isEmpty()) {
-            return need;
+        Set<Instance> keepers = new LinkedHashSet<>();
+        pins.all().stream().filter(pinned -> pins.holds(pinned, node)).forEach(keepers::add);
+        // The stopped member of a running group chooses early, and must not stop another service of its priority.
+        List<Instance> here = running.getOrDefault(node.id(), new ArrayList<>());
+        if (!here.isEmpty() && claimants.stream().anyMatch(one -> one.active().isEmpty())) {
+            here.removeIf(table::decided);
+            int priority = claimants.stream().mapToInt(this::priority).max().orElseThrow();
+            here.stream().filter(one -> priority(one) >= priority).forEach(keepers::add);
         }
-
-        SortedMap<String, Integer> sum = new TreeMap<>(need);
-        pins.all().stream()
-                .filter(pinned -> pins.holds(pinned, node))
-                .filter(pinned -> !table.decided(pinned) && !claimants.contains(pinned))
-                .forEach(pinned -> need(pinned)
+        SortedMap<String, Integer> sum = keepers.isEmpty() ? need : new TreeMap<>(need);
+        keepers.stream()
+                .filter(keeper -> !table.decided(keeper) && !claimants.contains(keeper))
+                .forEach(keeper -> need(keeper)
                         .forEach((name, kept) -> sum.computeIfPresent(name, (key, own) -> own > 0 ? own + kept : own)));
         return sum;
+    }
+
+    private int priority(Instance instance) {
+        return snapshot.configuration()
+                .resource(instance.top())
+                .map(Resource::priority)
+                .orElse(0);
     }
 
     private boolean fits(SortedMap<String, Integer> need, NodeStatus node) {
@@ -150,7 +178,7 @@ final class Capacity {
                 .filter(node -> node.canRun() && (allowed == null || allowed[node.index()]))
                 .toList();
         List<NodeStatus> fitting = nodes.stream()
-                .filter(node -> fits(plusPinned(need(instance), Set.of(instance), node, table), node))
+                .filter(node -> fits(plusKept(need(instance), Set.of(instance), node, table), node))
                 .toList();
         boolean[] narrowed = new boolean[left.size()];
         fitting.forEach(node -> narrowed[node.index()] = true);
@@ -177,11 +205,11 @@ final class Capacity {
         Set<Instance> company = company(instance, links, table);
         company.forEach(i -> need(i).forEach((n, v) -> all.merge(n, v, Integer::sum)));
         boolean together = health.nodes().stream()
-                .anyMatch(n -> n.canRun() && scores[n.index()] >= 0 && fits(plusPinned(all, company, n, table), n));
+                .anyMatch(n -> n.canRun() && scores[n.index()] >= 0 && fits(plusKept(all, company, n, table), n));
         for (NodeStatus node : health.nodes()) {
             SortedMap<String, Integer> needed = together && !pins.holds(instance, node)
-                    ? plusPinned(all, company, node, table)
-                    : plusPinned(need(instance), Set.of(instance), node, table);
+                    ? plusKept(all, company, node, table)
+                    : plusKept(need(instance), Set.of(instance), node, table);
             if (scores[node.index()] > Score.MINUS_INFINITY && !fits(needed, node)) {
                 scores[node.index()] = Score.MINUS_INFINITY;
                 causes.add(

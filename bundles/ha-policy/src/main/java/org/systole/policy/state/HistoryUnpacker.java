@@ -51,6 +51,7 @@ final class HistoryUnpacker {
     private Role role = Role.STOPPED;
     private boolean known;
     private HistoryEntry failure;
+    private boolean demotedAfterFailure;
     private OnFail answer;
     private HistoryEntry pending;
     private String banned = "";
@@ -287,6 +288,7 @@ final class HistoryUnpacker {
             }
             case "demote" -> {
                 role = Role.STARTED;
+                demotedAfterFailure = failure != null;
                 if (answer == OnFail.DEMOTE) {
                     settle(); // any other failure is answered by a stop, of which a demotion is the first part
                 }
@@ -351,9 +353,11 @@ final class HistoryUnpacker {
         if (hopeless(entry) && !expired(entry)) {
             banned = forbidden(entry);
         }
+        // One monitor can serve both roles, and its success after the demotion does not replace the stop.
         if (failure != null
                 && failure.operation().equals("monitor")
-                && failure.key().equals(entry.key())) {
+                && failure.key().equals(entry.key())
+                && !(demotedAfterFailure && origin.watchesEveryRole())) {
             settle();
         }
     }
@@ -376,6 +380,7 @@ final class HistoryUnpacker {
             return; // the monitor usually fails after a failed stop, which must not make that a restart
         }
         failure = entry;
+        demotedAfterFailure = false;
         if (!connection && stoppedWithContainer(entry)) {
             answer = OnFail.RESTART;
             role = Role.STOPPED;

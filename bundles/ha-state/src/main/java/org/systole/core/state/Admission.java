@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -37,8 +38,9 @@ public final class Admission {
 
     /** Why the intent must not be carried out in this state; empty if it may. */
     public static Optional<String> refusal(ClusterState state, Intent intent) {
-        return refusalByActivity(state, intent)
-                .or(() -> MissingSecrets.refusal(state, intent).flatMap(why -> because(intent, why)));
+        return refusalByActivity(state, intent).or(() -> MissingSecrets.refusal(state, intent)
+                .or(() -> lostInstance(state, intent))
+                .flatMap(why -> because(intent, why)));
     }
 
     private static Optional<String> refusalByActivity(ClusterState state, Intent intent) {
@@ -139,18 +141,38 @@ public final class Admission {
 
     /** The scheduler does not count a clone's instance on a node that has shut down towards {@code clone-max}. */
     private static Optional<String> leftInstance(ClusterState state, Intent intent) {
+        return reachesCloneMax(state, intent, NodeRecord::hasLeftResources)
+                .map(left -> "clone-max is reached with the instance that " + left + " has left running");
+    }
+
+    /** Nor does it count the instance on a lost worker if fencing is disabled. */
+    private static Optional<String> lostInstance(ClusterState state, Intent intent) {
+        boolean startsInstance = intent.operation().equals("start")
+                && state.facts()
+                        .of(intent.resource())
+                        .filter(fact -> fact.anonymous() && !fact.fencing())
+                        .isPresent();
+        return startsInstance
+                ? reachesCloneMax(state, intent, node -> node.life() == Life.UNCLEAN)
+                        .map(lost -> "clone-max is reached with the instance on " + lost + ": that node must be fenced"
+                                + " first; if you are certain that it is off, run: systole fence confirm " + lost)
+                : Optional.empty();
+    }
+
+    /** An absent node whose instance counts towards a {@code clone-max} that the other nodes have used up. */
+    private static Optional<NodeId> reachesCloneMax(ClusterState state, Intent intent, Predicate<NodeRecord> absent) {
         List<NodeRecord> others = state.nodes().values().stream()
                 .filter(other -> !other.node().equals(intent.node()))
                 .filter(other -> other.resources().containsKey(intent.resource()))
                 .filter(state.mayBeActive(intent.resource()))
                 .toList();
         return others.stream()
-                .filter(NodeRecord::hasLeftResources)
+                .filter(absent)
                 .findFirst()
-                .filter(left -> others.size()
+                .filter(any -> others.size()
                         >= state.facts()
                                 .cloneMax(intent.resource(), state.nodes().size()))
-                .map(left -> "clone-max is reached with the instance that " + left.node() + " has left running");
+                .map(NodeRecord::node);
     }
 
     /** Why nothing may become active on the node. */

@@ -225,8 +225,15 @@ public final class Facts {
                         .anyMatch(failure -> isSet(failure.node(), "maintenance"))
                 || places(primitive.id(), false).stream()
                         .anyMatch(node -> !isMember(node) || isSet(node, "maintenance") || awaitsFencing(node))
+                || isLeftRunning(primitive)
                 || failures.of(primitive).anyMatch(failure -> awaitsFencing(failure.node()))
                 || cluster.machines().stream().anyMatch(machine -> machine.faults.canFail(primitive.id(), "probe"));
+    }
+
+    /** The cluster cannot learn that a service has ended on a node that has shut down and left it running. */
+    private boolean isLeftRunning(Resource primitive) {
+        return cluster.log.committed().nodes().values().stream()
+                .anyMatch(node -> node.hasLeftResources() && !node.certainlyInactive(new ResourceId(primitive.id())));
     }
 
     /** Whether a ticket is granted and valid. Empty around the end of its lease. */

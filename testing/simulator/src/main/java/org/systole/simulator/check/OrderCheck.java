@@ -2,9 +2,10 @@ package org.systole.simulator.check;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Entry;
@@ -15,8 +16,13 @@ import org.systole.simulator.cluster.Observation;
 public final class OrderCheck implements Check {
     private final Facts facts;
 
-    /** The primitives that have ended or failed without the cluster's decision, which it may not know yet. */
-    private final Set<String> disturbed = new TreeSet<>();
+    /**
+     * The primitives that have ended or failed without the cluster's decision, which it may not know yet. A
+     * coordinator whose process has started after the given time has never seen their machine.
+     */
+    private final Map<String, Long> disturbed = new TreeMap<>();
+
+    private final Map<NodeId, Long> processStarts = new TreeMap<>();
 
     /** The primitives that were cleaned up in this episode, each with the node. */
     private final Set<List<String>> unprobed = new HashSet<>();
@@ -35,8 +41,12 @@ public final class OrderCheck implements Check {
 
     @Override
     public void observed(Observation seen) {
-        if (seen.kind() == Observation.Kind.DIED || seen.kind() == Observation.Kind.FAILED) {
-            disturbed.add(seen.resource());
+        if (seen.kind() == Observation.Kind.PROCESS_STARTED) {
+            processStarts.put(seen.node(), seen.at());
+        } else if (seen.kind() == Observation.Kind.DIED && seen.detail().equals("with its machine")) {
+            disturbed.merge(seen.resource(), seen.at(), Math::max);
+        } else if (seen.kind() == Observation.Kind.DIED || seen.kind() == Observation.Kind.FAILED) {
+            disturbed.put(seen.resource(), Long.MAX_VALUE);
         }
         // Without quorum, a node acts only on its own resources. A deleted resource has lost its constraints.
         if (seen.kind() != Observation.Kind.CALLED
@@ -77,8 +87,12 @@ public final class OrderCheck implements Check {
     public void settled() {
         unprobed.clear();
         if (facts.isMembershipSettled()) {
-            disturbed.removeIf(
-                    id -> facts.configured().resource(id).filter(facts::isHeld).isEmpty()
+            disturbed
+                    .keySet()
+                    .removeIf(id -> facts.configured()
+                                    .resource(id)
+                                    .filter(facts::isHeld)
+                                    .isEmpty()
                             && facts.configured().resource(id).stream()
                                     .flatMap(primitive -> facts.failures.answeredWith(primitive, "ignore"))
                                     .findAny()
@@ -87,8 +101,14 @@ public final class OrderCheck implements Check {
     }
 
     private boolean isDoubtful(Resource resource) {
+        long coordinatorStart = facts.cluster
+                .log
+                .committed()
+                .coordinator()
+                .map(processStarts::get)
+                .orElse(0L);
         return resource.primitives().stream()
-                .anyMatch(primitive -> disturbed.contains(primitive.id())
+                .anyMatch(primitive -> disturbed.getOrDefault(primitive.id(), -1L) >= coordinatorStart
                         || facts.mayBeUnmanaged(primitive)
                         || facts.failures
                                 .answeredWith(primitive, "block")

@@ -2,8 +2,11 @@ package org.systole.simulator.check;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.core.state.Entry;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Shell;
 import org.systole.simulator.cluster.Violation;
@@ -13,8 +16,23 @@ import org.systole.simulator.story.Step;
 public final class OutcomeCheck implements Check {
     private final Facts facts;
 
+    /** The fail counts that have existed in this episode, as node and resource. One can expire before a command ends. */
+    private final Set<String> counted = new TreeSet<>();
+
     public OutcomeCheck(Facts facts) {
         this.facts = facts;
+        facts.cluster.log.listen((before, entry, after) -> {
+            if (entry instanceof Entry.Results results) {
+                after.node(results.node()).attributes().keySet().stream()
+                        .filter(name -> name.startsWith("fail-count-"))
+                        .forEach(name -> counted.add(results.node() + " " + name.replaceAll("^fail-count-|#.*", "")));
+            }
+        });
+    }
+
+    @Override
+    public void settled() {
+        counted.clear();
     }
 
     @Override
@@ -37,8 +55,7 @@ public final class OutcomeCheck implements Check {
         return facts.episode().hasNodeFault()
                 || facts.episode().steps.stream()
                         .anyMatch(step -> step.text().matches(".*(cleanup|refresh|crm_failcount).*"))
-                || facts.attributes(new NodeId(words.get(4))).keySet().stream()
-                        .anyMatch(name -> name.startsWith("fail-count-" + words.get(3) + "#"));
+                || counted.contains(words.get(4) + " " + words.get(3));
     }
 
     private boolean isDoneAtOnce(Step step) {

@@ -171,7 +171,12 @@ public final class SecretLifeCheck implements Check {
     @Override
     public void settled() {
         List<String> missing = missing();
-        if (missing.isEmpty() || !facts.isMembershipSettled()) {
+        boolean acknowledged = facts.configured()
+                .xml()
+                .childOrEmpty("crm_config")
+                .descendants()
+                .anyMatch(pair -> pair.attribute("value", "").contains("secret-missing"));
+        if (missing.isEmpty() || acknowledged || !facts.isMembershipSettled()) {
             return;
         }
         String id = missing.get(0);

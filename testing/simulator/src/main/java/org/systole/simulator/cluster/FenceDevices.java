@@ -133,10 +133,17 @@ public final class FenceDevices {
 
     /** Whether the cluster has a request that the devices cannot fulfil, and so never rests. */
     public boolean keepsFailing() {
-        return cluster.log.committed().fencing().demands().values().stream()
-                .anyMatch(demand -> demand.tries() > 0
-                        && (hasFault()
-                                || workingLevels(demand.target()).findAny().isEmpty()));
+        boolean takeoverFails = hasFault()
+                && TwoNodeMode.isActive(cluster.log.committed())
+                && cluster.voters().stream()
+                        .anyMatch(node -> !cluster.machine(node).outletsOff.isEmpty());
+        return takeoverFails
+                || cluster.log.committed().fencing().demands().values().stream()
+                        .anyMatch(demand -> demand.tries() > 0
+                                && (hasFault()
+                                        || workingLevels(demand.target())
+                                                .findAny()
+                                                .isEmpty()));
     }
 
     /** Whether the node may get no resources, because a device cannot unfence it. */
@@ -177,7 +184,9 @@ public final class FenceDevices {
         return state.options().reliesOnWatchdogs()
                 && !TwoNodeMode.isActive(state)
                 && !state.isWorker(node)
-                && record.agents().stream().anyMatch(word -> word.startsWith(Capabilities.WATCHDOG))
+                && record.incarnation()
+                        .filter(life -> record.agents().contains(Capabilities.WATCHDOG_BOOT + life.boot()))
+                        .isPresent()
                 && !record.capabilities().feedsAlone()
                 && record.resources().values().stream()
                         .noneMatch(resource -> resource.known().brought());

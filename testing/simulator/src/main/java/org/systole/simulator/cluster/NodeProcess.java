@@ -185,7 +185,7 @@ public final class NodeProcess implements Effect.Visitor<Void> {
 
     public void publishCapabilities() {
         SortedSet<String> offered = new TreeSet<>();
-        if (cluster.isWitness(node())) {
+        if (machine.witness) {
             offered.add(Capabilities.WITNESS);
         } else {
             offered.addAll(fencing.capabilities());

@@ -55,6 +55,16 @@ final class PlannedMove {
         if (ResourceMoves.runningOn(session, id).equals(List.of(node))) {
             return session.unchanged(id + " is already on " + node + "; nothing to do.");
         }
+        List<String> places = ResourceMoves.runningOn(session, id);
+        if (places.size() > 1
+                && new ResourceTree(session.cib()).resource(id).name().matches("clone|master")) {
+            throw new Refusal(
+                    ExitCode.MULTIPLE,
+                    id + " has instances on " + String.join(" and ", places)
+                            + ", so it cannot move to one node. To move its promoted instance: systole resource move "
+                            + id
+                            + " " + node + " --promoted");
+        }
         warnOfMissingAgents();
         warnIfNotPlanned();
         ResourceMoves.allow(session, id, node);
