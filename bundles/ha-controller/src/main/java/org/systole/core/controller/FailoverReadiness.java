@@ -209,7 +209,8 @@ public final class FailoverReadiness {
     private static Problem breaker(String target) {
         return ProblemCode.CIRCUIT_BREAKER.of(
                 "",
-                "after several fencings within ten minutes, the circuit breaker would delay the fencing of " + target);
+                "because of the fencings of the last ten minutes, the circuit breaker would delay the fencing of "
+                        + target);
     }
 
     /** Whether each node could be fenced, regardless of maintenance mode and of a majority. */

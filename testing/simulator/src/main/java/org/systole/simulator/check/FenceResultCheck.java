@@ -7,7 +7,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
-import org.systole.core.command.ExitCode;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Shell;
@@ -63,7 +62,7 @@ public final class FenceResultCheck implements Check {
     @Override
     public void afterCommand(Step step, Shell.Result result) {
         FencingCheck.target(step, ON)
-                .filter(node -> result.code() == ExitCode.TIMEOUT && isOnlyCauseAndOff(node))
+                .filter(node -> result.errors().contains("was not confirmed within") && isOnlyCauseAndOff(node))
                 .filter(node -> !cluster.devices.hasFault() && cluster.devices.canCutPower(node))
                 .ifPresent(
                         node -> cluster.report("left-off", "'" + step.text() + "' has timed out with working devices"));

@@ -105,7 +105,7 @@ public final class PreviewCheck implements Check {
         facts.episode()
                 .seen(Observation.Kind.POWER_LOST)
                 .filter(lost -> lost.detail().equals("watchdog")
-                        && !text.matches("(?s).*(reset|fenced|fences " + lost.node() + "\\b).*"))
+                        && !text.matches("(?s).*(reset|fenced|fences? " + lost.node() + "\\b).*"))
                 .findFirst()
                 .ifPresent(
                         lost -> facts.cluster.report("dry-run-omits-reset", lost + ", but the dry run said: " + text));
