@@ -24,6 +24,7 @@ final class SecretScanner {
             Set.of("yes", "no", "true", "false", "on", "off", "none", "0", "1", "-");
 
     private static final Pattern PORT = Pattern.compile("\\d*+[,;)]?");
+    private static final Pattern CURL_USER = Pattern.compile("-[a-zA-Z]*[uU]|--(proxy-)?user");
     private static final Pattern KEY_FILE = Pattern.compile("[\\w./-]+\\.(key|pem|crt)");
     private static final Pattern CHAT_WEBHOOK =
             Pattern.compile("(?i)\\A(hooks\\.|chat\\.googleapis\\.com|api\\.telegram\\.org"
@@ -135,11 +136,17 @@ final class SecretScanner {
     private int loginWithoutScheme(int start, int end) {
         String word = text.substring(start, end);
         isCurl |= word.equals("curl");
-        if (isCurl && at(end) == ' ' && (word.equals("-u") || word.equals("--user"))) {
+        if (isCurl && at(end) == ' ' && CURL_USER.matcher(word).matches()) {
             return value(Span.LOGIN, start, skipBlanks(end));
         }
-        if (at(end) == '=' && (word.equals("user") || word.equals("username")) && "?&".indexOf(at(start - 1)) < 0) {
-            int user = end + 1; // CIFS: user=DOMAIN/USER%PASSWORD
+        if (isCurl && word.startsWith("-u") && (at(end) == ':' || text.startsWith(STARS, start + 2))) {
+            return value(Span.LOGIN, start, start + 2);
+        }
+        boolean isUser = at(end) == '='
+                ? word.matches("(--)?user(name)?") && "?&".indexOf(at(start - 1)) < 0
+                : at(end) == ' ' && word.equals("-U");
+        if (isUser) {
+            int user = end + 1; // CIFS and Samba: DOMAIN/USER%PASSWORD
             while (isNameCharacter(at(user)) || "/\\@".indexOf(at(user)) >= 0) {
                 user++;
             }
@@ -148,11 +155,19 @@ final class SecretScanner {
         int host = at(end) == ':' ? lastAtSignOfWord(start) : -1;
         boolean isOracle = host > end && text.startsWith("oracle:", start - 7) && at(nameEnd(end + 1)) == '/';
         int password = (isOracle ? nameEnd(end + 1) : end) + 1;
-        if (host > password && (isOracle || text.startsWith("@tcp(", host) || text.startsWith("@unix(", host))) {
+        if (host > password && (isOracle || isMysqlAddress(start, host))) {
             spans.add(new Span("@", password, host));
             return host;
         }
         return end;
+    }
+
+    /** Go's driver can omit the protocol and the address, which then resembles a part of a JDBC URL. */
+    private boolean isMysqlAddress(int user, int atSign) {
+        boolean isShort = text.startsWith("@(", atSign) || (text.startsWith("@/", atSign) && at(atSign + 2) != '/');
+        return text.startsWith("@tcp(", atSign)
+                || text.startsWith("@unix(", atSign)
+                || (isShort && at(user - 1) != ':' && !text.startsWith("jdbc:", user));
     }
 
     /** Tells a header or a line of YAML from a sentence such as "cannot read the token: file not found". */
@@ -210,7 +225,7 @@ final class SecretScanner {
         }
         char before = nameStart == 0 && parameter.equals("options") ? ',' : at(nameStart - 1);
         char list = before == '?' || text.startsWith("&amp;", nameStart - 5) ? '&' : before;
-        int i = start;
+        int i = text.startsWith("={", start - 1) ? quotedEnd("}", start) : start; // how ODBC quotes a value
         while (!closesQuote(i)) {
             char c = at(i);
             if (c == ',' && at(i + 1) == ',') { // how CIFS escapes a comma

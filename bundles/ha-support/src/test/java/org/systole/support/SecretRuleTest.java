@@ -28,6 +28,8 @@ class SecretRuleTest {
             "-Ddb.pw=%",
             "jdbc:oracle:thin:scott/%@db",
             "app:%@tcp(db:3306)/shop",
+            "app:%@/shop",
+            "app:%@(db:3306)/shop",
             "password = '%'",
             "passwd=\"%\"",
             "{\"secret\": \"%\"}",
@@ -94,6 +96,12 @@ class SecretRuleTest {
                     options   | password=a,noatime,ro                  | password=***,noatime,ro
                     options   | user=dom/app%a,vers=3.0                | user=dom/app%***,vers=3.0
                     check     | curl -s -u app:a http://h --user b:c   | curl -s -u *** http://h --user ***
+                    check     | curl -su app:a --proxy-user b:c        | curl -su *** --proxy-user ***
+                    check     | curl -uapp:a http://h                  | curl -u*** http://h
+                    check     | smbclient -U app%a //h/s               | smbclient -U app%*** //h/s
+                    dsn       | Uid=app;Pwd={a;b};Port=1               | Uid=app;Pwd=***;Port=1
+                    url       | jdbc:oracle:thin:@(HOST=db)            | jdbc:oracle:thin:@(HOST=db)
+                    url       | jdbc:oracle:thin:scott/a@(HOST=db)     | jdbc:oracle:thin:scott/***@(HOST=db)
                     check     | curl -u 'app:a b' http://h             | curl -u '***' http://h
                     run_opts  | -e SECRET_KEY_BASE=a --password2 b     | -e SECRET_KEY_BASE=*** --password2 ***
                     run_opts  | -e DB_PASSWORD=a,b;c'd -e MODE=a       | -e DB_PASSWORD=*** -e MODE=a
@@ -223,6 +231,7 @@ class SecretRuleTest {
                 "a:",
                 "user=",
                 "curl -u ",
+                "pwd={",
                 "key=a",
                 "basic a",
                 "pass=a,b"
