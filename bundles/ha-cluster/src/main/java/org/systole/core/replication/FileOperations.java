@@ -10,7 +10,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.support.DiskSpace;
 import org.systole.support.ReservedFile;
@@ -59,7 +61,9 @@ interface FileOperations extends ReservedFile.Disk {
         @Override
         public Output open(Path file, boolean fresh) throws IOException {
             FileChannel channel = FileChannel.open(
-                    file, fresh ? StandardOpenOption.CREATE_NEW : StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                    file,
+                    Set.of(fresh ? StandardOpenOption.CREATE_NEW : StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             return new Output() {
                 @Override
                 public void write(ByteBuffer bytes, long position) throws IOException {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,19 @@ class LogStoreTest {
             assertThat(store.last()).isEqualTo(3);
             assertThat(body(store, 2)).isEqualTo("b");
             assertThat(body(store, 3)).isEqualTo("d");
+        }
+    }
+
+    @Test
+    void onlyTheOwnerCanReadItsFiles() throws IOException {
+        try (LogStore store = open(FileOperations.REAL)) {
+            store.append(1, entries(3, "a secret"));
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            List<Path> logs = files.filter(file -> file.getFileName().toString().startsWith("log-"))
+                    .toList();
+            assertThat(logs).isNotEmpty().allSatisfy(file -> assertThat(Files.getPosixFilePermissions(file))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------")));
         }
     }
 
