@@ -1,6 +1,7 @@
 package org.systole.core.request;
 
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
@@ -146,6 +147,10 @@ public final class Rights {
     }
 
     private Optional<Answer.Refused> configuration(CibRequest request, Access by) {
+        Optional<Answer.Refused> guess = guess(request, by);
+        if (guess.isPresent()) {
+            return guess;
+        }
         Outcome outcome = CibChanges.apply(cib, request);
         if (outcome instanceof Outcome.Refused refused) {
             return Optional.of(new Answer.Refused(refused.exitCode(), told(request, refused.sentence())));
@@ -156,11 +161,54 @@ public final class Rights {
             return forbidden("permission denied: no role allows " + caller.name() + " to write "
                     + (whole ? "the whole CIB. Nothing was changed." : "anything. Nothing was changed."));
         }
-        return outcome instanceof Outcome.Changed changed
-                ? WriteJudge.trespass(by, changed.cib())
-                        .flatMap(place -> forbidden("permission denied: no role allows " + caller.name()
-                                + " to make this change at " + place + ". Nothing was changed."))
-                : Optional.empty();
+        return outcome instanceof Outcome.Changed changed ? trespass(by, changed.cib()) : Optional.empty();
+    }
+
+    private Optional<Answer.Refused> trespass(Access by, Element after) {
+        return WriteJudge.trespass(by, after)
+                .flatMap(place -> forbidden("permission denied: no role allows " + caller.name()
+                        + " to make this change at " + place + ". Nothing was changed."));
+    }
+
+    /**
+     * Judges a request that states a secret on the masked document. On the real one, a right guess would change
+     * nothing, and so get another answer than a wrong one.
+     */
+    private Optional<Answer.Refused> guess(CibRequest request, Access by) {
+        Element masked = Secrets.masked(cib);
+        if (masked.equals(cib)) {
+            return Optional.empty();
+        }
+        Optional<Element> selected = request.payload()
+                .filter(any -> request.operation() == Operation.DELETE || request.operation() == Operation.DELETE_ALL)
+                .flatMap(payload -> cib.descendants()
+                        .filter(element -> isSelectedBySecret(element, payload) && !by.writes(element))
+                        .findFirst());
+        if (selected.isPresent()) {
+            return need(by, selected.get());
+        }
+        // A patch can expect the digest of a guess.
+        if (request.operation() == Operation.PATCH
+                && by.readsAll()
+                && CibChanges.apply(readable(), request) instanceof Outcome.Refused refused
+                && refused.exitCode() == Outcome.OUTDATED) {
+            return Optional.of(new Answer.Refused(refused.exitCode(), refused.sentence()));
+        }
+        Element draft = CibChanges.draft(masked, request).childOrEmpty("configuration");
+        return draft.equals(Secrets.masked(draft))
+                ? Optional.empty()
+                : of(caller, masked).access.flatMap(same -> trespass(same, masked.replacing(draft)));
+    }
+
+    /** Whether it depends on a secret of the element that the payload of a deletion selects it. */
+    private static boolean isSelectedBySecret(Element element, Element payload) {
+        Element covered = Secrets.covered(element);
+        Predicate<String> isSecret = name -> !covered.attribute(name).equals(element.attribute(name));
+        return element.name().equals(payload.name())
+                && payload.attributes().keySet().stream().anyMatch(isSecret)
+                && payload.attributes().keySet().stream()
+                        .allMatch(name ->
+                                isSecret.test(name) || payload.attribute(name).equals(element.attribute(name)));
     }
 
     /** A new value for an existing reference is not part of the patch, and needs the right to write the reference. */

@@ -28,6 +28,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
+import org.systole.cib.patch.CibPatch;
 import org.systole.core.model.Role;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LoginUpdate;
@@ -218,6 +219,32 @@ class RightsTest {
                 .isTrue();
         assertThat(may(ola, cib, new Verb.ChangeConfiguration(nothing, "", false, secret)))
                 .isFalse();
+    }
+
+    private static Element withPassword(String value) {
+        return parse("<cib admin_epoch='0' epoch='1' num_updates='0' validate-with='pacemaker-3.9'>"
+                + "<configuration><crm_config/><nodes/><resources><primitive id='mail' class='lsb' type='mail'>"
+                + "<instance_attributes id='set'><nvpair id='pair' name='password' value='" + value + "'/>"
+                + "</instance_attributes></primitive></resources><constraints/></configuration><status/></cib>");
+    }
+
+    @Test
+    void anOperatorGetsTheSameAnswerForARightAndAWrongGuess() {
+        Caller ola = Caller.of("ola", Role.OPERATOR);
+        Element cib = withPassword("guess");
+        Element without = withPassword("other");
+        for (Verb guess : List.of(
+                changing(CibRequest.Operation.MODIFY, "<nvpair id='pair' value='guess'/>"),
+                changing(CibRequest.Operation.REPLACE, Xml.print(cib.childOrEmpty("configuration"))),
+                changing(CibRequest.Operation.DELETE, "<nvpair value='guess'/>"),
+                changing(CibRequest.Operation.PATCH, Xml.print(CibPatch.changes(cib, withPassword("third")))))) {
+            assertThat(Rights.of(ola, cib).refusal(guess))
+                    .isPresent()
+                    .isEqualTo(Rights.of(ola, without).refusal(guess));
+        }
+        assertThat(may(ola, cib, meta("target-role", "Stopped"))).isTrue();
+        assertThat(may(ola, cib, changing(CibRequest.Operation.MODIFY, "<nvpair id='pair' value='***'/>")))
+                .isTrue();
     }
 
     @Test
