@@ -75,8 +75,9 @@ public final class CibChanges {
                 ? new Outcome.Refused(
                         Outcome.BAD_DATA,
                         "the value " + Secrets.STARS + " of " + lost.get()
-                                + " is a placeholder for a hidden secret, but no secret is stored there; specify the"
-                                + " actual secret. To rename an object, change only its name, and apply with --prune")
+                                + " is a placeholder for a hidden secret, but no secret is stored there, or it is"
+                                + " unclear which one is meant; specify the actual secret."
+                                + " To rename an object, change only its name, and apply with --prune")
                 : judged(cib, edited, request, done.note(), witnesses);
     }
 

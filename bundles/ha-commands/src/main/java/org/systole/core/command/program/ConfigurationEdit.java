@@ -59,7 +59,7 @@ final class ConfigurationEdit {
         Element changed = Secrets.restored(before, now.replacing(wanted));
         List<String> lines = Alterations.lines(before, changed);
         session.data("difference", lines);
-        if (lines.isEmpty() && before.equals(changed)) {
+        if (lines.isEmpty() && before.equals(changed) && session.secrets().isEmpty()) {
             reportUnchanged(session);
             return Optional.empty();
         }

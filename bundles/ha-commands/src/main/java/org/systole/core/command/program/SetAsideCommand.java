@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.SetAsideLogs;
@@ -73,8 +72,6 @@ final class SetAsideCommand {
         }
         if (patch.isPresent()) {
             patch.get().submit();
-        } else if (!session.secrets().isEmpty()) {
-            session.change(Operation.PATCH, ConfigurationEdit.patch(session.cib(), session.cib()));
         }
         for (Verb request : users) {
             session.submit(request);
