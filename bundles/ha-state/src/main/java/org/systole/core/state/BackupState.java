@@ -26,7 +26,7 @@ public final class BackupState {
     public static Element of(ClusterState state) {
         ClusterPlugins installed =
                 new ClusterPlugins(state.plugins().installed(), Optional.empty(), List.of(), new TreeMap<>());
-        return Element.of(ELEMENT, "witnesses", EntryCodec.names(state.roll().witnesses()))
+        return Element.of(ELEMENT, "witnesses", EntryCodec.names(state.witnesses()))
                 .with("workers", EntryCodec.names(state.roll().workers()))
                 .with("level", String.valueOf(state.level()))
                 .withChildren(Stream.of(state.secrets().write(), state.users().write(), PluginCodec.write(installed))
@@ -53,7 +53,12 @@ public final class BackupState {
         for (NodeId witness : witnesses) {
             roll = roll.withWitness(witness, true);
         }
+        // A witness runs nothing, so nobody waits for it or fences it.
+        boolean unawaited = state.level() >= LogLevel.UNAWAITED_WITNESSES;
         return withWorkers
+                .mapNodes(node -> unawaited && witnesses.contains(node.node())
+                        ? NodeRecord.awaited(node.node(), "").withLevel(node.level())
+                        : node)
                 .withSecrets(KeptSecrets.read(saved.children("secret")))
                 .withUsers(ClusterUsers.read(saved.children("user")))
                 .withPlugins(PluginCodec.state(saved.childOrEmpty("plugins")))

@@ -240,7 +240,7 @@ public final class LogLevel {
     /** A secret ends with its owner, a previous one serves running instances, and nothing starts without its secret. */
     public static final int SECRETS_END = 7;
 
-    /** The only voter does not wait for a witness when it starts, and so does not have it fenced. */
+    /** Neither the only voter nor a restored cluster waits for a witness when it starts, or has it fenced. */
     public static final int UNAWAITED_WITNESSES = 7;
 
     /** A coordinator restores the secrets for which a change has stars inside a value. */
