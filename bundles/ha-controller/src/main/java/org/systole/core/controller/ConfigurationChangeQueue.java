@@ -23,6 +23,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.MissingSecrets;
 import org.systole.core.state.OptionCompatibility;
 import org.systole.core.state.RenderedCib;
 import org.systole.core.state.SecretReferences;
@@ -97,6 +98,8 @@ final class ConfigurationChangeQueue {
         }
         OptionCompatibility.refusal(known.state, edited.cib().childOrEmpty("configuration"), known.at())
                 .or(() -> ForeignNodes.refusal(before, edited.cib(), members))
+                .or(() ->
+                        MissingSecrets.refusalToRemove(known.state, edited.cib().childOrEmpty("configuration")))
                 .ifPresentOrElse(
                         why -> known.effect(NodeController.refuse(change.ticket(), Outcome.INVALID, why)),
                         () -> submit(change, edited));

@@ -16,6 +16,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Derived;
 import org.systole.cib.Element;
+import org.systole.cib.verify.Renames;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.Primitive;
@@ -165,6 +166,24 @@ public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> k
                         .filter(key -> state.secrets().stored(key).isEmpty() && isActiveWithoutSecret(state, node, id))
                         .forEach(keys::add)));
         return keys;
+    }
+
+    /**
+     * Why a change to this {@code <configuration>} is refused. An instance without its secret cannot be stopped, so it
+     * would run beside its successor, or lose what it depends on.
+     */
+    public static Optional<String> refusalToRemove(ClusterState state, Element configuration) {
+        return ofActiveInstances(state).stream()
+                .filter(key -> state.view().primitive(key.owner()).isPresent())
+                .filter(key -> !SecretReferences.owners(configuration).containsKey(key.owner())
+                        || Renames.between(state.configuration(), configuration)
+                                .containsKey(key.owner().value()))
+                .findFirst()
+                .map(key ->
+                        "Nothing was changed: " + key.owner() + " was found running without its secret " + key.name()
+                                + ", so the cluster cannot stop it, and it cannot be deleted or renamed."
+                                + " First run systole secret set " + key.owner() + " " + key.name()
+                                + ", or stop it by hand and run systole resource refresh " + key.owner() + ".");
     }
 
     /** The problems of a running cluster, including the instances that wait for a secret to be stopped with. */

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.MissingSecrets;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Shell;
 import org.systole.simulator.cluster.SimulatedAgent;
@@ -59,6 +60,17 @@ public final class SecretLifeCheck implements Check {
         List<Resource> deleted = onlyIn(before, after);
         List<Resource> created = onlyIn(after, before);
         List<Step> steps = facts.episode().steps;
+        deleted.stream()
+                .filter(resource -> before.nodes().keySet().stream()
+                        .anyMatch(node ->
+                                MissingSecrets.isActiveWithoutSecret(before, node, new ResourceId(resource.id()))
+                                        && before.node(node)
+                                                .resources()
+                                                .get(new ResourceId(resource.id()))
+                                                .runs()))
+                .filter(any -> facts.episode().beganCalm && steps.size() == 1)
+                .forEach(resource -> facts.cluster.report(
+                        "secret-missing/deleted", resource.id() + " was deleted while it could not be stopped"));
         for (Resource resource : created) {
             Optional<String> old = Optional.ofNullable(ended.get(resource.id()));
             boolean renamed =
