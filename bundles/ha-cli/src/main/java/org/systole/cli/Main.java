@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.systole.api.linux.KernelFile;
+import org.systole.cli.agent.ActiveResources;
 import org.systole.cli.agent.AgentCommand;
 import org.systole.cli.device.DeployedTools;
 import org.systole.cli.shadow.CrmShadow;
@@ -187,8 +188,14 @@ public final class Main {
             terminal.err("systole agent: $SYSTOLE_HOME is not set; use bin/systole of the distribution\n");
             return ExitCode.USAGE.number();
         }
-        return AgentCommand.run(
-                words, Path.of(home), node(base), environment.getOrDefault("SYSTOLE_NODE", hostName()), terminal);
+        // With a base, the query goes to the node even if the environment names a file or a shadow copy.
+        ActiveResources active = node(base)
+                .filter(directory -> new NodeClient(directory, terminal).answers())
+                .map(directory -> new ClusterItself(environment, Optional.of(directory.toString())))
+                .map(cluster -> new ActiveResources(() -> cluster.ask(List.of("cibadmin", "--query"))))
+                .orElse(ActiveResources.NONE);
+        String machine = environment.getOrDefault("SYSTOLE_NODE", hostName());
+        return AgentCommand.run(words, Path.of(home), node(base), machine, terminal, active);
     }
 
     private static String hostName() {

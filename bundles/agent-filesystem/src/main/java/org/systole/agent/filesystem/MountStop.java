@@ -16,6 +16,7 @@ import org.systole.api.process.Deadline;
  * mounts it as soon as this says so; one forgotten bind mount would be two nodes writing to one disk.
  */
 final class MountStop {
+    private static final Duration NAMESPACE_GRACE = Duration.ofSeconds(3);
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final Call call;
@@ -118,6 +119,9 @@ final class MountStop {
                             + ", which is a system mount point; unmount it there, or correct device");
         }
         Source source = resource.source().value();
+        // The namespace may be about to end, like that of a script's validation that this stop has interrupted.
+        endBy.within(NAMESPACE_GRACE)
+                .await(POLL, () -> call.machine().others().apply(source).isEmpty());
         Optional<String> container = call.machine().others().apply(source);
         if (container.isPresent()) {
             return Optional.of(settings.device() + " is unmounted here, but still mounted in the mount namespace of "

@@ -14,6 +14,7 @@ import org.systole.api.agent.Steps;
 import org.systole.api.process.Command;
 import org.systole.api.process.Command.Completed;
 import org.systole.api.process.Deadline;
+import org.systole.support.SkippedValidation;
 
 /**
  * One OCF script as an agent. Its description is asked for once and kept as long as the file is the same. What the
@@ -142,7 +143,19 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        return metadata().timeouts().containsKey(Operation.VALIDATE) ? call(request, deadline) : Result.ok();
+        return metadata().timeouts().containsKey(Operation.VALIDATE) ? callInView(request, deadline) : Result.ok();
+    }
+
+    /** Many scripts create directories or edit files in their validation. */
+    private Result callInView(Request request, Deadline deadline) throws InterruptedException {
+        Steps steps = new Steps(surroundings.ticker());
+        Command command = Command.of(script.file().toString(), Operation.VALIDATE.key());
+        Command inView = PrivateView.ofThisMachine().command(script.file(), Operation.VALIDATE.key());
+        Completed completed =
+                steps.take("run " + command, () -> program.run(inView, variables(request), request, deadline.left()));
+        return PrivateView.obstacle(completed)
+                .map(cause -> steps.end(Status.UNIMPLEMENTED, SkippedValidation.reason(cause)))
+                .orElseGet(() -> ExitCodes.result(PrivateView.unwrapped(completed, command), steps));
     }
 
     private Result call(Request request, Deadline deadline) throws InterruptedException {

@@ -34,12 +34,15 @@ public final class AgentCommand {
     private static final String SET_ASIDE = "systole:native:";
 
     private static final List<String> OTHER_ACTIONS = List.of("check", "describe", "meta-data", "time");
+    private static final List<String> ACTIVATING = List.of("check", "migrate_from", "promote", "start", "time");
 
     private final Offers<ResourceAgent> agents;
     private final AgentWords words;
     private final Terminal terminal;
+    private final ActiveResources active;
 
-    AgentCommand(Offers<ResourceAgent> agents, AgentWords words, Terminal terminal) {
+    AgentCommand(Offers<ResourceAgent> agents, AgentWords words, Terminal terminal, ActiveResources active) {
+        this.active = active;
         this.agents = agents;
         this.words = words;
         this.terminal = terminal;
@@ -54,7 +57,13 @@ public final class AgentCommand {
      * @param machine the machine's own name
      * @return the exit code
      */
-    public static int run(List<String> line, Path home, Optional<Path> base, String machine, Terminal terminal) {
+    public static int run(
+            List<String> line,
+            Path home,
+            Optional<Path> base,
+            String machine,
+            Terminal terminal,
+            ActiveResources active) {
         if (line.isEmpty() || line.contains("--help")) {
             terminal.out(LocalSubcommands.AGENT.help());
             return line.isEmpty() ? ExitCode.USAGE.number() : ExitCode.OK.number();
@@ -65,7 +74,7 @@ public final class AgentCommand {
                 host.problems().forEach(problem -> terminal.err(PROGRAM + problem + "\n"));
                 Offers<ResourceAgent> offers = new Offers<>("Agent", ResourceAgent.TYPE);
                 host.services(ResourceAgent.class).forEach(found -> offers.add(found.service(), found.properties()));
-                return new AgentCommand(offers, words, terminal).run();
+                return new AgentCommand(offers, words, terminal, active).run();
             }
         } catch (UsageError e) {
             terminal.err(PROGRAM + e.getMessage() + "\n");
@@ -96,7 +105,7 @@ public final class AgentCommand {
                 throw new UsageError("the name is ambiguous; specify " + String.join(" or ", matches));
             }
             if (matches.size() == 1) {
-                return new AgentCommand(agents, words.withAgent(matches.get(0)), terminal).run();
+                return new AgentCommand(agents, words.withAgent(matches.get(0)), terminal, active).run();
             }
             terminal.err(
                     PROGRAM + "unknown agent " + words.agent() + "."
@@ -105,6 +114,14 @@ public final class AgentCommand {
                                     .orElse("")
                             + " Run 'systole agent list' to see the installed agents; to add one, copy it to a deploy directory\n");
             return Status.NOT_INSTALLED.code();
+        }
+        Optional<String> conflict = ACTIVATING.contains(words.action()) && !words.force()
+                ? active.conflict(words.agent(), words.all())
+                : Optional.empty();
+        if (conflict.isPresent()) {
+            terminal.err(PROGRAM + "nothing was started, because " + conflict.get()
+                    + ". Add --force only if it cannot run twice.\n");
+            return ExitCode.UNSAFE.number();
         }
         try (OperationRunner runner = new OperationRunner(agents, OperationLedger.none())) {
             Calls calls = new Calls(words, agents, runner);

@@ -34,7 +34,8 @@ record AgentWords(
         int level,
         int repeat,
         boolean probe,
-        boolean json) {
+        boolean json,
+        boolean force) {
     /** @param machine the machine's own name */
     static AgentWords parse(List<String> line, String machine, Terminal terminal) throws UsageError {
         Parsed words = LocalSubcommands.AGENT.parse(line);
@@ -65,7 +66,8 @@ record AgentWords(
                 number(words, "level", "0"),
                 Math.max(1, number(words, "repeat", "5")),
                 words.has("probe"),
-                json(words));
+                json(words),
+                words.has("force"));
     }
 
     private static void put(String pair, String shown, Map<String, String> into) throws UsageError {
@@ -152,6 +154,6 @@ record AgentWords(
     }
 
     AgentWords withAgent(String name) {
-        return new AgentWords(name, action, resource, node, open, all, timeout, level, repeat, probe, json);
+        return new AgentWords(name, action, resource, node, open, all, timeout, level, repeat, probe, json, force);
     }
 }

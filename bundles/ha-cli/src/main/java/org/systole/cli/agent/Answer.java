@@ -10,6 +10,7 @@ import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.core.executor.OperationRunner;
 import org.systole.support.Json;
+import org.systole.support.SkippedValidation;
 
 /**
  * What an agent answered to one call.
@@ -26,7 +27,11 @@ record Answer(Operation operation, OperationRunner.Outcome outcome, List<Status>
     }
 
     boolean asExpected() {
-        return outcome.end() == OperationRunner.End.DONE && expected.contains(result().status());
+        return outcome.end() == OperationRunner.End.DONE && (expected.contains(result().status()) || isSkipped());
+    }
+
+    private boolean isSkipped() {
+        return operation == Operation.VALIDATE && SkippedValidation.is(exit(), result().reason());
     }
 
     int exit() {
@@ -39,7 +44,7 @@ record Answer(Operation operation, OperationRunner.Outcome outcome, List<Status>
 
     /** One line, then the steps. */
     String text() {
-        String verdict = expected.isEmpty()
+        String verdict = expected.isEmpty() || isSkipped()
                 ? ""
                 : asExpected()
                         ? "as expected  "

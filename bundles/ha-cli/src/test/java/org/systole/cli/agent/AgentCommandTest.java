@@ -16,6 +16,8 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Caller;
 
 class AgentCommandTest {
+    private ActiveResources active = ActiveResources.NONE;
+
     @TempDir
     private Path directory;
 
@@ -64,7 +66,7 @@ class AgentCommandTest {
         };
         try {
             AgentWords parsed = AgentWords.parse(List.of(words), "node1", terminal);
-            return new AgentCommand(Switch.offering(agent), parsed, terminal).run();
+            return new AgentCommand(Switch.offering(agent), parsed, terminal, active).run();
         } catch (UsageError e) {
             err.append(e.getMessage());
             return 64;
@@ -79,6 +81,20 @@ class AgentCommandTest {
         assertThat(out).contains("start ok (0)").contains("3.0 ms  turn it");
         assertThat(agent.on).isTrue();
         assertThat(run(Switch.TYPE, "status", "--param", "lamp=3")).isZero();
+    }
+
+    @Test
+    void startsWhatTheClusterHasActiveOnlyWithForce() throws Exception {
+        active = ActiveResourcesTest.cluster(Switch.TYPE, "lamp", "3", 0);
+
+        for (String action : List.of("start", "check", "time", "promote", "migrate_from")) {
+            assertThat(run(Switch.TYPE, action, "-p", "lamp=3")).as(action).isEqualTo(107);
+            assertThat(err).contains("resource r on node2", "--force");
+        }
+        assertThat(agent.requests).isEmpty();
+        assertThat(run(Switch.TYPE, "monitor", "-p", "lamp=3")).isEqualTo(7);
+        assertThat(run(Switch.TYPE, "start", "-p", "lamp=4")).isZero();
+        assertThat(run(Switch.TYPE, "start", "-p", "lamp=3", "--force")).isZero();
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -65,6 +66,7 @@ public final class OperationRunner implements AutoCloseable {
     private final Lines lines = new Lines(this::waits);
     private final List<Call> running = new ArrayList<>();
     private final Room room;
+    private final StopPrecedence precedence = new StopPrecedence();
     private volatile OperationGuard guard = OperationGuard.NONE;
     private boolean looksAgain;
     private boolean closed;
@@ -357,8 +359,9 @@ public final class OperationRunner implements AutoCloseable {
                 ledger.begin(call.toString(), call.request.resource().value())) {
             Metadata metadata = service.metadata();
             Request request = withDefaults(metadata, call.request);
-            Result result = OperationMark.during(
-                    line.mark(), () -> guard.run(service, request, () -> call.own.run(service, metadata, request)));
+            Callable<Result> operation =
+                    () -> guard.run(service, request, () -> call.own.run(service, metadata, request));
+            Result result = OperationMark.during(line.mark(), () -> withStopsFirst(call, operation));
             log.trace("{}: {}", call, result.steps());
             return new Said(
                     End.DONE,
@@ -372,6 +375,19 @@ public final class OperationRunner implements AutoCloseable {
             return new Said(End.DEFERRED, Result.failed(e.getMessage()));
         } catch (AgentGone e) {
             return new Said(End.AGENT_MISSING, new Result(Status.NOT_INSTALLED, e.getMessage()));
+        }
+    }
+
+    private Result withStopsFirst(Call call, Callable<Result> operation) throws Exception {
+        if (call.validates() && call.agents.isProgram(call.agent)) {
+            return precedence.validate(operation, () -> isAbandoned(call));
+        }
+        return call.request.operation() == Operation.STOP ? precedence.stop(operation) : operation.call();
+    }
+
+    private boolean isAbandoned(Call call) {
+        synchronized (lock) {
+            return call.givenUp || closed;
         }
     }
 

@@ -38,6 +38,8 @@ import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.Score;
 import org.systole.core.controller.Brain;
 import org.systole.core.controller.PolicyBrain;
+import org.systole.core.node.operation.CallMeta;
+import org.systole.core.node.operation.LocalOperations;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.service.NodeTimer;
@@ -311,7 +313,16 @@ public final class ChangeCheck implements NodeServices.Service {
                         was.isPresent()
                                 && (secrets.all().containsKey(primitive.id())
                                         || wouldRestart(primitive, after, online)),
-                        released.apply(node)));
+                        released.apply(node),
+                        meta(primitive, node, after)));
+    }
+
+    /** Without what the node knows itself, because a request may be about thousands of resources. */
+    private static SortedMap<String, String> meta(Primitive primitive, NodeRecord node, Configuration after) {
+        LocalOperations.Call call = new LocalOperations.Call(primitive.id(), "validate-all", 0, LIMIT, false);
+        SortedMap<String, String> meta = new TreeMap<>(CallMeta.of(after, node.node(), call));
+        meta.keySet().removeAll(Set.of("name", "interval", "timeout", "on_node", "on_node_uuid"));
+        return meta;
     }
 
     private static boolean wouldRestart(Primitive primitive, Configuration after, List<NodeRecord> online) {

@@ -216,27 +216,16 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
         if (left.toMillis() < 1) {
             return Optional.empty();
         }
+        // What the built-in agents would conclude from a clone's attributes is checked with the configuration.
+        Map<String, String> meta = new TreeMap<>(byProgram.test(question.agent()) ? question.meta() : Map.of());
+        meta.put("name", Operation.VALIDATE.key());
+        meta.put("interval", "0");
+        meta.put("timeout", String.valueOf(left.toMillis()));
+        meta.put("on_node", self.value());
+        meta.put("released_directories", question.released());
         CompletableFuture<OperationRunner.Outcome> outcome = runner.submit(
                 question.agent(),
-                new Request(
-                        Operation.VALIDATE,
-                        question.resource(),
-                        self,
-                        parameters,
-                        left,
-                        0,
-                        false,
-                        Map.of(
-                                "name",
-                                Operation.VALIDATE.key(),
-                                "interval",
-                                "0",
-                                "timeout",
-                                String.valueOf(left.toMillis()),
-                                "on_node",
-                                self.value(),
-                                "released_directories",
-                                question.released())));
+                new Request(Operation.VALIDATE, question.resource(), self, parameters, left, 0, false, meta));
         try {
             return Optional.of(outcome.get(left.toMillis(), TimeUnit.MILLISECONDS))
                     .filter(o -> o.end() == OperationRunner.End.DONE);

@@ -11,6 +11,7 @@ import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.support.SkippedValidation;
 
 /** What nodes are asked about parameters that are to be changed, what they answer, and how both travel. */
 public final class ParameterCheck {
@@ -25,6 +26,7 @@ public final class ParameterCheck {
      * @param active whether the cluster runs the resource and would restart it with the new parameters, or the
      *     change replaces a secret, whose previous value no rollback restores
      * @param released the directories that the change frees on the node, one on each line
+     * @param meta the meta attributes that the cluster will pass to the agent, such as those of its clone
      */
     record Question(
             ResourceId resource,
@@ -32,14 +34,16 @@ public final class ParameterCheck {
             SortedMap<String, String> is,
             SortedMap<String, String> was,
             boolean active,
-            String released) {
+            String released,
+            SortedMap<String, String> meta) {
         Question with(SortedMap<String, String> next, SortedMap<String, String> previous) {
-            return new Question(resource, agent, next, previous, active, released);
+            return new Question(resource, agent, next, previous, active, released, meta);
         }
 
         Question {
             is = Collections.unmodifiableSortedMap(new TreeMap<>(is));
             was = Collections.unmodifiableSortedMap(new TreeMap<>(was));
+            meta = Collections.unmodifiableSortedMap(new TreeMap<>(meta));
         }
     }
 
@@ -58,9 +62,9 @@ public final class ParameterCheck {
             return rc == FORBIDDEN || (rc == Status.INVALID_PARAMETER.code() && !byProgram && !old);
         }
 
-        /** Whether there is nothing to say: all is well, or the agent cannot check. */
+        /** Whether there is nothing to say: all is well, or the agent has no validation. */
         boolean silent() {
-            return accepts(rc);
+            return accepts(rc) && !SkippedValidation.is(rc, text);
         }
     }
 
@@ -89,6 +93,9 @@ public final class ParameterCheck {
             for (Map.Entry<String, String> p : q.was().entrySet()) {
                 one = one.and(Element.of("was", "name", p.getKey(), "value", p.getValue()));
             }
+            for (Map.Entry<String, String> p : q.meta().entrySet()) {
+                one = one.and(Element.of("meta", "name", p.getKey(), "value", p.getValue()));
+            }
             all = all.and(one);
         }
         return bytes(all);
@@ -104,7 +111,8 @@ public final class ParameterCheck {
                                 parameters(one, "is"),
                                 parameters(one, "was"),
                                 Boolean.parseBoolean(one.attribute("active", "")),
-                                one.attribute("released", "")))
+                                one.attribute("released", ""),
+                                parameters(one, "meta")))
                         .toList(),
                 Duration.ofMillis(Long.parseLong(all.attribute("limit", "1"))));
     }

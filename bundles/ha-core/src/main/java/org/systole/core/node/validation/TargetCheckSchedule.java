@@ -52,7 +52,7 @@ final class TargetCheckSchedule {
     enum Outcome {
         PASSED,
         FAILED,
-        /** It failed, but a resource that is not active here may be the cause. */
+        /** It was skipped, or it failed and a resource that is not active here may be the cause. */
         EXPLAINED,
         NO_RESPONSE
     }

@@ -35,6 +35,7 @@ import org.systole.core.state.Known;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TargetChecks;
 import org.systole.core.state.TargetReport;
+import org.systole.support.SkippedValidation;
 
 /**
  * Validates the resources that this node may have to take over, one at a time, and publishes what does not pass in a
@@ -222,6 +223,8 @@ public final class TargetChecker implements NodeServices.Service {
         Outcome outcome;
         if (call.end() != OperationRunner.End.DONE) {
             outcome = Outcome.NO_RESPONSE;
+        } else if (SkippedValidation.is(status.code(), reason)) {
+            outcome = Outcome.EXPLAINED;
         } else if (ParameterCheck.accepts(status.code())) {
             outcome = Outcome.PASSED;
         } else {

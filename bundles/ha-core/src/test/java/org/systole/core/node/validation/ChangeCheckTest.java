@@ -46,6 +46,7 @@ import org.systole.core.state.EntryCodec;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LogLevel;
 import org.systole.core.transport.Messenger;
+import org.systole.support.SkippedValidation;
 
 /** Five nodes: n1 coordinates, n2 is like it, n3 is of an older version, n4 hangs, n5 may run nothing of this. */
 @Timeout(120)
@@ -79,6 +80,13 @@ class ChangeCheckTest {
             assertThat(request.operation()).isEqualTo(Operation.VALIDATE);
             if (request.parameters().containsKey("slow")) {
                 never.await();
+            }
+            if (request.parameters().containsKey("skipped")) {
+                return new Result(Status.UNIMPLEMENTED, SkippedValidation.reason("no view"));
+            }
+            if (request.parameters().containsKey("replicated")
+                    && !request.meta().containsKey("promoted_max")) {
+                return new Result(Status.NOT_CONFIGURED, "requires a promotable clone");
             }
             if (request.parameters().containsKey("undeclared")) {
                 return metadata().refusal(request).orElseThrow();
@@ -355,6 +363,29 @@ class ChangeCheckTest {
         assertThat(refusesWhileRunning("undeclared")).isFalse();
     }
 
+    @Test
+    void aSkippedValidationIsReportedAndRefusesNothing() throws Exception {
+        assertThat(change(Operation.MODIFY, set("old", "skipped", "1"), false))
+                .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.warnings())
+                        .singleElement()
+                        .asString()
+                        .endsWith("old: unchecked: no view"));
+    }
+
+    @Test
+    void aScriptLearnsOfItsClone() throws Exception {
+        String clone =
+                """
+                <clone id="c"><meta_attributes id="c-m"><nvpair id="c-p" name="promotable" value="true"/>
+                </meta_attributes><primitive id="db" class="ocf" provider="test" type="Script">
+                <instance_attributes id="db-p"><nvpair id="db-r" name="replicated" value="1"/></instance_attributes>
+                </primitive></clone>
+                """;
+
+        assertThat(change(Operation.CREATE, clone, false)).isEqualTo(new Answer.Done("changed"));
+        assertThat(asked).contains("n1 db", "n2 db");
+    }
+
     private boolean refusesWhileRunning(String parameter) {
         ParameterCheck.Question question = new ParameterCheck.Question(
                 new ResourceId("old"),
@@ -362,7 +393,8 @@ class ChangeCheckTest {
                 new TreeMap<>(Map.of(parameter, "x")),
                 new TreeMap<>(),
                 true,
-                "");
+                "",
+                new TreeMap<>());
         return local(SELF)
                 .check(new ParameterCheck.Sheet(List.of(question), Duration.ofSeconds(30)))
                 .join()

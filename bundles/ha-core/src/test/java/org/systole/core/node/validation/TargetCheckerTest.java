@@ -206,6 +206,14 @@ class TargetCheckerTest {
     }
 
     @Test
+    void aSkippedValidationDoesNotPass() {
+        webOnN1(resources(WEB));
+        cluster.behaviors.put("n2 web", request -> new Result(Status.UNIMPLEMENTED, "unchecked: no view"));
+        cluster.advance(10);
+        assertThat(cluster.findings()).containsExactly("inconclusive n2 web: unchecked: no view");
+    }
+
+    @Test
     void anAgentWithoutValidationPasses() {
         webOnN1(resources(WEB));
         cluster.behaviors.put("n2 web", request -> new Result(Status.UNIMPLEMENTED, "usage"));

@@ -163,6 +163,7 @@ public final class LocalSubcommands {
                     Option.value(' ', "level", "N", "monitor depth, as in OCF_CHECK_LEVEL: 0, 10 or 20"),
                     Option.value(' ', "repeat", "N", "number of measurement rounds (default: 5)"),
                     Option.flag(' ', "probe", "run monitor as a probe: 'not running' is a normal result"),
+                    Option.flag(' ', "force", "start it although the cluster has it active"),
                     Option.value(' ', "output-as", "text|json", "output format"))
             .withDetails(
                     """
