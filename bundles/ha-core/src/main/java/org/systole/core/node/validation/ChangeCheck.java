@@ -349,7 +349,10 @@ public final class ChangeCheck implements NodeServices.Service {
 
     /** Rules may choose other values for each node, by attributes that may be what is changed. */
     private static SortedMap<String, String> parameters(Primitive primitive, NodeRecord node, Configuration in) {
-        return node.configured(primitive, in, Instant.now()).parameters();
+        // The definition of a fence device has no parameters.
+        return primitive.fencing()
+                ? primitive.parameters()
+                : node.configured(primitive, in, Instant.now()).parameters();
     }
 
     /** By the constraints that name nodes; rules may say something else tomorrow. */
