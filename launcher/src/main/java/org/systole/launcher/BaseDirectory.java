@@ -8,6 +8,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.systole.support.CommandLines;
 import org.systole.support.DiskSpace;
 
 /**
@@ -30,7 +31,7 @@ final class BaseDirectory implements AutoCloseable {
         if (!Files.isDirectory(base)) {
             throw new Refusal(
                     Refusal.CANNOT_CREATE,
-                    base + " is not a directory; create it with: systole configure " + base
+                    base + " is not a directory; create it with: systole configure " + CommandLines.quote(base)
                             + " MCAST-ADDRESS KEY NODE...");
         }
         try {

@@ -34,6 +34,7 @@ import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
 import org.systole.policy.SnapshotInput;
+import org.systole.support.CommandLines;
 
 /**
  * A file in place of a cluster, as {@code $CIB_file} asks for: reads come from it, configuration changes are evaluated
@@ -57,10 +58,14 @@ final class FileCluster implements ClusterAccess {
                 return new FileCluster(path, named ? cib : cib.with("validate-with", LegacyImport.SCHEMA));
             }
         } catch (Xml.Malformed e) {
-            throw new Refusal(ExitCode.DATA, e.getMessage() + "; run systole verify -f " + path + " for details.");
+            throw new Refusal(
+                    ExitCode.DATA,
+                    e.getMessage() + "; run systole verify -f " + CommandLines.quote(path) + " for details.");
         }
         throw new Refusal(
-                ExitCode.DATA, path + " is not a valid configuration; run systole verify -f " + path + " for details.");
+                ExitCode.DATA,
+                path + " is not a valid configuration; run systole verify -f " + CommandLines.quote(path)
+                        + " for details.");
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.List;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.socket.Conversation;
 import org.systole.core.command.socket.Frame;
+import org.systole.support.CommandLines;
 
 /** Has a node run a command, and lends it this process's terminal and files. */
 final class NodeClient {
@@ -109,7 +110,7 @@ final class NodeClient {
             return ExitCode.NO_PERMISSION.number();
         } else {
             terminal.err(program + ": No node is running at " + base + " (" + e.getMessage() + " on " + socket
-                    + "). Start it with: systole node --base " + base + "\n");
+                    + "). Start it with: systole node --base " + CommandLines.quote(base) + "\n");
         }
         return ExitCode.NOT_CONNECTED.number();
     }

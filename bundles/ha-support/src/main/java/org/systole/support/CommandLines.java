@@ -2,10 +2,25 @@ package org.systole.support;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** Splits a line into arguments with the quoting rules of a shell. Nothing is expanded. */
+/** Splits and writes command lines with the quoting rules of a shell. Nothing is expanded. */
 public final class CommandLines {
+    private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
+
     private CommandLines() {}
+
+    /** The argument as it must be typed into a shell or a batch. Use it for each path or value in a printed command. */
+    public static String quote(Object argument) {
+        String text = argument.toString();
+        return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    /** The arguments as one line, each quoted if necessary. */
+    public static String join(List<?> arguments) {
+        return arguments.stream().map(CommandLines::quote).collect(Collectors.joining(" "));
+    }
 
     /**
      * Returns no arguments for a blank line or a comment.

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.GroupPrincipal;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -52,8 +53,8 @@ public record TrustedWriters(Set<String> users, boolean ownGroups) {
     private Optional<String> check(Path path, String subject) throws IOException {
         String self = System.getProperty("user.name");
         return otherWriter(path, self)
-                .map(who -> who + " can modify " + subject + "; if you trust the content, run as root: chown " + self
-                        + " " + path + " && chmod go-w " + path);
+                .map(who -> who + " can modify " + subject + "; if you trust the content, run as root: chown "
+                        + CommandLines.join(List.of(self, path)) + " && chmod go-w " + CommandLines.quote(path));
     }
 
     /** Looks names up only if the numbers do not decide, because that can involve a directory server. */

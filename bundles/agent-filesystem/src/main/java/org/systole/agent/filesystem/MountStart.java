@@ -16,6 +16,7 @@ import org.systole.api.linux.Mount;
 import org.systole.api.linux.MountTable;
 import org.systole.api.process.Bounded;
 import org.systole.api.process.Command;
+import org.systole.support.CommandLines;
 
 /** Mounts: only what was asked for, only where nothing is, only once on this node. */
 final class MountStart {
@@ -157,7 +158,7 @@ final class MountStart {
             if (completed.exit() < 0 || completed.exit() >= FSCK_ERRORS) {
                 return call.steps()
                         .failed(settings.device() + " was not mounted, because it is damaged: " + completed.summary()
-                                + "; check it manually: fsck " + source.path());
+                                + "; check it manually: fsck " + CommandLines.quote(source.path()));
             }
         }
         return mount(source, point);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.systole.api.agent.AgentGone;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.support.CommandLines;
 import org.systole.support.TrustedWriters;
 
 /**
@@ -72,8 +73,9 @@ record Script(String type, Path file, String stamp) {
                     .map(why -> new Result(Status.INSUFFICIENT_PRIVILEGES, file + " is not run, because " + why));
             return open.isPresent() || Files.isExecutable(file)
                     ? open
-                    : Optional.of(
-                            new Result(Status.NOT_INSTALLED, file + " is not executable; run: chmod 0755 " + file));
+                    : Optional.of(new Result(
+                            Status.NOT_INSTALLED,
+                            file + " is not executable; run: chmod 0755 " + CommandLines.quote(file)));
         } catch (IOException e) {
             return Optional.of(new Result(
                     Status.NOT_INSTALLED, file + ", the script of agent " + type + ", cannot be accessed: " + e));

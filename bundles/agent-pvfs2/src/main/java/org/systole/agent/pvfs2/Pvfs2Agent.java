@@ -21,6 +21,7 @@ import org.systole.api.agent.Steps;
 import org.systole.api.linux.ProcessTable.Stat;
 import org.systole.api.process.Command;
 import org.systole.api.process.Deadline;
+import org.systole.support.CommandLines;
 
 /**
  * Keeps one PVFS2 (OrangeFS) server: starts it where its address and its storage are, asks it over its protocol, ends
@@ -71,7 +72,9 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
                 : Optional.of(new Declaration(
                         Path.of(settings.fsconfig()).normalize(),
                         new LoadedConfiguration(settings).copy(),
-                        "systole pvfs2 apply " + Path.of(settings.fsconfig()).normalize()));
+                        "systole pvfs2 apply "
+                                + CommandLines.quote(
+                                        Path.of(settings.fsconfig()).normalize())));
     }
 
     @Override
@@ -392,7 +395,7 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
                         + ", and none in the PATH; install PVFS2 or set " + parameter
                 : parameter + "=" + path + " is "
                         + (Files.isRegularFile(Path.of(path))
-                                ? "not executable; run: chmod +x " + path
+                                ? "not executable; run: chmod +x " + CommandLines.quote(path)
                                 : "not a program on this node; install PVFS2 there or correct " + parameter);
         return new Result(Status.NOT_INSTALLED, reason);
     }

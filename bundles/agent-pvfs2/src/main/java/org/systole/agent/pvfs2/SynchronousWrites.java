@@ -12,6 +12,7 @@ import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.linux.Mount;
 import org.systole.api.process.Bounded;
 import org.systole.api.process.Command;
+import org.systole.support.CommandLines;
 
 /**
  * Makes sure that a server's file data is on disk before it is acknowledged. {@code TroveSyncData yes} does not, for a
@@ -72,7 +73,7 @@ record SynchronousWrites(Machine machine, ServerConfig server, FsConfig file, Re
             return Optional.empty();
         }
         return Optional.of("a power cut can damage acknowledged files, because their data is not written"
-                + " synchronously; on this node, run: chattr -R +S " + String.join(" ", cached)
+                + " synchronously; on this node, run: chattr -R +S " + CommandLines.join(cached)
                 + " (or add sync to the options of its Filesystem resource)" + orAccept);
     }
 

@@ -2,8 +2,8 @@ package org.systole.core.console;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.systole.support.CommandLines;
 
 /**
  * What an operator can order with one word, and the command line that does it: beans and pages offer the same, by the
@@ -153,10 +153,6 @@ public record Order(Kind kind, String object, String verb, String node) {
 
     /** Any command line as it can be typed into a shell. */
     public static String line(List<String> words) {
-        return words.stream().map(Order::quoted).collect(Collectors.joining(" "));
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[A-Za-z0-9_@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return CommandLines.join(words);
     }
 }

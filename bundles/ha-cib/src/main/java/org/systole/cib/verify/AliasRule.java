@@ -9,6 +9,7 @@ import org.systole.cib.settings.Setting;
 import org.systole.cib.settings.SettingsTable;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Text;
+import org.systole.support.CommandLines;
 
 /**
  * Finds cluster options that are set to different values under two of their names. Rules are not evaluated: sets that
@@ -61,7 +62,7 @@ final class AliasRule implements Rule {
         boolean currentDisablesFencing =
                 current.name().equals(ClusterOptions.FENCING_ENABLED) && !Text.truth(current.value(), true);
         Assignment kept = currentDisablesFencing ? old : current;
-        String remedy = "keep one value: systole property set " + kept.name() + "=" + kept.value();
+        String remedy = "keep one value: systole property set " + CommandLines.quote(kept.name() + "=" + kept.value());
         if (SAFETY_OPTIONS.contains(old.setting().name())) {
             report.error(CODE, old.at(), sentence, remedy);
         } else {

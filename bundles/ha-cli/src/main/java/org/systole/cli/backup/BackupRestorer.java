@@ -24,6 +24,7 @@ import org.systole.core.settings.HaCf;
 import org.systole.core.state.BackupState;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.MissingSecrets;
+import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
 /** Writes the files of a backup to a machine that has no cluster data. It overwrites nothing. */
@@ -121,7 +122,7 @@ public final class BackupRestorer {
             String principals = owner.orElse("") + group.map(":"::concat).orElse("");
             warnings.add(file + " belonged to " + principals + ", which "
                     + (e instanceof UserPrincipalNotFoundException ? "this machine lacks" : "could not be set")
-                    + "; when the account exists, run as root: chown " + principals + " " + file);
+                    + "; when the account exists, run as root: chown " + CommandLines.join(List.of(principals, file)));
         }
     }
 

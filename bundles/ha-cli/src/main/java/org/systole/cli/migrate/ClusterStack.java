@@ -1,6 +1,6 @@
 package org.systole.cli.migrate;
 
-import static org.systole.cli.migrate.NodeShell.quote;
+import static org.systole.support.CommandLines.quote;
 
 import java.util.List;
 import java.util.Locale;

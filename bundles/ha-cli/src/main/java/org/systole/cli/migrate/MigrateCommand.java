@@ -12,6 +12,7 @@ import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
+import org.systole.support.CommandLines;
 
 /** The arguments and exit codes of {@code systole migrate}. */
 public final class MigrateCommand {
@@ -133,7 +134,7 @@ public final class MigrateCommand {
         if (!login.equals("root@" + node)
                 && !(login.matches("root@\\S+")
                         && !address.isEmpty()
-                        && !shell.require(node, "ip -o address show to " + NodeShell.quote(address))
+                        && !shell.require(node, "ip -o address show to " + CommandLines.quote(address))
                                 .isBlank())) {
             throw new MigrationException(
                     "commands must run as root@" + node + " and print nothing else, but the login gave: " + login);

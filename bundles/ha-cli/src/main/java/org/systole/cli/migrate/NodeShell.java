@@ -1,6 +1,7 @@
 package org.systole.cli.migrate;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.systole.support.CommandLines.quote;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,10 +26,6 @@ record NodeShell(String self, String ssh, Duration timeout) {
 
     /** How a script ended. */
     record Output(int exit, String out, String err) {}
-
-    static String quote(Object value) {
-        return "'" + value.toString().replace("'", "'\\''") + "'";
-    }
 
     String require(String node, String script) {
         return require(node, script, "");

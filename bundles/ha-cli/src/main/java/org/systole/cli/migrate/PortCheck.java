@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.systole.support.CommandLines;
 import org.systole.support.DaemonThreads;
 
 /** Runs a {@link PortProbe} on every node, for the networks of an {@code ha.cf}. */
@@ -35,7 +36,7 @@ record PortCheck(Installation installation, Consumer<String> obstacles, Consumer
                     "the ports were not tested, because ha.cf has no ucast line with a routable address for every node");
         } else if (installation.nodes().size() > 1 && canLogIn()) {
             probe(Stream.concat(Stream.of(port), addresses.stream())
-                    .map(NodeShell::quote)
+                    .map(CommandLines::quote)
                     .collect(Collectors.joining(" ")));
         }
     }

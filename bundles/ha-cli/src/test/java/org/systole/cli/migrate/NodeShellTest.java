@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.support.CommandLines;
 
 class NodeShellTest {
     /** Like ssh, it gives its second argument to another shell. */
@@ -17,7 +18,7 @@ class NodeShellTest {
     @ValueSource(strings = {"n1", "n2"})
     void passesTextAndLargeInputUnchanged(String node) {
         String text = "it's $(a) \"b\" \\ `c`\n";
-        assertThat(shell.require(node, "printf %s " + NodeShell.quote(text))).isEqualTo(text);
+        assertThat(shell.require(node, "printf %s " + CommandLines.quote(text))).isEqualTo(text);
         assertThat(shell.require(node, "cat", "x".repeat(3_000_000))).hasSize(3_000_000);
     }
 

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.text.FileText;
+import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
 /**
@@ -64,7 +65,7 @@ public final class AuthKeys {
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(path);
             if (mode.stream().anyMatch(OTHERS::contains)) {
                 throw new BadSettings(path + " has mode " + PosixFilePermissions.toString(mode)
-                        + ", so other users could read the cluster key; run: chmod 600 " + path);
+                        + ", so other users could read the cluster key; run: chmod 600 " + CommandLines.quote(path));
             }
             return parse(path.toString(), text(path).lines().toList(), inUse);
         } catch (NoSuchFileException e) {

@@ -21,6 +21,7 @@ import org.systole.cib.Xml;
 import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.model.Times;
 import org.systole.core.settings.HaCf.Medium;
+import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
 /**
@@ -268,7 +269,8 @@ public final class Configure {
             List<String> names = CorosyncConf.nodeNames(conf);
             CorosyncImport converted = new CorosyncImport(conf, network);
             String media = converted.media(asked.port()) + (asked.physical() ? "physical\n" : "");
-            String text = haCf("systole configure --import " + old, media, names, converted.times());
+            String text =
+                    haCf("systole configure --import " + CommandLines.quote(old), media, names, converted.times());
             HaCf.parse("the converted " + file, text.lines().toList());
             write(asked, text, "auth 1\n1 sha1 " + key(asked.key()) + "\n");
             converted.notes().forEach(this::note);
@@ -330,7 +332,11 @@ public final class Configure {
                     .map(Times::format)
                     .toList();
             Optional<Element> cib = importResources(asked.directory(), old, names);
-            write(asked, haCf("systole configure --import " + old, media(haCf), names, times), keys, cib);
+            write(
+                    asked,
+                    haCf("systole configure --import " + CommandLines.quote(old), media(haCf), names, times),
+                    keys,
+                    cib);
             haCf.notes().stream()
                     .filter(note -> cib.isEmpty() || !note.contains("_failback"))
                     .forEach(this::note);
@@ -407,9 +413,11 @@ public final class Configure {
         out.println((Files.exists(directory.resolve("cib.xml"))
                         ? "Next: review cib.xml"
                         : "Next: if you have a configuration, save it there as cib.xml")
-                + " (check it with: systole verify -f " + directory + "/cib.xml),");
+                + " (check it with: systole verify -f " + CommandLines.quote(directory.resolve("cib.xml")) + "),");
         boolean usedByUnit = directory.toString().equals("/var/lib/systole");
         out.println("then start the node: "
-                + (usedByUnit ? "systemctl enable --now systole" : "systole node --base " + directory));
+                + (usedByUnit
+                        ? "systemctl enable --now systole"
+                        : "systole node --base " + CommandLines.quote(directory)));
     }
 }

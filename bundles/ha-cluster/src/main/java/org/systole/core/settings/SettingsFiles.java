@@ -12,6 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.text.FileText;
 import org.systole.core.settings.HaCf.Medium;
 import org.systole.core.settings.NodeSettings.Transport;
+import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
 /** Makes a node's settings of {@code ha.cf} and {@code authkeys} in its directory and of the machine it is on. */
@@ -106,8 +107,8 @@ public final class SettingsFiles {
         try {
             return FileText.lines(InputLimit.SETTINGS.read(path));
         } catch (NoSuchFileException e) {
-            throw new BadSettings(path + " does not exist; create it with: systole configure " + path.getParent()
-                    + " MCAST-ADDRESS KEY NODE...");
+            throw new BadSettings(path + " does not exist; create it with: systole configure "
+                    + CommandLines.quote(path.getParent()) + " MCAST-ADDRESS KEY NODE...");
         } catch (AccessDeniedException e) {
             throw new BadSettings("no permission to read " + path + "; run this as root");
         } catch (IOException e) {

@@ -30,6 +30,7 @@ import org.systole.core.settings.NodeLines;
 import org.systole.core.settings.SettingsFiles;
 import org.systole.core.settings.WorkerKey;
 import org.systole.core.state.LogLevel;
+import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
 /** {@code systole join}: makes this machine a node of the cluster that has invited it. */
@@ -168,7 +169,9 @@ public final class Join {
             return "systemctl enable --now "
                     + WitnessInstances.unit(asked.witness().get());
         }
-        return (asked.base().equals(JoinWords.BASE) ? "systemctl start systole" : "systole node --base " + asked.base())
+        return (asked.base().equals(JoinWords.BASE)
+                        ? "systemctl start systole"
+                        : "systole node --base " + CommandLines.quote(asked.base()))
                 + asked.node().map(name -> " --node " + name).orElse("");
     }
 

@@ -64,6 +64,7 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.SettingsFiles;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.DiagnosticText;
+import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
 /**
@@ -172,7 +173,8 @@ public final class SystoleNode implements ClusterAccess, Drainable {
                 .forEach(
                         p -> reserved.refusal(p.id(), p.agent(), p.parameters()).ifPresent(all::add));
         if (!all.isEmpty()) {
-            all.add("The node cannot start with this configuration; see: systole verify -f " + file);
+            all.add("The node cannot start with this configuration; see: systole verify -f "
+                    + CommandLines.quote(file));
             throw new BadSettings(all);
         }
     }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.command.check.AgentNames;
+import org.systole.support.CommandLines;
 
 /** Formats configuration objects for {@code list} and {@code show}. Secrets are masked. */
 public final class ObjectListing {
@@ -89,9 +90,6 @@ public final class ObjectListing {
 
     /** As bash would need it, on one line. */
     private static String quoted(String value) {
-        if (value.matches("[\\w@%+=:,./-]+")) {
-            return value;
-        }
         if (value.contains("\n") || value.contains("\r")) {
             return "$'"
                     + value.replace("\\", "\\\\")
@@ -99,7 +97,7 @@ public final class ObjectListing {
                             .replace("\n", "\\n")
                             .replace("\r", "\\r") + "'";
         }
-        return "'" + value.replace("'", "'\\''") + "'";
+        return CommandLines.quote(value);
     }
 
     /** For XML and JSON output: each element becomes an {@code object}, whose {@code tag} is its name in the CIB. */

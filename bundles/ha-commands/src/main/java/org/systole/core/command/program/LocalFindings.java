@@ -13,7 +13,7 @@ import org.systole.cib.load.Loading;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.view.FenceDevices;
 import org.systole.core.command.session.Session;
-import org.systole.core.console.Order;
+import org.systole.support.CommandLines;
 
 /** The findings of {@code crm_verify} that depend on this machine's files and programs. */
 final class LocalFindings {
@@ -55,8 +55,8 @@ final class LocalFindings {
     /** Without a node no agent can check parameters, so setting them needs {@code --force}. */
     private static String editing(String file, String remedy) {
         return COMMAND.matcher(remedy)
-                .replaceAll(command -> Matcher.quoteReplacement("run: CIB_file=" + Order.line(List.of(file)) + " "
-                        + command.group(1) + (command.group(1).contains(" meta ") ? "" : " --force")));
+                .replaceAll(command -> Matcher.quoteReplacement("run: CIB_file=" + CommandLines.join(List.of(file))
+                        + " " + command.group(1) + (command.group(1).contains(" meta ") ? "" : " --force")));
     }
 
     /** If even a built-in driver is missing, the drivers are not known, and nothing is reported. */

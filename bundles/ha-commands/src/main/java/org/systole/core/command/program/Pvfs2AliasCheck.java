@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Finding.Severity;
 import org.systole.core.command.program.Pvfs2Installation.Generation;
-import org.systole.core.console.Order;
 import org.systole.core.model.NodeRanges;
+import org.systole.support.CommandLines;
 import org.systole.support.Pvfs2Configuration;
 import org.systole.support.Pvfs2Setting;
 
@@ -123,7 +123,7 @@ record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2I
         return server.refusal(
                 "pvfs2-storage",
                 "its storage space is set only in " + server.value("serverconfig"),
-                "on every node, run: " + Order.line(words) + " >> " + Order.line(List.of(server.file())));
+                "on every node, run: " + CommandLines.join(words) + " >> " + CommandLines.join(List.of(server.file())));
     }
 
     private static String quoted(String value) {

@@ -14,6 +14,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.ProblemCode;
+import org.systole.support.CommandLines;
 import org.systole.support.Pvfs2Setting;
 
 /** {@code systole pvfs2 apply}: makes all nodes and servers use this node's version of a configuration file. */
@@ -133,7 +134,8 @@ record Pvfs2Apply(Session session) {
                 : running.stream().flatMap(version -> new Pvfs2FileChange(version, file).addedAliases().stream());
         added.filter(alias -> !started.contains(alias))
                 .forEach(alias -> problems.add(file.path() + ": no client could start without the new server " + alias
-                        + "; add it with: systole pvfs2 setup " + file.path() + " --create-storage " + alias
+                        + "; add it with: systole pvfs2 setup " + CommandLines.quote(file.path()) + " --create-storage "
+                        + alias
                         + "=DEVICE"));
         return problems.stream().distinct().limit(10).toList();
     }

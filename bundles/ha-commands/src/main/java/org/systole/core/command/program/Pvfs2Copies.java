@@ -22,6 +22,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.model.SharedFileReport;
+import org.systole.support.CommandLines;
 
 /** The versions of a PVFS2 configuration file on the nodes that are up, and in its running servers, at one moment. */
 final class Pvfs2Copies {
@@ -62,7 +63,8 @@ final class Pvfs2Copies {
                 .toList();
         if (!offline.isEmpty()) {
             session.warn("Warning: nodes that are down do not get this version: " + NodeRanges.list(offline, ", ")
-                    + ". When they are back, run systole pvfs2 apply " + path + " here before a server moves there.");
+                    + ". When they are back, run systole pvfs2 apply " + CommandLines.quote(path)
+                    + " here before a server moves there.");
         }
     }
 

@@ -10,7 +10,7 @@ import org.systole.cib.view.Pvfs2Server;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.program.Pvfs2Layout.Disk;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.console.Order;
+import org.systole.support.CommandLines;
 
 /**
  * What a repeated {@code systole pvfs2 setup} changes in a server that it has already configured.
@@ -65,15 +65,15 @@ record Pvfs2Corrections(Configuration configuration, Pvfs2Server server, boolean
                     ExitCode.UNSAFE,
                     "The server " + server.alias() + " already uses " + device + " at " + directory(filesystem)
                             + ", so nothing was changed. Omit its disk, or change it with: systole resource update "
-                            + filesystem.id() + " " + Order.line(List.of("device=" + disk.device())));
+                            + filesystem.id() + " " + CommandLines.join(List.of("device=" + disk.device())));
         }
         List<String> commands = new ArrayList<>();
         Path directory = moves ? disk.directory() : directory(filesystem);
         commands.add("resource update " + filesystem.id() + " "
-                + Order.line(List.of("device=" + disk.device(), "directory=" + directory)));
+                + CommandLines.join(List.of("device=" + disk.device(), "directory=" + directory)));
         if (moves) {
             commands.add("resource update " + server.id() + " "
-                    + Order.line(List.of(disk.mountParameter() + "=" + directory)));
+                    + CommandLines.join(List.of(disk.mountParameter() + "=" + directory)));
         }
         return commands;
     }

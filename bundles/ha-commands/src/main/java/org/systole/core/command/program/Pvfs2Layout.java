@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.systole.cib.view.Pvfs2Server;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.console.Order;
+import org.systole.support.CommandLines;
 import org.systole.support.Pvfs2Configuration;
 import org.systole.support.Pvfs2Setting;
 
@@ -90,7 +90,7 @@ final class Pvfs2Layout {
         server.addAll(List.of("meta", Pvfs2Server.INITIALIZE + "=" + createStorage));
         commands.add(member(group, "server", "ocf:external:PVFS2", server));
         commands.add("resource update " + group + " meta resource-stickiness=200 failure-timeout=120s");
-        commands.add("constraint location " + group + " " + Order.line(placement.arguments(index)));
+        commands.add("constraint location " + group + " " + CommandLines.join(placement.arguments(index)));
         return commands;
     }
 
@@ -107,7 +107,7 @@ final class Pvfs2Layout {
 
     private static String member(String group, String name, String agent, List<String> arguments) {
         return "resource create " + group + "-" + name + " " + agent + " --group " + group + " "
-                + Order.line(arguments);
+                + CommandLines.join(arguments);
     }
 
     static String groupName(String alias) {

@@ -8,7 +8,7 @@ import org.systole.cib.verify.Finding.Severity;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
 import org.systole.cib.view.TargetRole;
-import org.systole.core.console.Order;
+import org.systole.support.CommandLines;
 
 /**
  * A configured PVFS2 server, as the subject of findings.
@@ -56,6 +56,6 @@ record Pvfs2Resource(Primitive primitive, Resource top) {
     static String update(String id, String... assignments) {
         List<String> words = new ArrayList<>(List.of("systole", "resource", "update", id));
         words.addAll(List.of(assignments));
-        return "run: " + Order.line(words);
+        return "run: " + CommandLines.join(words);
     }
 }

@@ -24,6 +24,7 @@ import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.request.Verb;
+import org.systole.support.CommandLines;
 
 /** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
 record Pvfs2Setup(Session session) {
@@ -78,7 +79,7 @@ record Pvfs2Setup(Session session) {
         }
         if (session.terminal().way().equals("file")) {
             session.warn("Warning: the servers may initialize empty disks. Once they run: systole pvfs2 setup "
-                    + file.path());
+                    + CommandLines.quote(file.path()));
         } else {
             new StorageInitialization(session, file.path()).finish(disks);
         }

@@ -15,6 +15,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.SharedFileReport;
+import org.systole.support.CommandLines;
 
 /**
  * The part of {@code systole pvfs2 setup} that needs a running cluster: it copies the file, waits for new servers, and
@@ -71,7 +72,7 @@ final class Pvfs2SetupRollout {
         if (!addsServers) {
             if (!running.isEmpty() || targets.stream().anyMatch(differing::contains)) {
                 session.warn("Warning: not all nodes and servers have this version of the file. To change that, run:"
-                        + " systole pvfs2 apply " + file.path());
+                        + " systole pvfs2 apply " + CommandLines.quote(file.path()));
             }
             return;
         }
@@ -125,6 +126,7 @@ final class Pvfs2SetupRollout {
         others.remove(session.snapshot().self());
         now.install(running.get(0), others);
         return "\nThe other servers and nodes keep the previous version of the file. To withdraw the new server instead,"
-                + " delete its group, and run systole pvfs2 apply " + file.path() + " on another node.";
+                + " delete its group, and run systole pvfs2 apply " + CommandLines.quote(file.path())
+                + " on another node.";
     }
 }

@@ -25,6 +25,7 @@ import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.SnapshotInput;
 import org.systole.policy.placement.LocationScores;
+import org.systole.support.CommandLines;
 
 /** {@code systole rebalance}: moves resources back to their preferred nodes, one at a time. */
 record RebalanceCommand(Session session) {
@@ -99,7 +100,7 @@ record RebalanceCommand(Session session) {
         Optional<Problem> file = sharedFileProblem(id);
         if (file.isPresent()) {
             return Optional.of(file.get().cause() + "; first run systole pvfs2 apply "
-                    + file.get().subject() + " on a node with the right version");
+                    + CommandLines.quote(file.get().subject()) + " on a node with the right version");
         }
         Element configuration = cib.childOrEmpty("configuration");
         Plan before = session.planFor(cib);

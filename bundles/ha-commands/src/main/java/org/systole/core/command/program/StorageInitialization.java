@@ -10,7 +10,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
-import org.systole.core.console.Order;
+import org.systole.support.CommandLines;
 
 /** Waits for the first start of a file system's new servers, and then withdraws their permission to create storage. */
 record StorageInitialization(Session session, String file) {
@@ -54,7 +54,7 @@ record StorageInitialization(Session session, String file) {
                         && server.parameter("metadata_mount").isEmpty()) {
                     String device = Pvfs2Layout.device(disks.get(server.alias()));
                     operands.append(' ')
-                            .append(Order.line(List.of(server.alias() + "=" + device + "," + found.group(2))));
+                            .append(CommandLines.join(List.of(server.alias() + "=" + device + "," + found.group(2))));
                 }
             }
         }

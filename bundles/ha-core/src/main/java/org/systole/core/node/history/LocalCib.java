@@ -30,6 +30,7 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.state.ClusterState;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
+import org.systole.support.CommandLines;
 import org.systole.support.DaemonThreads;
 import org.systole.support.InputLimit;
 import org.systole.support.PeriodicExecutor;
@@ -200,7 +201,7 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
                 .cib()
                 .flatMap(cib -> difference(cib, state))
                 .map(difference -> placed + difference + "; it is ignored, because an existing cluster is changed only"
-                        + " with commands. To load it, run: systole apply --prune -f " + placed
+                        + " with commands. To load it, run: systole apply --prune -f " + CommandLines.quote(placed)
                         + "; otherwise remove it");
         if (told.isPresent() && !Arrays.equals(now, placedSeen)) {
             report.accept(told.get());
