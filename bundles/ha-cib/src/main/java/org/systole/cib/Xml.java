@@ -1,5 +1,6 @@
 package org.systole.cib;
 
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -7,9 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.systole.api.text.FileText;
 import org.systole.support.XmlParsers;
 
 /** Text to {@link Element} and back. Document type declarations and external entities are never followed. */
@@ -23,7 +27,31 @@ public final class Xml {
 
     private static final int MAX_TAGS = 400_000;
 
+    private static final Pattern COMMENT = Pattern.compile("(?s)<!--.*?(?:-->|\\z)");
+
     private Xml() {}
+
+    /**
+     * The text of an XML file, in the encoding that the parser finds. Only comments may have undecodable bytes.
+     *
+     * @throws IOException with the line and the remedy, but without the name of the file
+     */
+    public static String text(byte[] file) throws IOException {
+        String text;
+        try {
+            text = FileText.decode(file, XmlParsers.encoding(file));
+        } catch (XMLStreamException | IllegalArgumentException e) {
+            throw new IOException(
+                    "line 1 has an invalid XML declaration or an unsupported encoding;"
+                            + " correct it, and save the file as UTF-8",
+                    e);
+        }
+        return FileText.isIntact(text)
+                ? text
+                : FileText.requireIntact(COMMENT.matcher(text)
+                        .replaceAll(
+                                comment -> Matcher.quoteReplacement(XmlCharacters.replaceIllegal(comment.group()))));
+    }
 
     /** Why a node must not parse the text. In memory, a short line or tag takes many times its size. */
     public static Optional<String> tooLargeForNode(String source, String text) {

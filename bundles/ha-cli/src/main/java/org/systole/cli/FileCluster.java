@@ -52,7 +52,7 @@ final class FileCluster implements ClusterAccess {
     /** Reads the file, status and all: an older dialect is imported, and written back as modern. */
     static FileCluster open(String path, Terminal terminal) throws Refusal {
         try {
-            Element cib = LegacyImport.editable(Xml.parse(path, Texts.read(terminal, path)));
+            Element cib = LegacyImport.editable(Xml.parse(path, Texts.xml(terminal, path)));
             if (cib.name().equals("cib")) {
                 boolean named = !cib.attribute("validate-with", "none").equals("none");
                 return new FileCluster(path, named ? cib : cib.with("validate-with", LegacyImport.SCHEMA));

@@ -308,7 +308,7 @@ class ReplayTest {
                         "pe-input-2 and 1 more: the file is empty, truncated or not well-formed XML",
                         "pe-input-4: the file is not a CIB",
                         "pe-input-5: the file exceeds the limit of 16 MiB",
-                        "pe-input-6.bz2: the file cannot be unpacked: it is larger than 64 MiB",
+                        "pe-input-6.bz2: the file cannot be unpacked: its content exceeds the limit of 16 MiB",
                         "pe-input-7: it does not exist",
                         "pe-input-8: it is not a regular file",
                         "pe-input-9: Pacemaker rejects it",

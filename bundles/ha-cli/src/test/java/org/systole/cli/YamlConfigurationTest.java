@@ -85,7 +85,7 @@ class YamlConfigurationTest {
         assertThat(run("apply -f - --prune", yaml.getBytes(UTF_8))).as(name).contains("Nothing to do");
         Element bare = Element.of("configuration")
                 .and(configuration.childOrEmpty("nodes").mapChildren(node -> node.withChildren(List.of())));
-        assertThat(content("", YamlImport.read(name, yaml, bare)))
+        assertThat(content("", YamlImport.read(name, yaml.getBytes(UTF_8), bare)))
                 .as(name)
                 .isEqualTo(content("", Secrets.masked(Authorship.exported(configuration))));
     }

@@ -458,7 +458,9 @@ class ManagementTest {
         assertThat(settings.jmxPort()).isEqualTo(8779);
         assertThat(settings.problems()).hasSize(2).anyMatch(p -> p.contains("jmx.prt"));
         assertThat(ManagementSettings.of(base.resolve("none.conf")).problems()).isEmpty();
-        Files.writeString(file, "\uFEFFjolokia.port=9001\r\n", StandardCharsets.UTF_16LE);
+        Files.writeString(file, "# für\njolokia.key=für\n", StandardCharsets.ISO_8859_1);
+        assertThat(ManagementSettings.of(file).problems()).anyMatch(p -> p.contains("line 2 is not UTF-8 text"));
+        Files.writeString(file, "# für\r\njolokia.port=9001\r\n", StandardCharsets.ISO_8859_1);
         assertThat(ManagementSettings.of(file))
                 .isEqualTo(new ManagementSettings(
                         9001, 8779, settings.jolokia(), settings.jmx(), Optional.empty(), List.of()));

@@ -1,5 +1,6 @@
 package org.systole.support;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -25,12 +26,14 @@ public final class CommandLines {
     /**
      * Returns no arguments for a blank line or a comment.
      *
-     * @throws IllegalArgumentException if a quotation or an escape is incomplete
+     * @throws IllegalArgumentException if a quotation or an escape is incomplete, an argument was undecodable, or
+     *     {@link PastedText} stands in place of a space or a quotation mark
      */
     public static List<String> split(String line) {
         List<String> arguments = new ArrayList<>();
         StringBuilder argument = new StringBuilder();
         boolean begun = false;
+        boolean wasQuoted = false;
         char quote = 0;
         for (int i = 0; i < line.length(); i++) {
             char c = line.charAt(i);
@@ -43,7 +46,13 @@ public final class CommandLines {
                 }
                 argument.setLength(0);
                 begun = false;
+                wasQuoted = false;
                 continue;
+            }
+            boolean delimits = !begun || wasQuoted || line.charAt(i - 1) == '=';
+            if (quote == 0 && (PastedText.isSpace(c) || (PastedText.isQuote(c) && delimits))) {
+                throw new IllegalArgumentException("column " + (i + 1) + " has " + PastedText.name(c)
+                        + "; type it again as ASCII, or put the value in ASCII quotes to keep it");
             }
             begun = true;
             if (c == '\\' && quote != '\'') {
@@ -54,6 +63,7 @@ public final class CommandLines {
                 argument.append(quote == 0 || "\"\\$`".indexOf(line.charAt(i + 1)) >= 0 ? line.charAt(++i) : c);
             } else if (quote == 0 ? c == '\'' || c == '"' : c == quote) {
                 quote = quote == 0 ? c : 0;
+                wasQuoted = true;
             } else {
                 argument.append(c);
             }
@@ -63,6 +73,10 @@ public final class CommandLines {
         }
         if (begun) {
             arguments.add(argument.toString());
+        }
+        if (!arguments.stream().allMatch(StandardCharsets.UTF_8.newEncoder()::canEncode)) {
+            throw new IllegalArgumentException(
+                    "the line is not UTF-8 text; convert the file, for example with iconv -t utf-8");
         }
         return arguments;
     }

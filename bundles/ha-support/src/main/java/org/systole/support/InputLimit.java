@@ -12,7 +12,9 @@ public enum InputLimit {
     SECRET(64 << 10),
     /** A settings file of a node, of a plug-in or of another product. */
     SETTINGS(1 << 20),
-    CONFIGURATION(16 << 20);
+    CONFIGURATION(16 << 20),
+    /** The content of a compressed scheduler input that a node has stored, which can exceed its configuration. */
+    STORED_PLAN(64 << 20);
 
     private final int bytes;
 

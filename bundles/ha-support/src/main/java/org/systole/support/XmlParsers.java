@@ -1,6 +1,9 @@
 package org.systole.support;
 
+import java.io.ByteArrayInputStream;
 import java.io.StringReader;
+import java.nio.charset.Charset;
+import java.util.Arrays;
 import java.util.Map;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -35,6 +38,7 @@ public final class XmlParsers {
             Map.of("jdk.xml.elementAttributeLimit", 10_000, "jdk.xml.maxXMLNameLimit", 1000);
 
     private static final int METADATA_DEPTH = 256;
+    private static final int DECLARATION_BYTES = 4096;
 
     private XmlParsers() {}
 
@@ -46,6 +50,18 @@ public final class XmlParsers {
     /** For a user's document. The caller limits the depth. */
     public static XMLStreamReader forInput(String text) throws XMLStreamException {
         return inputFactory().createXMLStreamReader(new StringReader(text));
+    }
+
+    /** The encoding that the parser finds in the first bytes of a document: UTF-8, unless they state another. */
+    public static Charset encoding(byte[] document) throws XMLStreamException {
+        byte[] start = Arrays.copyOf(document, Math.min(document.length, DECLARATION_BYTES));
+        // The parser reads ahead, and would fail on a comment. After a byte order mark, a declaration is ASCII.
+        for (int i = 4; i < start.length; i++) {
+            start[i] = start[i] < 0 ? (byte) '?' : start[i];
+        }
+        return Charset.forName(inputFactory()
+                .createXMLStreamReader(new ByteArrayInputStream(start))
+                .getEncoding());
     }
 
     /** For the metadata that an agent prints. */

@@ -6,7 +6,7 @@ import static org.systole.support.SettingLine.isEscaped;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.charset.CodingErrorAction;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -24,6 +24,8 @@ import org.systole.support.SettingLine;
  */
 record SettingsText(SortedMap<String, String> values, Optional<String> ambiguity) {
     static final int MAX_BYTES = 1 << 20;
+
+    private static final char UNDECODABLE = 0xDC80;
 
     private static final Pattern PID = Pattern.compile("[\\w.$-]+(~[\\w.-]+)?");
 
@@ -49,6 +51,9 @@ record SettingsText(SortedMap<String, String> values, Optional<String> ambiguity
             while (isEscaped(entry, entry.length()) && next < lines.size()) {
                 entry.append('\n').append(lines.get(next++));
             }
+            require(
+                    entry.codePoints().noneMatch(c -> c == UNDECODABLE),
+                    "line " + number + " is not UTF-8 text; convert the file, for example with iconv -t utf-8");
             String line = SettingLine.normalizeSpaces(entry.toString());
             int end = line.stripTrailing().length();
             String text = line.substring(0, isEscaped(line, end) ? Math.min(end + 1, line.length()) : end);
@@ -75,16 +80,14 @@ record SettingsText(SortedMap<String, String> values, Optional<String> ambiguity
                 : Optional.empty();
     }
 
-    /** Editors on Windows begin the file with a byte order mark. */
-    private static String decode(byte[] content) {
-        try {
-            return UTF_8.newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString()
-                    .replaceFirst("^\\uFEFF", "");
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("it is not UTF-8 text", e);
-        }
+    /** As {@code FileText} of the plug-in API, which the launcher cannot load. */
+    private static String decode(byte[] content) throws IOException {
+        return UTF_8.newDecoder()
+                .onMalformedInput(CodingErrorAction.REPLACE)
+                .replaceWith(String.valueOf(UNDECODABLE))
+                .decode(ByteBuffer.wrap(content))
+                .toString()
+                .replaceFirst("^\\uFEFF", "");
     }
 
     private static void require(boolean condition, String otherwise) {

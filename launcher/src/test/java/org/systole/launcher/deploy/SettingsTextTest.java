@@ -1,7 +1,9 @@
 package org.systole.launcher.deploy;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -70,5 +72,14 @@ class SettingsTextTest {
                             "f",
                             "1,2"));
         }
+    }
+
+    @Test
+    void ignoresAnUndecodableCommentAndNamesTheLineOfAnUndecodableValue() throws IOException {
+        assertThat(SettingsText.parse("a", "# für\na = b".getBytes(ISO_8859_1)).values())
+                .isEqualTo(Map.of("a", "b"));
+        assertThat(parse("a = \uFFFD💀").values()).isEqualTo(Map.of("a", "\uFFFD💀"));
+        assertThatThrownBy(() -> SettingsText.parse("a", "# für\na = für".getBytes(ISO_8859_1)))
+                .hasMessageStartingWith("line 2 is not UTF-8 text");
     }
 }

@@ -75,7 +75,9 @@ record Settings(
             for (int i = 0; i < lines.size(); i++) {
                 String line =
                         lines.get(i).split("#", 2)[0].replaceAll("\\h", " ").strip();
-                if (!line.isEmpty()) {
+                if (!FileText.isIntact(line)) {
+                    problems.add(file + ":" + (i + 1) + ": the line is ignored, because it " + FileText.NOT_TEXT);
+                } else if (!line.isEmpty()) {
                     take(line, file + ":" + (i + 1) + ": ", values, problems);
                 }
             }

@@ -1,16 +1,18 @@
 package org.systole.core.host;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import org.systole.support.InputLimit;
 
 /** Files as Pacemaker and its clients pack them: by the program {@code bzip2}. */
 public final class Packed {
-    private static final int LARGEST = 64 << 20;
+    /** A small request can unpack to the whole limit, so the requests take turns. */
+    private static final Semaphore UNPACKING = new Semaphore(1, true);
 
     private Packed() {}
 
@@ -21,25 +23,36 @@ public final class Packed {
 
     /** @throws IOException if {@code bzip2} is not there, or fails; the message is a sentence */
     public static byte[] pack(byte[] content) throws IOException {
-        return through(content, "bzip2", "-c");
+        return through(content, InputLimit.STORED_PLAN, "bzip2", "-c");
     }
 
-    /** The content as it was before it was packed; what is not packed, as it is. */
+    /** As {@link #plain(String, byte[], InputLimit)}, for a file that a node has stored. */
     public static byte[] plain(String path, byte[] content) throws IOException {
+        return plain(path, content, InputLimit.STORED_PLAN);
+    }
+
+    /** The content as it was before it was packed; what is not packed, as it is. Unpacking ends at the limit. */
+    public static byte[] plain(String path, byte[] content, InputLimit limit) throws IOException {
+        if (!is(content)) {
+            return content;
+        }
+        UNPACKING.acquireUninterruptibly();
         try {
-            return is(content) ? through(content, "bzip2", "-dc") : content;
+            return through(content, limit, "bzip2", "-dc");
         } catch (IOException e) {
             throw new IOException(path + " cannot be unpacked: " + e.getMessage(), e);
+        } finally {
+            UNPACKING.release();
         }
     }
 
-    private static byte[] through(byte[] content, String... program) throws IOException {
+    private static byte[] through(byte[] content, InputLimit limit, String... program) throws IOException {
         Process process = new ProcessBuilder(program)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         CompletableFuture<Void> fed = CompletableFuture.runAsync(() -> feed(process, content));
         try (InputStream out = process.getInputStream()) {
-            byte[] result = read(out);
+            byte[] result = limit.read("its content", out);
             fed.join();
             if (process.waitFor() != 0) {
                 throw new IOException("bzip2 reports corrupt data");
@@ -53,18 +66,6 @@ public final class Packed {
         } finally {
             process.destroyForcibly();
         }
-    }
-
-    private static byte[] read(InputStream out) throws IOException {
-        ByteArrayOutputStream result = new ByteArrayOutputStream();
-        byte[] part = new byte[1 << 16];
-        for (int n = out.read(part); n >= 0; n = out.read(part)) {
-            result.write(part, 0, n);
-            if (result.size() > LARGEST) {
-                throw new IOException("it is larger than " + (LARGEST >> 20) + " MiB");
-            }
-        }
-        return result.toByteArray();
     }
 
     private static void feed(Process process, byte[] content) {

@@ -62,6 +62,9 @@ public final class SecretFile {
             String secret = FileText.lines(Files.readAllBytes(file)).stream()
                     .findFirst()
                     .orElse("");
+            if (!FileText.isIntact(secret)) {
+                throw new IOException("line 1 of secret file " + path + " " + FileText.NOT_TEXT);
+            }
             if (secret.isEmpty()) {
                 throw new IOException("secret file " + path + " has an empty first line");
             }

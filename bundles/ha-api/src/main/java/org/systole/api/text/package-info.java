@@ -3,7 +3,7 @@
  * Start reading at {@link org.systole.api.text.FileText}.
  */
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 package org.systole.api.text;
 
 import org.osgi.annotation.bundle.Export;

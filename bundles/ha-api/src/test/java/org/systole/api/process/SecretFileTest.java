@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -50,5 +51,16 @@ class SecretFileTest {
         Path file = Files.writeString(folder.resolve("secret"), text);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
         return file.toString();
+    }
+
+    @Test
+    void refusesOnlyAnUndecodableFirstLine() throws Exception {
+        Path file = Path.of(file("rw-------", ""));
+        Files.writeString(file, "sesame\nfür", StandardCharsets.ISO_8859_1);
+        assertThat(SecretFile.read(file.toString())).isEqualTo("sesame");
+        Files.writeString(file, "sésame", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> SecretFile.read(file.toString()))
+                .hasMessageContaining("line 1 of secret file " + file + " is not UTF-8 text")
+                .hasMessageNotContaining("same");
     }
 }

@@ -7,76 +7,43 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FileTextTest {
-    private static final String TEXT = "node münchen\n# хост\n";
+    @Test
+    void validTextStaysAsItIsAndAnyDamageIsFoundInItsLine() throws Exception {
+        // U+1F480 ends with the surrogate that marks undecodable bytes.
+        int[] alphabet = "a #ü€\uFFFD💀".codePoints().toArray();
+        Random random = new Random(1);
+        for (int round = 0; round < 2000; round++) {
+            StringBuilder built = new StringBuilder();
+            random.ints(random.nextInt(20), 0, alphabet.length + 1)
+                    .forEach(i -> built.appendCodePoint(i < alphabet.length ? alphabet[i] : '\n'));
+            String text = built.toString();
+            ByteArrayOutputStream file = new ByteArrayOutputStream();
+            file.writeBytes(((random.nextBoolean() ? "\uFEFF" : "") + text).getBytes(StandardCharsets.UTF_8));
 
-    private static byte[] bytes(int[] mark, String text, String charset) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        for (int b : mark) {
-            out.write(b);
+            assertThat(FileText.of(file.toByteArray())).isEqualTo(text);
+            assertThat(FileText.plain(file.toByteArray())).isEqualTo(text.getBytes(StandardCharsets.UTF_8));
+
+            file.write(0x80 + random.nextInt(0x80));
+            file.writeBytes("\nnext".getBytes(StandardCharsets.UTF_8));
+            long line = text.chars().filter(c -> c == '\n').count() + 1;
+            assertThatThrownBy(() -> FileText.of(file.toByteArray()))
+                    .isInstanceOf(CharacterCodingException.class)
+                    .hasMessage("line " + line + " " + FileText.NOT_TEXT);
+            assertThat(FileText.lines(file.toByteArray())).endsWith("next");
         }
-        out.writeBytes(text.getBytes(Charset.forName(charset)));
-        return out.toByteArray();
-    }
-
-    private static int[] mark(String charset, boolean marked) {
-        return !marked
-                ? new int[0]
-                : switch (charset) {
-                    case "UTF-8" -> new int[] {0xEF, 0xBB, 0xBF};
-                    case "UTF-16LE" -> new int[] {0xFF, 0xFE};
-                    case "UTF-16BE" -> new int[] {0xFE, 0xFF};
-                    case "UTF-32LE" -> new int[] {0xFF, 0xFE, 0, 0};
-                    default -> new int[] {0, 0, 0xFE, 0xFF};
-                };
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "UTF-8,false",
-        "UTF-8,true",
-        "UTF-16LE,false",
-        "UTF-16LE,true",
-        "UTF-16BE,false",
-        "UTF-16BE,true",
-        "UTF-32LE,true",
-        "UTF-32BE,true"
-    })
-    void isTheSameInEveryFormOfUnicode(String charset, boolean marked) throws Exception {
-        byte[] file = bytes(mark(charset, marked), TEXT, charset);
-
-        assertThat(FileText.of(file)).isEqualTo(TEXT);
-        assertThat(FileText.lines(file)).containsExactly("node münchen", "# хост");
-        assertThat(FileText.plain(file)).isEqualTo(TEXT.getBytes(StandardCharsets.UTF_8));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"ISO-8859-1,ISO-8859-1", "windows-1252,windows-1252", "utf-16,UTF-8", "UTF-8,UTF-8"})
-    void followsTheXmlDeclaration(String said, String real) throws Exception {
-        String xml = "<?xml version=\"1.0\" encoding=\"" + said + "\"?>\n<cib description=\"für\"/>";
-
-        assertThat(FileText.of(xml.getBytes(Charset.forName(real)))).isEqualTo(xml);
-    }
-
-    @Test
-    void saysWhichLineIsNoText() {
-        byte[] file = "<cib>\n<a b='für'/>".getBytes(StandardCharsets.ISO_8859_1);
-
-        assertThatThrownBy(() -> FileText.of(file))
-                .isInstanceOf(CharacterCodingException.class)
-                .hasMessage("line 2 is not UTF-8 text; save it as UTF-8, for example with iconv -t utf-8");
-        assertThatThrownBy(() -> FileText.of("<?xml version='1.0' encoding='klingon'?>".getBytes()))
-                .hasMessageContaining("klingon");
-    }
-
-    @Test
-    void takesPlainTextOfOlderEditorsForLatin() {
-        assertThat(FileText.lines("# für\r\nnode a\r\n".getBytes(StandardCharsets.ISO_8859_1)))
-                .containsExactly("# für", "node a");
-        assertThat(FileText.lines(new byte[0])).isEmpty();
+    @CsvSource({"UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32", "ISO-8859-1"})
+    void guessesNoOtherEncoding(String charset) {
+        assertThat(FileText.isIntact(
+                        FileText.lines("für".getBytes(Charset.forName(charset))).get(0)))
+                .isFalse();
     }
 }

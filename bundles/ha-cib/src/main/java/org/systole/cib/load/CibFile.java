@@ -31,7 +31,7 @@ public final class CibFile {
      * Parses, imports if need be, and verifies.
      *
      * @param source name of the file, for the locations
-     * @param text all of it, as {@code FileText} reads it
+     * @param text all of it, as {@link Xml#text} reads it
      * @param known what the caller knows of nodes and agents
      */
     public static Loading load(String source, String text, Known known) {

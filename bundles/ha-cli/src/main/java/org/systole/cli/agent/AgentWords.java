@@ -71,6 +71,9 @@ record AgentWords(
     }
 
     private static void put(String pair, String shown, Map<String, String> into) throws UsageError {
+        if (!FileText.isIntact(pair)) {
+            throw new UsageError(shown + " " + FileText.NOT_TEXT);
+        }
         int equals = pair.indexOf('=');
         if (equals < 1) {
             throw new UsageError(shown + " is not of the form NAME=VALUE");

@@ -70,6 +70,9 @@ record Parameters(SortedMap<String, String> values, List<String> warnings) {
     }
 
     private static void put(String word, String where, Map<String, String> values) throws Wrong {
+        if (!FileText.isIntact(word)) {
+            throw new Wrong(ExitCode.DATA, where + " " + FileText.NOT_TEXT);
+        }
         int equals = word.indexOf('=');
         if (equals < 1) {
             throw new Wrong(

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.systole.api.text.FileText;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.host.Packed;
@@ -94,7 +93,8 @@ record SavedInput(Position position, Element cib) {
     /** The exception's message names neither the file nor anything in it. */
     static SavedInput read(Path file, String name) throws IOException {
         try {
-            Element cib = parse(FileText.of(Packed.plain(SUBJECT, content(file, InputLimit.CONFIGURATION))));
+            Element cib = parse(
+                    Xml.text(Packed.plain(SUBJECT, content(file, InputLimit.CONFIGURATION), InputLimit.CONFIGURATION)));
             Instant time =
                     Moment.of(cib, Files.getLastModifiedTime(file).toInstant()).now();
             List<Long> version = Stream.of("admin_epoch", "epoch", "num_updates")

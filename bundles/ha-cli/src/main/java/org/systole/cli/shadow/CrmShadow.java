@@ -232,7 +232,7 @@ public final class CrmShadow {
     }
 
     private Element read(Path file) throws Refusal {
-        return parse(file.toString(), Texts.read(terminal, file.toString()));
+        return parse(file.toString(), Texts.xml(terminal, file.toString()));
     }
 
     private static Element parse(String source, String text) throws Refusal {

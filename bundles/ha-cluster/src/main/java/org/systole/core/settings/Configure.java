@@ -293,7 +293,7 @@ public final class Configure {
         Path file = old.toAbsolutePath().normalize().equals(Path.of("/etc/corosync"))
                 ? Path.of(CorosyncNames.PACEMAKER_CIB)
                 : old.resolve("cib.xml");
-        return Files.isReadable(file) ? FileText.of(InputLimit.CONFIGURATION.read(file)) : "";
+        return Files.isReadable(file) ? Xml.text(InputLimit.CONFIGURATION.read(file)) : "";
     }
 
     private Optional<Element> importResources(Path directory, Path old, List<String> names) throws BadSettings {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.systole.api.text.FileText;
 import org.systole.cib.Element;
 
 /** The syntax of {@code corosync.conf}: nested sections of {@code name: value} lines. */
@@ -25,6 +26,9 @@ public final class CorosyncConf {
             String line = lines.get(number - 1).strip();
             if (line.isEmpty() || line.startsWith("#")) {
                 continue;
+            }
+            if (!FileText.isIntact(line)) {
+                throw new BadSettings(source + ":" + number + ": the line " + FileText.NOT_TEXT);
             }
             if (open.peek().attributes().size() + open.peek().children().size() > MAX_ENTRIES) {
                 throw error(open.peek(), "this section exceeds the limit of " + MAX_ENTRIES + " entries");

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.api.text.FileText;
 import org.systole.core.model.Times;
 import org.systole.core.settings.HaCf.Medium;
 
@@ -40,7 +41,9 @@ final class HaCfParser {
     void line(int number, String text) {
         where = file + ":" + number + ": ";
         List<String> words = NodeLines.words(text);
-        if (!words.isEmpty()) {
+        if (!words.stream().allMatch(FileText::isIntact)) {
+            problem("the line " + FileText.NOT_TEXT);
+        } else if (!words.isEmpty()) {
             directive(words.get(0), words.subList(1, words.size()));
         }
     }

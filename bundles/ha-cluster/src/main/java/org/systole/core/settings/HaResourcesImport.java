@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.systole.api.text.FileText;
 import org.systole.cib.Element;
 
 /** Converts Heartbeat's {@code haresources} into a CIB. Each line becomes a group with a preferred node. */
@@ -68,6 +69,9 @@ final class HaResourcesImport {
         int first = 1;
         for (int number = 1; number <= lines.size(); number++) {
             String line = lines.get(number - 1).replaceFirst("#.*", "").strip();
+            if (!FileText.isIntact(line)) {
+                throw new BadSettings(source + ":" + number + ": the line " + FileText.NOT_TEXT);
+            }
             entry.append(' ').append(line.endsWith("\\") ? line.substring(0, line.length() - 1) : line);
             boolean comment = lines.get(number - 1).strip().startsWith("#")
                     && !entry.toString().isBlank();

@@ -1,6 +1,7 @@
 package org.systole.core.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -274,9 +275,9 @@ class ConfigureTest {
         assertThat(err).contains("auto_failback is ignored");
     }
 
-    /** An editor may have put a byte order mark before a file, or saved it in UTF-16 with the line ends of Windows. */
+    /** An editor may have put a byte order mark before a file, and used the line ends of Windows. */
     @ParameterizedTest
-    @CsvSource({"UTF-8,\uFEFF", "UTF-16,''", "UTF-16LE,\uFEFF"})
+    @CsvSource({"UTF-8,\uFEFF", "windows-1251,''"})
     void takesOverFilesAsEditorsSaveThem(String charset, String mark) throws Exception {
         Path old = Files.createDirectories(directory.resolve("ha.d"));
         Charset saved = Charset.forName(charset);
@@ -298,6 +299,25 @@ class ConfigureTest {
                 .isZero();
         assertThat(AuthKeys.read(base.resolve("authkeys")).keys().get(1))
                 .isEqualTo(KEY.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ISO-8859-1,2", "UTF-16,1"})
+    void namesTheLineThatIsNotUtf8(String charset, int line) throws IOException {
+        Files.writeString(directory.resolve("ha.cf"), "node a b # für\nbcast für0\n", Charset.forName(charset));
+
+        assertThat(configure(base.toString(), "--import", directory.toString())).isEqualTo(78);
+        assertThat(err).contains("ha.cf:" + line + ": the line is not UTF-8 text");
+    }
+
+    @Test
+    void aKeyKeepsItsBytesAndTheRemedyQuotesItsPath() throws Exception {
+        Path keys = Files.writeString(directory.resolve("old keys"), "auth 1\n1 sha1 für", StandardCharsets.ISO_8859_1);
+        Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-r--r--"));
+        assertThatThrownBy(() -> AuthKeys.read(keys)).hasMessageEndingWith("chmod 600 '" + keys + "'");
+
+        Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-------"));
+        assertThat(AuthKeys.read(keys).keys().get(1)).isEqualTo("für".getBytes(StandardCharsets.ISO_8859_1));
     }
 
     @Test

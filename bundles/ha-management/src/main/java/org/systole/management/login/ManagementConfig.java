@@ -37,9 +37,13 @@ public final class ManagementConfig {
         ManagementConfig config = new ManagementConfig(file);
         if (!Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
             try {
-                config.values.load(new StringReader(FileText.lines(InputLimit.SETTINGS.read(file)).stream()
+                String text = FileText.lines(InputLimit.SETTINGS.read(file)).stream()
                         .map(SettingLine::normalizeSpaces)
-                        .collect(Collectors.joining("\n"))));
+                        .map(line -> line.startsWith("#") || line.startsWith("!")
+                                ? line.replace(FileText.UNDECODABLE, '?')
+                                : line)
+                        .collect(Collectors.joining("\n"));
+                config.values.load(new StringReader(FileText.requireIntact(text)));
             } catch (IOException | IllegalArgumentException e) {
                 config.unreadable = true;
                 config.problems.add(file + " cannot be read: " + e.getMessage());

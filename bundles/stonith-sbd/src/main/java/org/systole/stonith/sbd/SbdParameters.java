@@ -94,7 +94,11 @@ final class SbdParameters {
 
     private static Stream<String> lines(Path file) {
         try {
-            return FileText.lines(InputLimit.SETTINGS.read(file)).stream();
+            List<String> settings = FileText.lines(InputLimit.SETTINGS.read(file)).stream()
+                    .map(line -> DEFAULT_DEVICES.matcher(line).matches() ? line : "")
+                    .toList();
+            FileText.requireIntact(String.join("\n", settings).replaceAll("#.*", ""));
+            return settings.stream();
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read SBD_DEVICE from " + file + ": " + e, e);
         }

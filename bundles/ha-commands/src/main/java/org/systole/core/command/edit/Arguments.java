@@ -19,6 +19,7 @@ import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.state.KeptSecrets;
 import org.systole.support.InputLimit;
+import org.systole.support.PastedText;
 import org.systole.support.SecretRule;
 
 /** Reads a subcommand's operands from left to right. No message repeats a value, which may be a secret. */
@@ -132,6 +133,12 @@ public final class Arguments {
             String[] parts = nextText("an assignment").split("=", 2);
             if (!parts[0].matches("[A-Za-z_][\\w.-]{0,254}")) {
                 throw new UsageError("an assignment has no valid name; write NAME=VALUE without spaces around the =");
+            }
+            // A batch has checked its own quotes. Those of a shell are gone.
+            Optional<String> pasted = terminal.flatMap(user -> PastedText.inArgument(parts[1]));
+            if (pasted.isPresent()) {
+                refuseUnlessForced("The value of " + parts[0] + " has " + pasted.get()
+                        + ", which would become part of it; type it again as ASCII.");
             }
             if (all.put(parts[0], value(parts[0], parts[1], holdsSecret.test(parts[0]))) != null) {
                 throw new UsageError(parts[0] + " is given twice; remove one");

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.systole.cib.Element;
 import org.systole.cib.change.Authorship;
 import org.systole.cib.change.SettingRetention;
@@ -20,6 +21,7 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.command.yaml.YamlExport;
 import org.systole.core.command.yaml.YamlImport;
+import org.systole.support.InputLimit;
 
 /**
  * {@code systole apply -f FILE}: the objects in the file become as they are there, again and again without a further
@@ -47,15 +49,15 @@ final class Apply {
     static ExitCode run(Session session) throws Refusal, UsageError {
         String file = session.words().need("file");
         String source = file.equals("-") ? "standard input" : file;
-        String text = Texts.read(session.terminal(), file);
-        boolean isXml = text.stripLeading().startsWith("<") || file.endsWith(".xml");
+        byte[] content = Texts.content(session.terminal(), file, InputLimit.CONFIGURATION);
+        boolean isXml = beginsWithTag(content) || file.endsWith(".xml");
         Optional<String> since = session.words().value("since");
         Element base = since.isPresent()
                 ? ConfigurationHistory.configuration(session.cluster().versions(), since.get())
                 : session.cib().childOrEmpty("configuration");
         Element given = isXml
-                ? configuration(file, session.parse(source, text))
-                : YamlImport.read(source, text, Authorship.withExportedPairs(base));
+                ? configuration(file, session.parse(source, Texts.xml(session.terminal(), file, content)))
+                : YamlImport.read(source, content, Authorship.withExportedPairs(base));
         refuseDuplicates(given);
         SettingRetention retention = new SettingRetention(
                 base,
@@ -64,6 +66,16 @@ final class Apply {
         retention.summary().ifPresent(session::println);
         boolean changed = ConfigurationEdit.make(session, ChangeReview.Policy.FILE, base, retention.configuration());
         return changed && session.words().has("exit-code") ? ExitCode.INVALID : ExitCode.OK;
+    }
+
+    /** Whether the first visible ASCII character opens a tag, which holds in any encoding of XML. */
+    private static boolean beginsWithTag(byte[] content) {
+        return IntStream.range(0, content.length)
+                        .map(i -> content[i])
+                        .filter(c -> c > ' ')
+                        .findFirst()
+                        .orElse(0)
+                == '<';
     }
 
     /** Otherwise the later of two objects with one name would silently replace the earlier. */

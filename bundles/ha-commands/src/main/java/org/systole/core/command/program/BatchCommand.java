@@ -36,7 +36,7 @@ final class BatchCommand {
 
     static ExitCode run(Session given) throws Refusal, UsageError {
         String file = given.words().value("file").orElse("-");
-        List<String> lines = Texts.read(given.terminal(), file, InputLimit.SETTINGS)
+        List<String> lines = Texts.marked(given.terminal(), file, InputLimit.SETTINGS)
                 .lines()
                 .limit(MAX_LINES + 1)
                 .toList();

@@ -36,6 +36,7 @@ import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.host.Packed;
+import org.systole.support.InputLimit;
 import org.systole.support.SecretRule;
 
 /**
@@ -214,7 +215,7 @@ final class CrmReport implements Command {
         }
 
         private String text(String path) throws Refusal {
-            return Texts.read(session.terminal(), path);
+            return Texts.marked(session.terminal(), path, InputLimit.CONFIGURATION);
         }
 
         private List<NodeId> nodes() throws Refusal {

@@ -71,7 +71,7 @@ final class CrmVerify implements Command {
                     session, live, Verdict.of("the running configuration", live, verbose(words), words.has("strict")));
         }
         String source = words.has("xml-text") ? "--xml-text" : words.has("xml-pipe") ? "-" : words.need("xml-file");
-        String text = words.has("xml-text") ? words.need("xml-text") : Texts.read(session.terminal(), source);
+        String text = words.has("xml-text") ? words.need("xml-text") : Texts.xml(session.terminal(), source);
         Optional<String> repaired = words.value("repair");
         if (repaired.isPresent()) {
             return repair(session, source, text, repaired.get());

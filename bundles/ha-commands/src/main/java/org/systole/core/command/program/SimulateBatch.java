@@ -13,6 +13,7 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 import org.systole.policy.simulate.SimulateReport;
+import org.systole.support.InputLimit;
 
 /**
  * Many simulations in one process. A line that cannot be simulated is reported and the others go on; the end is an
@@ -45,7 +46,8 @@ final class SimulateBatch {
         int number = 0;
         int bad = 0;
         int all = 0;
-        for (String line : Texts.read(terminal, list).lines().toList()) {
+        for (String line :
+                Texts.read(terminal, list, InputLimit.SETTINGS).lines().toList()) {
             number++;
             if (!line.isBlank()) {
                 all++;

@@ -29,7 +29,7 @@ final class SimulateInput {
 
     /** The document in a file of the caller; an older dialect is imported, with the status it has. */
     static Element read(Terminal terminal, String path) throws Refusal {
-        Element root = parse(path.equals("-") ? "standard input" : path, Texts.read(terminal, path));
+        Element root = parse(path.equals("-") ? "standard input" : path, Texts.xml(terminal, path));
         if (!root.name().equals("cib") || root.child("configuration").isEmpty()) {
             throw new Refusal(
                     ExitCode.DATA,

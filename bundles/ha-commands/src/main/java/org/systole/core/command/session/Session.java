@@ -308,7 +308,7 @@ public final class Session {
 
     /** The XML in a file of the caller. */
     public Element readXml(String path) throws Refusal {
-        return parse(path.equals("-") ? "standard input" : path, Texts.read(terminal, path));
+        return parse(path.equals("-") ? "standard input" : path, Texts.xml(terminal, path));
     }
 
     /** The XML in a text. */

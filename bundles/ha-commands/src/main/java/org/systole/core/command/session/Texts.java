@@ -14,9 +14,20 @@ import org.systole.support.InputLimit;
 public final class Texts {
     private Texts() {}
 
-    /** The text of the file, in whichever form an editor saved it. */
-    public static String read(Terminal terminal, String path) throws Refusal {
-        return read(terminal, path, InputLimit.CONFIGURATION);
+    /** The text of an XML file. */
+    public static String xml(Terminal terminal, String path) throws Refusal {
+        return xml(terminal, path, content(terminal, path, InputLimit.CONFIGURATION));
+    }
+
+    /** The text of an XML file whose content has been read. */
+    public static String xml(Terminal terminal, String path, byte[] content) throws Refusal {
+        try {
+            String text = Xml.text(content);
+            requireParsable(terminal, name(path), text);
+            return text;
+        } catch (IOException e) {
+            throw new Refusal(ExitCode.DATA, name(path) + ": " + e.getMessage());
+        }
     }
 
     /** A command that works on files alone has its own process, and may use more memory. */
@@ -27,18 +38,35 @@ public final class Texts {
         }
     }
 
+    /** The text of a file that has no comments, such as a secret. */
     public static String read(Terminal terminal, String path, InputLimit limit) throws Refusal {
-        String name = path.equals("-") || path.equals(Terminal.PASSWORD) ? "the standard input" : path;
         try {
-            byte[] content = Packed.plain(path, limit.check(name, terminal.read(path)));
-            String text = FileText.of(terminal.way().equals("file") ? content : limit.check(name, content));
-            requireParsable(terminal, name, text);
-            return text;
+            return FileText.of(content(terminal, path, limit));
         } catch (CharacterCodingException e) {
-            throw new Refusal(ExitCode.DATA, path + ": " + e.getMessage());
+            throw new Refusal(ExitCode.DATA, name(path) + ": " + e.getMessage());
+        }
+    }
+
+    /** The text, in which undecodable bytes are {@linkplain FileText#UNDECODABLE marked} for its parser. */
+    public static String marked(Terminal terminal, String path, InputLimit limit) throws Refusal {
+        return FileText.decode(content(terminal, path, limit), StandardCharsets.UTF_8);
+    }
+
+    /** The bytes of the file, unpacked up to the limit. A secret is never taken for a compressed file. */
+    public static byte[] content(Terminal terminal, String path, InputLimit limit) throws Refusal {
+        boolean offline = limit == InputLimit.CONFIGURATION && terminal.way().equals("file");
+        try {
+            byte[] content = limit.check(name(path), terminal.read(path));
+            return limit == InputLimit.SECRET
+                    ? content
+                    : Packed.plain(name(path), content, offline ? InputLimit.STORED_PLAN : limit);
         } catch (IOException e) {
             throw new Refusal(ExitCode.NO_INPUT, e.getMessage());
         }
+    }
+
+    private static String name(String path) {
+        return path.equals("-") || path.equals(Terminal.PASSWORD) ? "the standard input" : path;
     }
 
     /** Writes the text as UTF-8. */

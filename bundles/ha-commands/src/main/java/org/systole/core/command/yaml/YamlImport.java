@@ -31,8 +31,8 @@ public final class YamlImport {
     }
 
     /** Returns the sections that the text has. The ids that it leaves out are those of the current configuration. */
-    public static Element read(String source, String text, Element current) throws Refusal {
-        return OmittedIds.complete(new YamlImport(source, current).document(text), current);
+    public static Element read(String source, byte[] file, Element current) throws Refusal {
+        return OmittedIds.complete(new YamlImport(source, current).document(YamlText.text(file)), current);
     }
 
     /** The XML attributes for the full name of an agent; empty if it is none. */

@@ -1,16 +1,24 @@
 package org.systole.core.command.yaml;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.systole.api.text.FileText;
 import org.systole.cib.Element;
 import org.systole.cib.XmlCharacters;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
+import org.systole.support.PastedText;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
@@ -20,12 +28,14 @@ import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.Event;
+import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /** YAML text as a tree whose scalars are all strings. No object is ever constructed from the input. */
 final class YamlText {
@@ -72,9 +82,10 @@ final class YamlText {
                     Tag.SEQ, list.stream().map(item -> node(item, true)).toList(), FlowStyle.BLOCK);
         }
         String text = value.toString();
-        // YAML would read these as line breaks, and normalize them.
+        // YAML would read these as line breaks, and normalize them. Pasted characters need quotes to be read back.
         boolean escaped =
-                text.chars().anyMatch(c -> c == '\r' || c == 0x85 || c == 0x2028 || c == 0x2029 || c == 0xfeff);
+                text.chars().anyMatch(c -> c == '\r' || c == 0x85 || c == 0x2028 || c == 0x2029 || c == 0xfeff)
+                        || PastedText.inValue(text).isPresent();
         if (text.equals("=")) {
             // YAML 1.1 gives this scalar a type of its own, which PyYAML cannot load.
             return new ScalarNode(Tag.STR, text, null, null, ScalarStyle.SINGLE_QUOTED);
@@ -87,6 +98,16 @@ final class YamlText {
                 !escaped && text.startsWith("<") && text.endsWith(">\n")
                         ? ScalarStyle.LITERAL
                         : escaped || text.contains("\n") ? ScalarStyle.DOUBLE_QUOTED : ScalarStyle.PLAIN);
+    }
+
+    /** The text in the encoding that the parser finds: UTF-8, or UTF-16 after a byte order mark. */
+    static String text(byte[] file) {
+        try (UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(file))) {
+            var unused = reader.read(new char[0], 0, 0); // examines the mark
+            return FileText.decode(file, Charset.forName(reader.getEncoding()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The top-level entries of all documents, without the {@code x-} keys, which only hold anchors. */
@@ -142,7 +163,17 @@ final class YamlText {
         return Stream.concat(first.stream(), second.stream()).toList();
     }
 
-    private List<Node> documents(String text) throws Refusal {
+    private List<Node> documents(String marked) throws Refusal {
+        // The parser would refuse the marks in comments too. It counts positions in code points.
+        BitSet undecodable = new BitSet();
+        StringBuilder replaced = new StringBuilder(marked.length());
+        var codePoints = marked.codePoints().iterator();
+        for (int position = 0; codePoints.hasNext(); position++) {
+            int c = codePoints.nextInt();
+            undecodable.set(position, c == FileText.UNDECODABLE);
+            replaced.appendCodePoint(c == FileText.UNDECODABLE ? 0xFFFD : c);
+        }
+        String text = replaced.toString();
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(MAX_CHARACTERS);
         options.setNestingDepthLimit(MAX_DEPTH);
@@ -159,6 +190,9 @@ final class YamlText {
                 };
                 if (++events > MAX_NODES || depth > MAX_DEPTH) {
                     throw tooLarge();
+                }
+                if (event instanceof ScalarEvent scalar) {
+                    checkCharacters(scalar, text, undecodable);
                 }
             }
             List<Node> documents = new ArrayList<>();
@@ -182,6 +216,26 @@ final class YamlText {
                             + "; indent with spaces, and quote values that contain punctuation.");
         } catch (YAMLException e) {
             throw new Refusal(ExitCode.DATA, source + ": invalid YAML: " + e.getMessage());
+        }
+    }
+
+    private void checkCharacters(ScalarEvent scalar, String text, BitSet undecodable) throws Refusal {
+        int start = scalar.getStartMark().getIndex();
+        int offset = undecodable.get(start, scalar.getEndMark().getIndex()).nextSetBit(0);
+        if (offset >= 0) {
+            long line = text.codePoints()
+                            .limit((long) start + offset)
+                            .filter(c -> c == '\n')
+                            .count()
+                    + 1;
+            throw new Refusal(ExitCode.DATA, source + ": line " + line + " " + FileText.NOT_TEXT);
+        }
+        Optional<String> pasted = scalar.isPlain() ? PastedText.inValue(scalar.getValue()) : Optional.empty();
+        if (pasted.isPresent()) {
+            throw new Refusal(
+                    ExitCode.DATA,
+                    at(scalar.getStartMark()) + ": the text has " + pasted.get()
+                            + "; type it again as ASCII, or put the value in ASCII quotes to keep it");
         }
     }
 

@@ -1,10 +1,9 @@
 package org.systole.core.node.bootstrap;
 
-import java.nio.charset.CharacterCodingException;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.systole.api.text.FileText;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
@@ -33,13 +32,13 @@ public final class Seeds {
         }
         Loading loading;
         try {
-            String text = FileText.of(bytes);
+            String text = Xml.text(bytes);
             Optional<String> excess = Xml.tooLargeForNode(source, text);
             if (excess.isPresent()) {
                 return new Seed(Optional.empty(), List.of(excess.get()), List.of());
             }
             loading = CibFile.load(source, text, Known.NOTHING);
-        } catch (CharacterCodingException e) {
+        } catch (IOException e) {
             return new Seed(Optional.empty(), List.of(source + ": " + e.getMessage()), List.of());
         }
         if (loading instanceof Loading.Malformed malformed) {

@@ -1,5 +1,6 @@
 package org.systole.core.node.sync;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -119,7 +120,8 @@ public final class SettingsKeeper implements NodeServices.Service, AutoCloseable
         }
         Path file = base.resolve("ha.cf");
         try {
-            List<String> before = FileText.lines(InputLimit.SETTINGS.read(file));
+            byte[] saved = InputLimit.SETTINGS.read(file);
+            List<String> before = FileText.lines(saved);
             List<String> next = lines(before, nodes, roll);
             if (roll.workers().contains(self) && !Files.isWritable(base)) {
                 checkBootImage(roll, next.equals(before));
@@ -127,8 +129,7 @@ public final class SettingsKeeper implements NodeServices.Service, AutoCloseable
             }
             if (!next.equals(before)) {
                 Files.copy(file, base.resolve("ha.cf.before"), StandardCopyOption.REPLACE_EXISTING);
-                byte[] content = (String.join("\n", next) + "\n").getBytes(StandardCharsets.UTF_8);
-                AtomicFile.write(file, base.resolve(".ha.cf.new"), content, Durability.FILE);
+                AtomicFile.write(file, base.resolve(".ha.cf.new"), content(saved, next), Durability.FILE);
                 log.info("{} was updated; it lists the nodes {}", file, nodes);
             }
             NodeNames.write(base, List.copyOf(nodes));
@@ -148,6 +149,24 @@ public final class SettingsKeeper implements NodeServices.Service, AutoCloseable
                 thread.schedule(() -> retry(roll), RETRY_SECONDS, TimeUnit.SECONDS);
             }
         }
+    }
+
+    /** An unchanged line keeps its bytes, because its comment may be in any encoding. */
+    static byte[] content(byte[] saved, List<String> next) {
+        List<String> before = FileText.lines(saved);
+        List<String> bytes = new String(FileText.plain(saved), StandardCharsets.ISO_8859_1)
+                .lines()
+                .toList();
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        for (String line : next) {
+            int index = before.indexOf(line);
+            content.writeBytes(
+                    index < 0
+                            ? line.getBytes(StandardCharsets.UTF_8)
+                            : bytes.get(index).getBytes(StandardCharsets.ISO_8859_1));
+            content.write('\n');
+        }
+        return content.toByteArray();
     }
 
     /** A worker cannot change a read-only image. That may be updated on its server, so it is read again. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
+import org.systole.api.text.FileText;
 import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.model.Position;
@@ -65,5 +67,14 @@ class SettingsKeeperTest {
                     .as("nobody runs who could go by other times")
                     .endsWith("true");
         }
+    }
+
+    @Test
+    void aCommentInAnotherEncodingKeepsItsBytes() {
+        byte[] saved = "# für\nnode a\n".getBytes(StandardCharsets.ISO_8859_1);
+        List<String> next = List.of(FileText.lines(saved).get(0), "node a b");
+
+        assertThat(SettingsKeeper.content(saved, next))
+                .isEqualTo("# für\nnode a b\n".getBytes(StandardCharsets.ISO_8859_1));
     }
 }
