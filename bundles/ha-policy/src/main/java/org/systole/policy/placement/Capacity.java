@@ -47,6 +47,7 @@ final class Capacity {
 
     private final Pins pins;
     private final ClusterSnapshot snapshot;
+    private final NodeStatuses health;
 
     /** By node, the healthy instances that need capacity there. Empty if a start may displace them. */
     private final Map<NodeId, List<Instance>> running = new TreeMap<>();
@@ -58,6 +59,7 @@ final class Capacity {
 
         this.pins = pins;
         this.snapshot = snapshot;
+        this.health = health;
         this.strategy = Strategy.of(snapshot.configuration().options().get("placement-strategy", "default"));
         for (NodeStatus node : health.nodes()) {
             left.add(numbers(node.report().utilization()));
@@ -137,9 +139,9 @@ final class Capacity {
             SortedMap<String, Integer> need, Set<Instance> claimants, NodeStatus node, Assignments table) {
         Set<Instance> keepers = new LinkedHashSet<>();
         pins.all().stream().filter(pinned -> pins.holds(pinned, node)).forEach(keepers::add);
-        // The stopped member of a running group chooses early, and must not stop another service of its priority.
+        // What needs a new place can choose early, and must not stop another service of its priority.
         List<Instance> here = running.getOrDefault(node.id(), new ArrayList<>());
-        if (!here.isEmpty() && claimants.stream().anyMatch(one -> one.active().isEmpty())) {
+        if (!here.isEmpty() && claimants.stream().anyMatch(this::hasNoPlace)) {
             here.removeIf(table::decided);
             int priority = claimants.stream().mapToInt(this::priority).max().orElseThrow();
             here.stream().filter(one -> priority(one) >= priority).forEach(keepers::add);
@@ -150,6 +152,11 @@ final class Capacity {
                 .forEach(keeper -> need(keeper)
                         .forEach((name, kept) -> sum.computeIfPresent(name, (key, own) -> own > 0 ? own + kept : own)));
         return sum;
+    }
+
+    private boolean hasNoPlace(Instance instance) {
+        return instance.active().stream()
+                .noneMatch(state -> health.node(state.node()).canRun());
     }
 
     private int priority(Instance instance) {

@@ -373,8 +373,12 @@ final class MemberResourceStates {
         }
         ResourceState state = HistoryUnpacker.read(
                 history, report.node().id(), meant.primitive(), report.transientAttributes(), snapshot);
-        if (unclean && state.unstoppable() && !snapshot.haveQuorum()) {
-            return state.blocking(); // the node is not fenced now
+        // A node without a majority that waited for its own fencing would not follow no-quorum-policy.
+        boolean demandsFencing = unclean
+                ? state.unstoppable()
+                : state.answer() == OnFail.FENCE && snapshot.origin().needsMajority();
+        if (demandsFencing && !snapshot.haveQuorum()) {
+            return state.withoutFencing();
         }
         boolean stays = state.unstoppable() && snapshot.deviceless(); // then nothing settles it
         boolean last = state.answer() == OnFail.STOP

@@ -144,8 +144,8 @@ public record ResourceState(
                 id, agent, node, role, known, null, null, pending, ban, entries, leftover, movingTo, ignored);
     }
 
-    /** The same where nobody can fence the node, so that the failure waits for the operator. */
-    ResourceState blocking() {
+    /** The same where nobody can fence the node: a failed stop waits for the operator, and anything else stops. */
+    ResourceState withoutFencing() {
         return new ResourceState(
                 id,
                 agent,
@@ -153,7 +153,7 @@ public record ResourceState(
                 role,
                 known,
                 failure,
-                OnFail.BLOCK,
+                failure.operation().equals("stop") ? OnFail.BLOCK : OnFail.STOP,
                 pending,
                 banned,
                 entries,

@@ -239,7 +239,9 @@ public final class Facts {
     /** Whether a ticket is granted and valid. Empty around the end of its lease. */
     Optional<Boolean> isGranted(String ticket) {
         Element state = ticket(ticket);
+        // An expiry time before the grant marks a manual ticket.
         long left = state.attribute("expires")
+                .filter(end -> Long.parseLong(end) > Long.parseLong(state.attribute("last-granted", "0")))
                 .map(end -> Long.parseLong(end) - cluster.wallMillis() / 1000)
                 .orElse(Long.MAX_VALUE);
         if (!Resource.isTrue(state.attribute("granted", "")) || left < -5) {

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
@@ -106,12 +107,19 @@ public final class MembershipCheck implements Check {
                                 new Violation("not-fenced", node + " stays unclean, although it could be fenced")));
     }
 
+    /** One that only its own files make a witness, and that was lost before it had published that. */
+    private boolean isUnannouncedWitness(NodeId node) {
+        ClusterState state = facts.cluster.log.committed();
+        return facts.cluster.isWitness(node) && !state.witnesses().contains(node);
+    }
+
     /** The exceptions of docs/reference/failure-model.md. */
     private boolean mayStayUnclean(NodeId node) {
         boolean mayHaveTripped = facts.cluster.process(node).isPresent()
                 && facts.failures.all().anyMatch(failure -> failure.node().equals(node))
                 && !facts.cluster.log.committed().fencingHistory().isEmpty();
         return !facts.cluster.devices.canFence(node)
+                || isUnannouncedWitness(node)
                 || !facts.configured().hasFencing()
                 || mayHaveTripped
                 || (facts.fencesNothing()

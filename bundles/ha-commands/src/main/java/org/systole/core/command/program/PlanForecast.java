@@ -19,6 +19,7 @@ import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.NodeRetention;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.verify.Secrets;
+import org.systole.cib.view.Configuration;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
@@ -74,6 +75,10 @@ public final class PlanForecast implements Session.Forecast {
         Plan after = planAfter(now, verb, change);
         Set<String> anyway = new LinkedHashSet<>(Steps.inOrder(before));
         anyway.removeAll(releasedSteps(before, after));
+        if (unwrapped(verb) instanceof Verb.ConfirmDown
+                && !Configuration.of(now.cib()).options().fencingEnabled()) {
+            anyway.clear(); // The recovery of a lost worker is planned already, but waits for this confirmation.
+        }
         List<String> caused =
                 Steps.inOrder(after).stream().filter(w -> !anyway.contains(w)).toList();
         StringBuilder out = new StringBuilder("Dry run, nothing was changed.\n");
@@ -98,10 +103,14 @@ public final class PlanForecast implements Session.Forecast {
         return out.toString();
     }
 
+    private static Verb unwrapped(Verb verb) {
+        return verb instanceof Verb.OnBehalf other ? other.verb() : verb;
+    }
+
     private Plan planAfter(Snapshot now, Verb verb, Change change) {
         return plan(
                 now,
-                (verb instanceof Verb.OnBehalf other ? other.verb() : verb) instanceof Verb.ChangeConfiguration request
+                unwrapped(verb) instanceof Verb.ChangeConfiguration request
                         ? now.withMissingSecrets(change.cib(), request.secrets())
                         : change.cib());
     }
@@ -155,7 +164,7 @@ public final class PlanForecast implements Session.Forecast {
     }
 
     private static boolean handsOverVote(Snapshot now, Verb verb, NodeId node) {
-        return (verb instanceof Verb.OnBehalf other ? other.verb() : verb) instanceof Verb.Drain
+        return unwrapped(verb) instanceof Verb.Drain
                 && now.votes()
                         .twoNode()
                         .filter(nodes -> nodes.onShutdown().contains(node))

@@ -56,14 +56,13 @@ final class PlannedMove {
             return session.unchanged(id + " is already on " + node + "; nothing to do.");
         }
         List<String> places = ResourceMoves.runningOn(session, id);
-        if (places.size() > 1
-                && new ResourceTree(session.cib()).resource(id).name().matches("clone|master")) {
+        Element top = new ResourceTree(session.cib()).need(id).get(0);
+        if (places.size() > 1 && top.name().matches("clone|master")) {
             throw new Refusal(
                     ExitCode.MULTIPLE,
                     id + " has instances on " + String.join(" and ", places)
-                            + ", so it cannot move to one node. To move its promoted instance: systole resource move "
-                            + id
-                            + " " + node + " --promoted");
+                            + ", so it cannot move to one node. To take an instance off its node, or to move the promoted role"
+                            + " with --promoted, run: systole resource ban " + top.id() + " NODE");
         }
         warnOfMissingAgents();
         warnIfNotPlanned();

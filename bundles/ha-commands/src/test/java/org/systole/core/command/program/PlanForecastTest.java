@@ -57,6 +57,20 @@ class PlanForecastTest {
     }
 
     @Test
+    void withoutFencingAConfirmationShowsTheStepsThatWerePlannedBeforeIt() throws Refusal {
+        Element pair = Element.of("nvpair", "id", "off", "name", "stonith-enabled", "value", "false");
+        Element options = Element.of("crm_config")
+                .and(Element.of("cluster_property_set", "id", "options").and(pair));
+        Element cib = cluster.snapshot().cib();
+        FakeCluster unfenced =
+                FakeCluster.of(cib.replacing(cib.childOrEmpty("configuration").replacing(options)));
+
+        assertThat(new PlanForecast(PlanForecastTest::planner, FakeCluster.CLOCK)
+                        .of(unfenced.snapshot(), new Verb.ConfirmDown(new NodeId("node5"), "ana systole")))
+                .contains("stop fs1 on node4");
+    }
+
+    @Test
     void showsOnlyWhatTheChangeCausesInTheOrderItWouldHappen() throws Refusal {
         Element payload = Element.of("node", "id", "5")
                 .and(Element.of("instance_attributes", "id", "nodes-5")

@@ -15,7 +15,7 @@ import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
 
 class PlannedMoveTest {
-    private final FakeCluster cluster =
+    private FakeCluster cluster =
             FakeCluster.of(FakeCluster.document("/commands/healthy.xml")).planning();
     private final FakeTerminal terminal = new FakeTerminal();
 
@@ -93,6 +93,15 @@ class PlannedMoveTest {
 
         assertThat(terminal.out()).contains("it would move to node1, so the constraint is kept");
         assertThat(constraint("cli-prefer-server0")).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"db-clone", "db"})
+    void refusesACloneWithSeveralInstances(String id) {
+        cluster = FakeCluster.of(FakeCluster.document("/commands/unclean.xml")).planning();
+
+        assertThat(run("systole", "move", id, "node1")).isEqualTo(ExitCode.MULTIPLE);
+        assertThat(constraint("cli-prefer-" + id)).isEmpty();
     }
 
     @Test
