@@ -117,7 +117,9 @@ final class SystemdAgent implements AgentTemplate {
             return missing(steps);
         }
         order(systemd, steps, dropIn::put);
-        if (before.value().active().equals("active") && !before.value().hasJob()) {
+        if (before.value().active().equals("active")
+                && !before.value().hasJob()
+                && before.value().parts().isEmpty()) {
             return steps.ok();
         }
         // A socket cannot start once its service runs.
@@ -132,7 +134,23 @@ final class SystemdAgent implements AgentTemplate {
         if (after.isRefused()) {
             return steps.refused(after);
         }
-        return after.value().runs() ? steps.ok() : systemd.failed(unit, after.value(), "start", completed);
+        return after.value().runs()
+                ? withParts(systemd, steps, after.value())
+                : systemd.failed(unit, after.value(), "start", completed);
+    }
+
+    /** The result for a unit that runs or is stopped, unless one of its parts contradicts that. */
+    private Result withParts(Systemctl systemd, Steps steps, UnitState state) throws InterruptedException {
+        Checked<UnitParts> parts = UnitParts.of(systemd, runtime, unit, state);
+        if (parts.isRefused()) {
+            return steps.refused(parts);
+        }
+        return state.runs()
+                ? parts.value().failure().map(steps::failed).orElseGet(steps::ok)
+                : parts.value()
+                        .remainder()
+                        .map(steps::failed)
+                        .orElseGet(() -> steps.end(Status.NOT_RUNNING, unit + " is " + state));
     }
 
     private Result missing(Steps steps) {
@@ -146,8 +164,24 @@ final class SystemdAgent implements AgentTemplate {
         if (stopped.status() == Status.OK) {
             stopped = unit.endsWith(UnitNames.SERVICE) ? stopTriggers(systemd, steps) : stopTriggered(systemd, steps);
         }
-        if (stopped.status() != Status.OK) {
-            return stopped;
+        return stopped.status() == Status.OK ? stopParts(systemd, steps) : stopped;
+    }
+
+    /** A part that is stopping or has left processes is still loaded, so the stopped unit lists it. */
+    private Result stopParts(Systemctl systemd, Steps steps) throws InterruptedException {
+        Checked<UnitState> state = systemd.state(unit);
+        if (state.isRefused()) {
+            return steps.refused(state);
+        }
+        Checked<UnitParts> parts = UnitParts.of(systemd, runtime, unit, state.value());
+        if (parts.isRefused()) {
+            return steps.refused(parts);
+        }
+        for (String part : parts.value().names()) {
+            Result stopped = stopUnit(systemd, steps, part);
+            if (stopped.status() != Status.OK) {
+                return stopped;
+            }
         }
         return steps.ok();
     }
@@ -198,13 +232,16 @@ final class SystemdAgent implements AgentTemplate {
             return steps.refused(state);
         }
         UnitState now = state.value();
-        if (now.runs() || (probe && now.isChanging() && !now.isWaiting())) {
+        if (now.runs()) {
+            return withParts(systemd, steps, now);
+        }
+        if (probe && now.isChanging() && !now.isWaiting()) {
             return steps.ok();
         }
         boolean died = now.active().equals("failed") && !probe;
         return died || !now.isStopped()
                 ? steps.failed(unit + " is " + now + "; see: journalctl -u " + unit)
-                : steps.end(Status.NOT_RUNNING, unit + " is " + now);
+                : withParts(systemd, steps, now);
     }
 
     private Result validate(Systemctl systemd, Steps steps) throws InterruptedException {

@@ -14,6 +14,7 @@ import org.systole.api.linux.ProcessTable;
  * @param leftovers processes that a unit which is inactive or failed should have ended and did not
  * @param triggers the units that this socket, timer or path unit starts
  * @param triggeredBy the units that start this one
+ * @param values all properties that were asked for
  */
 record UnitState(
         String load,
@@ -23,10 +24,13 @@ record UnitState(
         boolean hasJob,
         List<Long> leftovers,
         List<String> triggers,
-        List<String> triggeredBy) {
+        List<String> triggeredBy,
+        Map<String, String> values) {
     /** The properties to ask {@code systemctl show} for. */
     static final String PROPERTIES =
-            "LoadState,ActiveState,SubState,Result,Job,ControlGroup,KillMode,Triggers,TriggeredBy";
+            "LoadState,ActiveState,SubState,Result,Job,ControlGroup,KillMode,Triggers,TriggeredBy,ConsistsOf,"
+                    + "PropagatesStopTo,Wants,Requires,Type,ConditionResult,ActiveEnterTimestampMonotonic,"
+                    + "InactiveExitTimestampMonotonic";
 
     private static final List<String> DOWN = List.of("inactive", "failed");
 
@@ -49,7 +53,8 @@ record UnitState(
                 !List.of("", "0").contains(values.getOrDefault("Job", "")),
                 DOWN.contains(active) && !mayLeaveChildren && !group.isEmpty() ? members(group, processes) : List.of(),
                 names(values.getOrDefault("Triggers", "")),
-                names(values.getOrDefault("TriggeredBy", ""))));
+                names(values.getOrDefault("TriggeredBy", "")),
+                values));
     }
 
     /** The output of {@code systemctl show} by property name. */
@@ -79,6 +84,39 @@ record UnitState(
                 .filter(name -> !name.isEmpty())
                 .map(name -> name.startsWith("\"") ? name.replace("\"", "").replace("\\\\", "\\") : name)
                 .toList();
+    }
+
+    private String value(String property) {
+        return values.getOrDefault(property, "");
+    }
+
+    /** The units to which systemd passes on a stop of this one. */
+    List<String> parts() {
+        return names(value("ConsistsOf") + " " + value("PropagatesStopTo"));
+    }
+
+    /** Whether a start of this unit also starts that one. */
+    boolean starts(String unit) {
+        return names(value("Wants") + " " + value("Requires")).contains(unit);
+    }
+
+    boolean isOneshot() {
+        return value("Type").equals("oneshot");
+    }
+
+    /** Whether its latest start succeeded. */
+    boolean cameUp() {
+        long activated = Long.parseLong("0" + value("ActiveEnterTimestampMonotonic"));
+        return activated > 0 && activated >= Long.parseLong("0" + value("InactiveExitTimestampMonotonic"));
+    }
+
+    /** Whether it is a daemon that has ended without a failure, and that nothing starts on demand. */
+    boolean hasExited() {
+        return active.equals("inactive")
+                && cameUp()
+                && !isOneshot()
+                && triggeredBy.isEmpty()
+                && !value("ConditionResult").equals("no");
     }
 
     boolean exists() {

@@ -103,6 +103,57 @@ class RealSystemdTest {
         return new AgentCalls(agent, Map.of(), SOON);
     }
 
+    /** Shaped like Debian's {@code postgresql.service}. Its instance needs two seconds to stop. */
+    private AgentCalls umbrella(String program, String... instance) throws IOException {
+        unit("db.service", "Wants=db@main.service", "[Service]", "Type=oneshot", "RemainAfterExit=yes", program);
+        unit("db@.service", "PartOf=db.service", "Before=db.service", String.join("\n", instance));
+        return agent("systemd:db");
+    }
+
+    @Test
+    void aUnitIsStoppedWhenItsPartsAre() throws Exception {
+        AgentCalls db = umbrella("ExecStart=/bin/true", daemon("main"), "ExecStop=/bin/sleep 2");
+        assertThat(db.start().status()).isEqualTo(Status.OK);
+        await().atMost(SOON).until(() -> runs("main"));
+
+        assertThat(db.stop().status()).isEqualTo(Status.OK);
+        assertThat(runs("main")).isFalse();
+        assertThat(db.probe().status()).isEqualTo(Status.NOT_RUNNING);
+
+        systemctl("start", "db@main.service");
+        await().atMost(SOON).until(() -> runs("main"));
+        assertThat(db.probe().reason()).contains("db@main.service, a part of db.service, is active");
+        assertThat(db.stop().status()).isEqualTo(Status.OK);
+        assertThat(runs("main")).isFalse();
+    }
+
+    @Test
+    void aUnitFailsWhenItsPartDoes() throws Exception {
+        AgentCalls db = umbrella("ExecStart=/bin/true", daemon("main"));
+        for (String signal : List.of("KILL", "TERM")) {
+            assertThat(db.start().status()).isEqualTo(Status.OK);
+            assertThat(db.monitor().status()).isEqualTo(Status.OK);
+
+            systemctl("kill", "--signal=" + signal, "db@main.service");
+            await().atMost(SOON)
+                    .until(() -> !systemctl("is-active", "db@main.service").equals("active"));
+
+            assertThat(db.monitor().status()).as(signal).isEqualTo(Status.GENERIC_ERROR);
+        }
+    }
+
+    @Test
+    void aPartThatCannotStartIsOptionalOnlyForAUnitWithItsOwnProgram() throws Exception {
+        String[] broken = {"[Service]", "Type=forking", "ExecStart=/bin/false"};
+        AgentCalls db = umbrella("ExecStart=/bin/true", broken);
+        assertThat(db.start().reason()).contains("db@main.service, a part of db.service, is failed");
+        assertThat(db.stop().status()).isEqualTo(Status.OK);
+
+        db = umbrella("ExecStart=/bin/echo", broken);
+        assertThat(db.start().status()).isEqualTo(Status.OK);
+        assertThat(db.monitor().status()).isEqualTo(Status.OK);
+    }
+
     /** Queues the start of {@code db.service} behind a unit that waits for {@link #finishDependency}. */
     private void queueStart() throws Exception {
         Path wait = scripts.write("wait", "until [ -e " + dir + "/go ]; do sleep 0.05; done\n");
