@@ -1,5 +1,6 @@
 package org.systole.agent.podman;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +84,21 @@ final class Container {
 
     /** Leaves most of the remaining time to the caller, in case podman hangs. */
     State state() throws InterruptedException {
+        try {
+            names.load();
+        } catch (IOException e) {
+            podman.steps().note("cannot read the records of running containers: " + e);
+        }
+        State state = read();
+        try {
+            names.save();
+        } catch (IOException e) {
+            podman.steps().note("cannot record the process of " + this + ": " + e);
+        }
+        return state;
+    }
+
+    private State read() throws InterruptedException {
         Checked<Optional<ContainerRecord>> answer =
                 podman.inspect(deadline.left().dividedBy(3));
         Optional<ContainerRecord> found = answer.isRefused() ? Optional.empty() : answer.value();
@@ -130,11 +146,13 @@ final class Container {
         return doubt.isPresent() ? steps.failed(doubt.get()) : steps.end(Status.NOT_RUNNING, describe(state));
     }
 
-    /** The result of {@code monitor_cmd}. It never decides whether the container runs. */
+    /** The result of {@code monitor_cmd}, or else of podman's health check. It never decides whether it runs. */
     Optional<String> healthFailure(ContainerRecord container) throws InterruptedException {
         List<String> check = podman.settings().words("monitor_cmd");
         if (check.isEmpty()) {
-            return Optional.empty();
+            return container.unhealthy()
+                    ? Optional.of(this + " is unhealthy; see: podman inspect " + container.name())
+                    : Optional.empty();
         }
         Completed completed = podman.run(
                 deadline.left(), Command.of("podman", "exec", container.id()).and(check.toArray(String[]::new)));

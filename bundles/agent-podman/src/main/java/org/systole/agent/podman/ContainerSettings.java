@@ -68,6 +68,17 @@ record ContainerSettings(Request request) {
         return split("mount_points", "[,\\s]");
     }
 
+    /** Whether {@code run_opts} says what is mounted at a path that the image declares as a volume. */
+    boolean maps(String volume) {
+        String path = Pattern.quote(volume.replaceFirst("/+$", "")) + "/*";
+        return Pattern.compile(" (?:(?:-v[ =]?|--volume[ =])[^ :]+:" + path + "[: ]"
+                        + "|--tmpfs[ =]" + path + "[: ]"
+                        + "|--mount[ =](?:\\S*,)?(?:target|dst|dest|destination)=" + path + "[, ]"
+                        + "|--volumes-from[ =]|--image-volume[ =](?:tmpfs|ignore) )")
+                .matcher(" " + request.parameter("run_opts") + " ")
+                .find();
+    }
+
     private List<String> split(String parameter, String separator) {
         return Arrays.stream(request.parameter(parameter).split(separator))
                 .filter(word -> !word.isEmpty())
@@ -118,7 +129,7 @@ record ContainerSettings(Request request) {
      * The first arguments are those of the script; {@link ContainerRecord} recognizes them. Secret variables are passed
      * in podman's environment, because every user can read its arguments.
      */
-    Command runCommand() {
+    Command runCommand(String image) {
         List<String> arguments = new ArrayList<>(List.of("run", "-d", "--name=" + name(), "--pull=never"));
         Map<String, String> secrets = new TreeMap<>();
         for (String word : words("run_opts")) {
@@ -137,7 +148,11 @@ record ContainerSettings(Request request) {
             // The last one counts. After a power cut, podman would start the container that now runs elsewhere.
             arguments.add("--restart=no");
         }
-        arguments.add(image());
+        if (arguments.stream().anyMatch(word -> word.matches("--rm(=.*)?"))) {
+            // podman would delete the anonymous volumes with the container. The stop removes only the container.
+            arguments.add("--rm=false");
+        }
+        arguments.add(image);
         arguments.addAll(words("run_cmd"));
         return Command.of("podman", arguments.toArray(String[]::new)).environment(secrets);
     }

@@ -18,29 +18,57 @@ import org.systole.api.process.Deadline;
 /** Checks whether this node can start a container, and starts it. */
 final class ContainerStart {
     private static final Pattern NAME_IN_USE = Pattern.compile("is already in use by \"?([0-9a-f]{64})");
+    private static final Pattern TRANSPORT =
+            Pattern.compile("docker://|(docker-archive|docker-daemon|oci|oci-archive|dir|containers-storage|sif):");
+
+    /** As for the script, each of these files sets {@code drop_in_dependency} for all containers. */
+    private static final List<String> DROP_IN_SWITCHES =
+            List.of("etc/sysconfig/podman_drop_in", "etc/default/podman_drop_in");
 
     private final Container container;
     private final Podman podman;
     private final ContainerSettings settings;
     private final Steps steps;
     private final Deadline deadline;
-    private final Path transientUnits;
+    private final Path root;
 
-    ContainerStart(Container container, Path transientUnits) {
+    /** What {@code podman run} gets: the parameter, or the ID of what was pulled through a transport. */
+    private String image;
+
+    ContainerStart(Container container, Path root) {
         this.container = container;
         this.podman = container.podman();
         this.settings = podman.settings();
         this.steps = podman.steps();
         this.deadline = container.deadline();
-        this.transientUnits = transientUnits;
+        this.root = root;
+        this.image = settings.image();
     }
 
     Result validate() throws InterruptedException {
         State state = container.state();
-        return obstacle(state, false)
-                .or(() -> reused(state)
-                        .filter(ContainerRecord::startsAtBoot)
-                        .map(kept -> steps.failed(container.startsAtBoot(kept))))
+        Optional<Result> finding = obstacle(state, false).or(() -> reused(state)
+                .filter(ContainerRecord::startsAtBoot)
+                .map(kept -> steps.failed(container.startsAtBoot(kept))));
+        return finding.isPresent() ? finding.get() : validateVolumes();
+    }
+
+    /** It is a fault of the parameters and not of a node, so it must not hide what a check of a target finds. */
+    private Result validateVolumes() throws InterruptedException {
+        if (settings.isSet("reuse") || settings.request().checkLevel() > 0) {
+            return steps.ok();
+        }
+        String format = "{{range $path, $_ := .Config.Volumes}}{{println $path}}{{end}}";
+        Completed volumes = podman.run(deadline.left(), "image", "inspect", "--format", format, image);
+        return volumes.out()
+                .lines()
+                .filter(path -> volumes.ok() && path.startsWith("/") && !settings.maps(path))
+                .findFirst()
+                .map(path -> steps.end(
+                        Status.INVALID_PARAMETER,
+                        "the image keeps data in the volume " + path + ", which would be empty after each start;"
+                                + " add -v DIRECTORY:" + path + " to run_opts, or --tmpfs " + path
+                                + " if the data is temporary"))
                 .orElseGet(steps::ok);
     }
 
@@ -62,10 +90,15 @@ final class ContainerStart {
             }
             state = container.state();
         }
-        if (state.isRunning() && settings.isSet("drop_in_dependency")) {
+        if (state.isRunning() && needsDropIn()) {
             orderBeforeNode(state.own().orElseThrow().id());
         }
         return awaitHealth(state);
+    }
+
+    private boolean needsDropIn() {
+        return settings.isSet("drop_in_dependency")
+                || DROP_IN_SWITCHES.stream().map(root::resolve).anyMatch(Files::exists);
     }
 
     private Optional<ContainerRecord> reused(State state) {
@@ -87,9 +120,10 @@ final class ContainerStart {
 
     /** The exit code is not the script's "not configured", which would keep the resource off all nodes. */
     private Optional<Result> missingImage(boolean mayPull) throws InterruptedException {
-        String image = settings.image();
         Completed exists = podman.run(deadline.left(), "image", "exists", image);
-        if (exists.exit() != 1) {
+        // podman cannot look up such a name.
+        boolean hasTransport = TRANSPORT.matcher(image).lookingAt();
+        if (exists.ok() || (exists.exit() != 1 && !hasTransport)) {
             return failure(exists, "cannot look up an image for " + container);
         }
         if (!settings.isSet("allow_pull")) {
@@ -97,9 +131,14 @@ final class ContainerStart {
                     Status.NOT_INSTALLED,
                     "image " + image + " is missing on this node; pull or load it, or set allow_pull=true"));
         }
-        return mayPull
-                ? failure(podman.run(deadline.left(), "pull", "--quiet", image), "cannot pull image " + image)
-                : Optional.empty();
+        if (!mayPull) {
+            return Optional.empty();
+        }
+        Completed pulled = podman.run(deadline.left(), "pull", "--quiet", image);
+        if (pulled.ok() && hasTransport) {
+            image = pulled.out().strip().lines().findFirst().orElse(image);
+        }
+        return failure(pulled, "cannot pull image " + image);
     }
 
     private Optional<Result> failure(Completed completed, String what) {
@@ -118,12 +157,12 @@ final class ContainerStart {
         if (reused.isPresent()) {
             return podman.run(deadline.left(), "start", reused.get().id());
         }
-        Completed completed = podman.run(deadline.left(), settings.runCommand());
+        Completed completed = podman.run(deadline.left(), settings.runCommand(image));
         // A power cut during a creation or removal leaves the name in podman's storage, but not in its database.
         Matcher holder = NAME_IN_USE.matcher(completed.err());
         if (!completed.ok() && holder.find()) {
             podman.run(deadline.left(), "rm", "--force", holder.group(1));
-            return podman.run(deadline.left(), settings.runCommand());
+            return podman.run(deadline.left(), settings.runCommand(image));
         }
         return completed;
     }
@@ -148,6 +187,7 @@ final class ContainerStart {
 
     /** At shutdown, systemd then stops the container's scopes only after the node has stopped its resources. */
     private void orderBeforeNode(String id) throws InterruptedException {
+        Path transientUnits = root.resolve("run/systemd/transient");
         if (!Files.isDirectory(transientUnits)) {
             return;
         }

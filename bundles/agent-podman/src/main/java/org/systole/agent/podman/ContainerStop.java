@@ -98,12 +98,12 @@ final class ContainerStop {
         return left.isEmpty();
     }
 
-    /** A record that remains does no harm: the next start removes it. */
+    /** A record that remains does no harm: the next start removes it. Its volumes are never removed. */
     private void cleanUp(String id) throws InterruptedException {
         Duration limit = deadline.left().dividedBy(2);
         Completed completed = podman.settings().isSet("reuse")
                 ? podman.run(limit, "stop", "--time=0", "--ignore", id)
-                : podman.run(limit, "rm", "--force", "--volumes", "--ignore", id);
+                : podman.run(limit, "rm", "--force", "--ignore", id);
         if (!completed.ok()) {
             steps.note("podman did not clean up: " + podman.summary(completed));
         }

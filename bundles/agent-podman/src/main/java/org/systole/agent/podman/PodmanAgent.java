@@ -34,20 +34,22 @@ public final class PodmanAgent implements ResourceAgent, ShowsLife {
 
     private final CommandRunner commands;
     private final Ticker ticker;
-    private final Path transientUnits;
+    private final Path root;
     private final ProcessTable table = ProcessTable.local();
-    private final ContainerNames names = new ContainerNames();
+    private final ContainerNames names;
 
     /** Creates the agent for this machine. */
     @Activate
     public PodmanAgent() {
-        this(CommandRunner.local(), Ticker.system(), Path.of("/run/systemd/transient"));
+        this(CommandRunner.local(), Ticker.system(), Path.of("/"));
     }
 
-    PodmanAgent(CommandRunner commands, Ticker ticker, Path transientUnits) {
+    /** The agent's own files are below the given root directory. */
+    PodmanAgent(CommandRunner commands, Ticker ticker, Path root) {
         this.commands = commands;
         this.ticker = ticker;
-        this.transientUnits = transientUnits;
+        this.root = root;
+        this.names = new ContainerNames(root.resolve("run/systole-podman"), table);
     }
 
     @Override
@@ -69,10 +71,10 @@ public final class PodmanAgent implements ResourceAgent, ShowsLife {
                 names,
                 Deadline.in(request.timeout().minus(request.timeout().dividedBy(20)), ticker));
         return switch (operation) {
-            case START -> new ContainerStart(container, transientUnits).start();
+            case START -> new ContainerStart(container, root).start();
             case STOP -> new ContainerStop(container).stop();
             case MONITOR -> container.monitor();
-            case VALIDATE -> new ContainerStart(container, transientUnits).validate();
+            case VALIDATE -> new ContainerStart(container, root).validate();
             case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
                     Status.UNIMPLEMENTED, "the podman agent does not support " + operation.key());
         };

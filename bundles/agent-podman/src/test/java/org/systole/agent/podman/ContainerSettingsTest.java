@@ -37,7 +37,7 @@ class ContainerSettingsTest {
     @Test
     void splitsOptionsAndNamesInstancesAsTheScriptDoes() {
         assertThat(settings("run_opts", " -e A=\"b\n\tc\" ", Map.of())
-                        .runCommand()
+                        .runCommand("web:1")
                         .words())
                 .containsExactly("podman", "run", "-d", "--name=web-1", "--pull=never", "-e", "A=\"b", "c\"", "web:1");
     }
@@ -57,6 +57,24 @@ class ContainerSettingsTest {
             assertThat(refusal.status()).isEqualTo(Status.INVALID_PARAMETER);
             assertThat(refusal.reason()).contains(reason);
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--rm -v /srv:/data | true",
+                "--volume=db:/data/:z | true",
+                "--tmpfs /data | true",
+                "--mount type=bind,src=/srv,dst=/data,ro | true",
+                "--image-volume=ignore | true",
+                "-v /data | false",
+                "-v /data:/other | false",
+                "-v /srv:/data2 | false",
+                "-e DIR=/data | false"
+            })
+    void recognizesAMappedVolume(String options, boolean mapped) {
+        assertThat(settings("run_opts", options, Map.of()).maps("/data")).isEqualTo(mapped);
     }
 
     @Test
@@ -81,7 +99,7 @@ class ContainerSettingsTest {
             String line = others + " " + forms.get(random.nextInt(forms.size())) + "DB_PASSWORD=x=y$zz " + others;
             ContainerSettings settings = settings("run_opts", line, Map.of());
 
-            assertThat(settings.runCommand() + settings.mask(line))
+            assertThat(settings.runCommand("web:1") + settings.mask(line))
                     .as("seed %d", seed)
                     .contains("DB_PASSWORD")
                     .doesNotContain("y$zz");

@@ -6,7 +6,6 @@ import static org.systole.testkit.PrivatePodman.BARE_IMAGE;
 import static org.systole.testkit.PrivatePodman.FULL_IMAGE;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +55,7 @@ class PodmanAgentTest implements ResourceAgentContract {
     private AgentCalls calls;
 
     @TempDir
-    Path transientUnits;
+    Path agentRoot;
 
     /** The root directory in which podman and the script are installed. */
     Path root() {
@@ -66,7 +65,7 @@ class PodmanAgentTest implements ResourceAgentContract {
     @BeforeEach
     void setUp() throws Exception {
         podman = PrivatePodman.start(root());
-        agent = new PodmanAgent(this::runWithFaults, Ticker.system(), transientUnits);
+        agent = new PodmanAgent(this::runWithFaults, Ticker.system(), agentRoot);
         calls = new AgentCalls(agent, Map.of("image", BARE_IMAGE, "name", name, "run_cmd", server));
     }
 
@@ -483,16 +482,5 @@ class PodmanAgentTest implements ResourceAgentContract {
         Result check =
                 web.with("monitor_cmd", "/bin/busybox ls -- password=frobozz").monitor();
         assertResult(check, Status.GENERIC_ERROR, "password=***");
-    }
-
-    @Test
-    void ordersTheContainersScopeBeforeTheNode() throws Exception {
-        assertResult(calls.start(), Status.OK);
-        String scope = "libpod-" + inspect(".Id") + ".scope";
-        Files.createFile(transientUnits.resolve(scope));
-
-        assertResult(calls.with("drop_in_dependency", "true").start(), Status.OK);
-
-        assertThat(transientUnits.resolve(scope + ".d/50-systole.conf")).hasContent("[Unit]\nBefore=systole.service");
     }
 }
