@@ -111,6 +111,27 @@ class BadInputIT {
     }
 
     @Test
+    void aNodeRefusesLargeCompressedFilesAtOnceAndIgnoresUndecodableComments() throws Exception {
+        node.configuration("");
+        node.start();
+        node.awaitPrinted("n1 is online");
+        Path packed = work.resolve("large.bz2");
+        // Concatenated streams are one file, here of 300 MB.
+        shell.type("cd " + work + "; head -c 10000000 /dev/zero | bzip2 -1 > part;"
+                + " for i in $(seq 30); do cat part; done > large.bz2");
+
+        String output = shell.type("for i in 1 2 3 4; do systole apply -f " + packed + " --dry-run & done 2>&1; wait")
+                .text();
+
+        assertThat(output.lines().filter(line -> line.contains("exceeds the limit of 16 MiB")))
+                .as(output)
+                .hasSize(4);
+        String apply = "' | systole apply -f - --dry-run";
+        shell.type("printf '# f\\374r\\nproperties: {cluster-name: a}" + apply);
+        refuses("printf '# f\\374r\\nproperties: {cluster-name: \\374}" + apply, 65, "line 2 is not UTF-8 text");
+    }
+
+    @Test
     void aPortThatAnotherProgramHasIsNamed() throws Exception {
         Matcher port = Pattern.compile("udpport (\\d+)")
                 .matcher(Files.readString(node.base().resolve("ha.cf")));
