@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.ClusterReport.ResourceHistory;
 import org.systole.cib.report.OperationLine;
 import org.systole.cib.view.Operation;
 import org.systole.cib.view.Primitive;
+import org.systole.core.state.Capabilities;
 
 /**
  * What the nodes remember of operations. A series that was there once stays while its node and resource are configured,
@@ -37,13 +39,15 @@ final class History {
 
     synchronized void see(Reading reading) {
         failures.replaceAll((where, count) -> 0.0);
+        Capabilities own = Capabilities.of(
+                reading.snapshot().agents().getOrDefault(reading.snapshot().self(), new TreeSet<>()));
         for (NodeLine node : reading.report().nodes()) {
             for (ResourceHistory history : node.history()) {
                 if (!history.operations().stream().allMatch(History::foundNothing)) {
                     see(new Where(node.name(), history.resource()), history);
                 }
                 if (node.name().equals(reading.self())) {
-                    history.operations().forEach(o -> see(reading, history.resource(), o));
+                    history.operations().forEach(o -> see(reading, own, history.resource(), o));
                 }
             }
         }
@@ -71,8 +75,7 @@ final class History {
         return count.matches("[0-9]{1,18}") ? Long.parseLong(count) : 0;
     }
 
-    /** The limit is the configuration's; where that has none, an agent may advise a longer one than this. */
-    private void see(Reading reading, String resource, OperationLine line) {
+    private void see(Reading reading, Capabilities own, String resource, OperationLine line) {
         if (probe(line) || line.pending()) {
             return;
         }
@@ -82,7 +85,12 @@ final class History {
             Operation operation = p.operation(line.task(), Duration.ofMillis(line.interval()));
             operations.put(
                     new What(resource, line.task(), String.valueOf(line.interval() / MILLIS)),
-                    new Took(line.tookMillis() / MILLIS, operation.timeout().toMillis() / MILLIS));
+                    new Took(
+                            line.tookMillis() / MILLIS,
+                            operation
+                                            .timeout(own.recommendedTimeout(p.agent(), line.task()))
+                                            .toMillis()
+                                    / MILLIS));
         });
     }
 

@@ -148,6 +148,10 @@ final class CibBuilder {
                 .sections("op")
                 .map(text -> operation(statement.id(), text))
                 .collect(Collectors.joining());
+        if (statement.kind().equals("primitive") && !operations.contains("name=\"monitor\"")) {
+            // Otherwise Systole would run the recommended monitor, and Pacemaker none.
+            operations += element("op", statement.id() + "-unmonitored", "name=monitor interval=24h enabled=false", "");
+        }
         return element(
                 "primitive",
                 statement.id(),

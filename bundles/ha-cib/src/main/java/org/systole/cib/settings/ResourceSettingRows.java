@@ -48,7 +48,7 @@ final class ResourceSettingRows {
             """
             name | text |  | OperationSettingsTest#anOperationsOwnParametersApplyToItAlone | The action of the agent.
             interval | duration | 0 | OperationSettingsTest#everyOtherAttributeOfAMonitorChangesWithoutARestart | How often a monitor runs; 0 for a single operation.
-            timeout | duration | 20s | OperationSettingsTest#aNewTimeoutReachesTheMonitorAndTheClusterBecomesIdle | The time after which the operation counts as failed.
+            timeout | duration | 20s | OperationSettingsTest#aNewTimeoutReachesTheMonitorAndTheClusterBecomesIdle | The time after which the operation counts as failed. The default is longer if the agent recommends that.
             on-fail | {ignore block stop restart standby fence restart-container demote} |  | LastingFailureTest#itStaysStopped | The response to a failure; by default `restart`, and for a stop `fence` (`block` without fencing). Otherwise, `fence` means `stop` without fencing.
             role | text |  | MonitorsByRoleTest#thePromotedOneHasItsOwn | The role in which a monitor runs.
             enabled | boolean | true | OperationSettingsTest#aDisabledMonitorEnds | Whether a monitor runs.

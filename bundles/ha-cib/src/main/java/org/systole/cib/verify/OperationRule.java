@@ -1,9 +1,11 @@
 package org.systole.cib.verify;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.systole.cib.Element;
 
 /** Operations: one of each name and interval, intervals that can be read, a recurring monitor for each resource. */
 final class OperationRule implements Rule {
@@ -13,22 +15,26 @@ final class OperationRule implements Rule {
         document.all("op").forEach(o -> interval(o, report));
         document.all("primitive")
                 .filter(p -> !document.agent(p).startsWith("stonith:") && !MembersRule.connects(document, p))
-                .filter(p -> !isMonitored(document, p))
+                .filter(p -> hasOnlyDisabledMonitors(document, p))
                 .forEach(p -> report.warning(
                         "no-monitor",
                         p,
                         p.text() + " (" + document.agent(p)
-                                + ") has no recurring monitor, so its failure is not detected unless its node fails",
-                        "add <op id=\"" + p.id() + "-monitor\" name=\"monitor\" interval=\"10s\" timeout=\"20s\"/>"));
+                                + ") has only disabled monitors, so its failure is not detected unless its node fails",
+                        "enable one, or remove them to use the agent's recommended monitor"));
     }
 
-    private static boolean isMonitored(Document document, Occurrence primitive) {
-        return document.operations(primitive).stream()
+    /** Without any recurring monitor, the agent's recommended one runs. */
+    private static boolean hasOnlyDisabledMonitors(Document document, Occurrence primitive) {
+        List<Element> monitors = document.operations(primitive).stream()
                 .filter(o -> o.attribute("name", "").equals("monitor"))
-                .anyMatch(o -> Values.time(o.attribute("interval", "0"))
-                                .map(i -> !i.isZero())
-                                .orElse(false)
-                        && !o.attribute("enabled", "true").matches("false|0"));
+                .filter(o -> Values.time(o.attribute("interval", "0"))
+                        .filter(i -> !i.isZero())
+                        .isPresent())
+                .toList();
+        return !monitors.isEmpty()
+                && monitors.stream()
+                        .allMatch(o -> o.attribute("enabled", "true").matches("false|0"));
     }
 
     private static void distinct(Occurrence operations, Report report) {

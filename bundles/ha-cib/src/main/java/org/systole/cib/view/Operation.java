@@ -40,6 +40,9 @@ public record Operation(
         String requires,
         SortedMap<String, String> parameters,
         SortedMap<String, String> meta) {
+    /** The timeout where neither the configuration nor the agent specifies a longer one. */
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
+
     public Operation {
         Objects.requireNonNull(name);
         Objects.requireNonNull(onFail);

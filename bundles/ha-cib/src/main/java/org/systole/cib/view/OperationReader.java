@@ -11,8 +11,6 @@ import org.systole.cib.Element;
 
 /** Resolves the operations of one primitive (Pacemaker Explained, Resource Operations). */
 final class OperationReader {
-    private static final Duration BUILT_IN_TIMEOUT = Duration.ofSeconds(20);
-
     /** Timers count nanoseconds, and a much longer delay would overflow them. */
     private static final Duration MAX_START_DELAY = Duration.ofDays(36_500);
 
@@ -90,7 +88,7 @@ final class OperationReader {
                 op.map(Element::id).orElse(""),
                 name,
                 interval,
-                timeout.orElse(BUILT_IN_TIMEOUT),
+                timeout.orElse(Operation.DEFAULT_TIMEOUT),
                 timeout.isPresent(),
                 onFail(values, name, interval),
                 values.getOrDefault("role", ""),

@@ -279,6 +279,11 @@ public final class Primitive implements Resource {
         return recurring;
     }
 
+    /** Whether its node runs the agent's recommended monitor, because none is configured, not even a disabled one. */
+    public boolean usesRecommendedMonitor() {
+        return !fencing && recurring.stream().noneMatch(o -> o.name().equals("monitor"));
+    }
+
     boolean isWatchedWhileStopped() {
         return watchedWhileStopped;
     }

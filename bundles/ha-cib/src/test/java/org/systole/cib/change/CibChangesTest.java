@@ -64,10 +64,13 @@ class CibChangesTest {
 
     @Test
     void namesTheDoubtsAChangeBringsAndNoOthers() {
+        String unmonitored = DB.replace(
+                "/>",
+                "><operations><op id='m' name='monitor' interval='5s' enabled='false'/></operations></primitive>");
         String typo = "<nvpair id='doubt' name='no-quorm-policy' value='freeze'/>";
         Changed first = (Changed)
                 apply(Operation.CREATE, "", "<cluster_property_set id='doubtful'>" + typo + "</cluster_property_set>");
-        Outcome second = CibChanges.apply(first.cib(), request(Operation.CREATE, "", DB));
+        Outcome second = CibChanges.apply(first.cib(), request(Operation.CREATE, "", unmonitored));
 
         assertThat(first.sentence()).contains("\n  ", "warning [unknown-option]", "did you mean 'no-quorum-policy'?");
         assertThat(second).isInstanceOfSatisfying(Changed.class, c -> assertThat(c.sentence())

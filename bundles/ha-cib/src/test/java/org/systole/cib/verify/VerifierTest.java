@@ -68,14 +68,6 @@ class VerifierTest {
                 .toList();
         assertThat(warnings)
                 .containsExactly(
-                        "warning no-monitor server0_address",
-                        "warning no-monitor server0_fs",
-                        "warning no-monitor server1_address",
-                        "warning no-monitor server1_fs",
-                        "warning no-monitor server2_address",
-                        "warning no-monitor server2_fs",
-                        "warning no-monitor server3_address",
-                        "warning no-monitor server3_fs",
                         "warning node-without-fencing node5",
                         "warning plain-text-secret fence0-passwd",
                         "warning plain-text-secret fence1-passwd",

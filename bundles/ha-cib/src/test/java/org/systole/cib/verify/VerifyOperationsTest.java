@@ -42,15 +42,11 @@ class VerifyOperationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "<op id='n' name='monitor' interval='0'/>",
-                "<op id='n' name='start' interval='0'/>",
-                "<op id='n' name='monitor' interval='5s' enabled='false'/>"
-            })
-    void includeARecurringMonitor(String operations) {
-        only(operations(operations), Severity.WARNING, "no-monitor", "a", "not detected");
+    @ValueSource(strings = {"", "<op id='n' name='monitor' interval='0'/>", "<op id='n' name='start' interval='0'/>"})
+    void needNoMonitorButAreReportedWithOnlyDisabledOnes(String operations) {
+        assertThat(operations(operations)).isEmpty();
+        String disabled = "<op id='d' name='monitor' interval='5s' enabled='false'/>";
+        only(operations(operations + disabled), Severity.WARNING, "no-monitor", "a", "not detected");
     }
 
     @Test

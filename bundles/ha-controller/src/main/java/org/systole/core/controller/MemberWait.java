@@ -3,6 +3,7 @@ package org.systole.core.controller;
 import java.time.Duration;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Intent;
 import org.systole.core.state.NodeRecord;
@@ -41,7 +42,7 @@ final class MemberWait {
         record = current;
         slowest = current.resources().values().stream()
                 .flatMap(resource -> resource.pending().stream())
-                .map(pending -> new Slowest(pending.intent(), limitMillis(state, pending.intent())))
+                .map(pending -> new Slowest(pending.intent(), limitMillis(state, pending)))
                 .reduce((a, b) -> a.limitMillis() >= b.limitMillis() ? a : b);
     }
 
@@ -60,7 +61,18 @@ final class MemberWait {
     }
 
     /** An operation can wait for its timeout behind a call that hangs, and then run for its timeout. */
-    private static long limitMillis(ClusterState state, Intent intent) {
+    private static long limitMillis(ClusterState state, ResourceRecord.Pending pending) {
+        Intent intent = pending.intent();
+        Capabilities node = state.node(intent.node()).capabilities();
+        long recommended = pending.definition()
+                .filter(any -> state.view()
+                        .primitive(intent.resource())
+                        .filter(p ->
+                                p.operation(intent.operation(), Duration.ZERO).timeoutConfigured())
+                        .isEmpty())
+                .map(with -> node.recommendedTimeout(with.agent(), intent.operation())
+                        .toMillis())
+                .orElse(0L);
         long startDelay = state.view()
                 .primitive(intent.resource())
                 .map(primitive -> primitive
@@ -68,7 +80,7 @@ final class MemberWait {
                         .startDelay()
                         .toMillis())
                 .orElse(0L);
-        return (long) (startDelay + 2.0 * intent.timeoutMillis()); // saturates instead of overflowing
+        return (long) (startDelay + 2.0 * Math.max(intent.timeoutMillis(), recommended)); // cannot overflow
     }
 
     /** By how much the member is late; 0 if it is not. */

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Definition;
 import org.systole.cib.view.Operation;
 import org.systole.cib.view.Primitive;
 import org.systole.core.controller.Event.MonitorKey;
@@ -205,13 +206,26 @@ final class Watching {
 
     private List<Brain.Recurring> monitors(ResourceId resource, ResourceRecord record) {
         return switch (record.known()) {
-            case STARTED, FAILED -> known.brain.monitors(state().view(), resource, record.definition(), false);
-            case PROMOTED, FAILED_PROMOTED -> known.brain.monitors(state().view(), resource, record.definition(), true);
+            case STARTED, FAILED -> whileActive(resource, record, false);
+            case PROMOTED, FAILED_PROMOTED -> whileActive(resource, record, true);
             case STOPPED -> state().level() >= LogLevel.STOPPED_MONITORS
                     ? known.brain.monitorsWhileStopped(state().view(), resource)
                     : List.of();
             case UNHEARD, UNKNOWN, SENT, ARRIVING, STRAY -> List.of();
         };
+    }
+
+    private List<Brain.Recurring> whileActive(ResourceId resource, ResourceRecord record, boolean promoted) {
+        Optional<Primitive> primitive = state().view().primitive(resource).filter(Primitive::usesRecommendedMonitor);
+        if (primitive.isEmpty() || state().level() < LogLevel.RECOMMENDED_MONITORS) {
+            return known.brain.monitors(state().view(), resource, record.definition(), promoted);
+        }
+        Definition definition = record.definition().orElse(primitive.get().definition());
+        return me().capabilities().recommendedInterval(definition.agent()).stream()
+                .map(interval -> primitive.get().operation("monitor", interval))
+                .filter(Operation::enabled)
+                .map(monitor -> Brain.Recurring.of(monitor, definition.digest(monitor)))
+                .toList();
     }
 
     /** What monitors have found and the state does not say. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.controller.Members.NODE1;
 import static org.systole.core.controller.Members.NODE2;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.model.Incarnation;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 
 class MemberDeadlinesTest {
@@ -53,6 +55,18 @@ class MemberDeadlinesTest {
 
         assertThat(cluster.problems()).isEmpty();
         assertThat(cluster.fencings()).isEmpty();
+    }
+
+    @Test
+    void anOperationWithoutATimeoutGetsTheOneThatTheAgentRecommends() {
+        CoordinatedCluster cluster = new CoordinatedCluster(RESOURCES.replace(" timeout='%s'", "")).settle();
+        String word = Capabilities.timeoutWord("ocf:x:Y", "stop", Duration.ofMinutes(5))
+                .orElseThrow();
+        cluster.members.apply(
+                new Entry.Agents(NODE1, Members.life(NODE1), Members.published("ocf:x:Y", "stonith:z", word), 100));
+
+        assertThat(stopHangs(cluster).runFor(590).fencings()).isEmpty();
+        assertThat(cluster.runFor(80).operations).contains("reboot node1");
     }
 
     @Test

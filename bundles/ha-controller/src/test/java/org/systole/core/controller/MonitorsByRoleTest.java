@@ -2,9 +2,12 @@ package org.systole.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.core.state.Capabilities;
+import org.systole.core.state.Entry;
 
 /** Each copy of a promotable clone is watched by the monitors for its role. */
 class MonitorsByRoleTest {
@@ -45,5 +48,23 @@ class MonitorsByRoleTest {
                 + "<op id='p' name='monitor' interval='10s' role='Master'/>";
         assertThat(watched(Members.SELF, both)).containsExactly(10L);
         assertThat(watched(Members.NODE1, both)).containsExactly(10L);
+    }
+
+    private static List<Long> watchedWithRecommendation(String operations) {
+        Drill drill = new Drill("db", CONFIGURATION.formatted(operations, Members.SELF));
+        drill.goOn();
+        String word = Capabilities.monitorWord("ocf:x:Y", Duration.ofSeconds(7));
+        for (NodeId node : Members.NODES) {
+            drill.members.apply(new Entry.Agents(node, Members.life(node), Members.published("ocf:x:Y", word), 100));
+        }
+        return drill.watched();
+    }
+
+    @Test
+    void theRecommendedOneRunsUnlessAnyIsConfigured() {
+        assertThat(watchedWithRecommendation("")).containsExactly(7L);
+        assertThat(watchedWithRecommendation(USUAL)).containsExactly(11L);
+        assertThat(watchedWithRecommendation(USUAL.replace("/>", " enabled='false'/>")))
+                .isEmpty();
     }
 }

@@ -1,6 +1,8 @@
 package org.systole.core.executor;
 
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.ResourceAgent.Operation;
@@ -21,11 +23,16 @@ final class Call {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     final String agent;
-    final Request request;
     final OperationParameters own;
     final CompletableFuture<OperationRunner.Outcome> outcome = new CompletableFuture<>();
     /** When its turn should have come, as the ticker tells; of two that could begin, this decides. */
     final long due;
+    /** Only its timeout can change, before the agent gets it. */
+    volatile Request request;
+
+    /** Whether the agent's recommended timeout replaces a shorter one. */
+    boolean hasDefaultTimeout;
+
     /** Where its agent is found. */
     Offers<ResourceAgent> agents;
 
@@ -75,6 +82,21 @@ final class Call {
         String id = request.resource().value();
         int instance = id.indexOf(':');
         return instance < 0 ? id : id.substring(0, instance);
+    }
+
+    void setTimeout(Duration timeout) {
+        Request old = request;
+        Map<String, String> meta = new TreeMap<>(old.meta());
+        meta.replace("timeout", String.valueOf(timeout.toMillis()));
+        request = new Request(
+                old.operation(),
+                old.resource(),
+                old.node(),
+                old.parameters(),
+                timeout,
+                old.checkLevel(),
+                old.probe(),
+                meta);
     }
 
     void cancelTimer() {

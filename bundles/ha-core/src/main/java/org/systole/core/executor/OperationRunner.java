@@ -67,6 +67,7 @@ public final class OperationRunner implements AutoCloseable {
     private final List<Call> running = new ArrayList<>();
     private final Room room;
     private final StopPrecedence precedence = new StopPrecedence();
+    private final AgentRecommendations recommendations = new AgentRecommendations();
     private volatile OperationGuard guard = OperationGuard.NONE;
     private boolean looksAgain;
     private boolean closed;
@@ -95,6 +96,10 @@ public final class OperationRunner implements AutoCloseable {
     /** Sets the guard of all later calls. */
     public void guardWith(OperationGuard next) {
         guard = next;
+    }
+
+    public AgentRecommendations recommendations() {
+        return recommendations;
     }
 
     /** The ways a call can end. */
@@ -149,6 +154,19 @@ public final class OperationRunner implements AutoCloseable {
             Offers<ResourceAgent> from, String agent, Request request, Map<String, String> ownParameters) {
         Call call = new Call(agent, request, new OperationParameters(ownParameters), ticker.nanos());
         call.agents = from;
+        return submit(call);
+    }
+
+    /** Runs an operation without a configured timeout. It gets the agent's recommended one, if that is longer. */
+    public CompletableFuture<Outcome> submitWithDefaultTimeout(
+            String agent, Request request, Map<String, String> ownParameters) {
+        Call call = new Call(agent, request, new OperationParameters(ownParameters), ticker.nanos());
+        call.agents = agents;
+        call.hasDefaultTimeout = true;
+        return submit(call);
+    }
+
+    private CompletableFuture<Outcome> submit(Call call) {
         synchronized (lock) {
             lines.submitted(call);
         }
@@ -358,6 +376,12 @@ public final class OperationRunner implements AutoCloseable {
         try (OperationLedger.Line line =
                 ledger.begin(call.toString(), call.request.resource().value())) {
             Metadata metadata = service.metadata();
+            if (call.agents == agents && !call.validates()) {
+                recommendations.update(call.agent, service);
+            }
+            if (call.hasDefaultTimeout) {
+                extendTimeout(call, lease, metadata.timeouts().getOrDefault(call.request.operation(), Duration.ZERO));
+            }
             Request request = withDefaults(metadata, call.request);
             Callable<Result> operation =
                     () -> guard.run(service, request, () -> call.own.run(service, metadata, request));
@@ -388,6 +412,17 @@ public final class OperationRunner implements AutoCloseable {
     private boolean isAbandoned(Call call) {
         synchronized (lock) {
             return call.givenUp || closed;
+        }
+    }
+
+    private void extendTimeout(Call call, Lease<ResourceAgent> lease, Duration timeout) {
+        synchronized (lock) {
+            if (!closed && running.contains(call) && timeout.compareTo(call.request.timeout()) > 0) {
+                lease.extend(timeout.minus(call.request.timeout()));
+                call.setTimeout(timeout);
+                call.cancelTimer();
+                call.timer = timers.after(timeout.minus(since(call)), () -> timeOut(call));
+            }
         }
     }
 

@@ -124,6 +124,7 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
         drivers.types().forEach(t -> all.add(Definition.FENCING + t));
         all.addAll(alerts.faults());
         all.addAll(secrets.words());
+        all.addAll(runner.recommendations().words());
         return all;
     }
 
@@ -148,6 +149,7 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
         agents.listen(listener);
         drivers.listen(listener);
         alerts.onFaultsChanged(listener);
+        runner.recommendations().onChange(listener);
     }
 
     @Override

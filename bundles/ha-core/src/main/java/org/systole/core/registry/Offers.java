@@ -145,7 +145,7 @@ public final class Offers<S> {
         private final Offers<S> registry;
         private final Offer<S> offer;
         private final String type;
-        private final long endNanos;
+        private volatile long endNanos;
 
         private Lease(Offers<S> registry, Offer<S> offer, String type, long endNanos) {
             this.registry = registry;
@@ -178,6 +178,12 @@ public final class Offers<S> {
                     type + " " + operation, key -> new CallCounter(offer.bundleId, registry.kind, type, operation));
             CallTarget target = new CallTarget(registry.kind, type, operation, subject);
             return new PluginCall<>(registry.guard, target, offer.service.getClass(), counter, work);
+        }
+
+        /** Lets the call take longer. Only its own thread may call this. */
+        public void extend(Duration by) {
+            long end = endNanos;
+            endNanos = end + by.toNanos();
         }
 
         /** Gives it back; once is enough, and from any thread. */

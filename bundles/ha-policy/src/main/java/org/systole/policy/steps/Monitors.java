@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.systole.cib.view.Operation;
+import org.systole.cib.view.Primitive;
 import org.systole.cib.view.TargetRole;
 import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;
@@ -56,6 +57,11 @@ final class Monitors {
     /** Whether the monitor may be scheduled on its node although the history has no result of it. */
     static boolean postponed(Operation monitor, ClusterSnapshot snapshot) {
         return snapshot.origin().nodesScheduleMonitors() && monitor.isPostponed();
+    }
+
+    /** Whether the monitor in the history is the agent's recommended one, which only the node knows. */
+    static boolean isRecommended(Primitive primitive, ClusterSnapshot snapshot) {
+        return snapshot.origin().nodesScheduleMonitors() && primitive.usesRecommendedMonitor();
     }
 
     /** With a new connection the node has to be told again what to look after; one that moves on goes on. */
@@ -134,6 +140,9 @@ final class Monitors {
     }
 
     private static boolean wanted(ResourceActions work, NodeStatus node, HistoryEntry entry, ClusterSnapshot snapshot) {
+        if (isRecommended(work.instance.primitive(), snapshot)) {
+            return !work.management.maintenance();
+        }
         boolean back = work.assignment.assigned() && work.assignment.node().index() == node.index();
         boolean leaves =
                 work.managed() && !back && (work.stop || work.leaves.contains(node)); // that ends what is configured

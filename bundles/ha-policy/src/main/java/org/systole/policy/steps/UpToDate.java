@@ -71,7 +71,8 @@ public final class UpToDate {
                 && instance.on(state.node()).orElse(null) == state
                 && defined(primitive, state)
                 && primitive.recurring().stream().allMatch(o -> watched(primitive, state, o, snapshot))
-                && Monitors.current(state).stream().allMatch(e -> wanted(primitive, e));
+                && (Monitors.isRecommended(primitive, snapshot)
+                        || Monitors.current(state).stream().allMatch(e -> wanted(primitive, e)));
     }
 
     /** Whether it was begun as it is configured now. */

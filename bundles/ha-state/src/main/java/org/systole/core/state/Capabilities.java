@@ -1,5 +1,6 @@
 package org.systole.core.state;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.TreeSet;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.cib.view.Definition;
+import org.systole.cib.view.Operation;
 
 /**
  * What a node has published in {@link Entry.Agents}, decoded. Only the words are stored, so those of a later version
@@ -56,6 +58,12 @@ public record Capabilities(
     static final String UNRECORDED_CLAIM = "systole:unrecorded-claim:";
 
     private static final String ON_TARGET_DRIVER = "systole:on-target:";
+    /** Prefix of {@code AGENT:OPERATION:MILLISECONDS}. */
+    private static final String TIMEOUT = "systole:timeout:";
+
+    /** Prefix of {@code AGENT:MILLISECONDS}. */
+    private static final String MONITOR = "systole:monitor:";
+
     private static final String PACE = "systole:pace:";
 
     static final Capabilities NONE = of(new TreeSet<>());
@@ -103,6 +111,34 @@ public record Capabilities(
             case CANNOT_BE_READ -> "systole:unreadable:" + driver;
             case OFF_ONLY -> "systole:off-only:" + driver;
         };
+    }
+
+    /** The word for a timeout that an agent recommends; empty if it is no longer than the default. */
+    public static Optional<String> timeoutWord(String agent, String operation, Duration timeout) {
+        return Optional.of(TIMEOUT + agent + ":" + operation + ":" + timeout.toMillis())
+                .filter(any -> timeout.compareTo(Operation.DEFAULT_TIMEOUT) > 0);
+    }
+
+    /** The word for the monitor interval that an agent recommends. */
+    public static String monitorWord(String agent, Duration interval) {
+        return MONITOR + agent + ":" + interval.toMillis();
+    }
+
+    /** The timeout that the agent on this node recommends; zero if it has published none. */
+    public Duration recommendedTimeout(String agent, String operation) {
+        return duration(TIMEOUT, agent + ":" + operation).orElse(Duration.ZERO);
+    }
+
+    /** The monitor interval that the agent on this node recommends. It is published with the first probe. */
+    public Optional<Duration> recommendedInterval(String agent) {
+        return duration(MONITOR, agent);
+    }
+
+    private Optional<Duration> duration(String prefix, String key) {
+        return values(prefix, key).stream()
+                .filter(millis -> millis.matches("[1-9]\\d{0,17}"))
+                .findFirst()
+                .map(millis -> Duration.ofMillis(Long.parseLong(millis)));
     }
 
     /** Whether it is a worker without the cluster key. Version 0.3.0 does not publish that. */

@@ -246,6 +246,9 @@ public final class LogLevel {
     /** A coordinator restores the secrets for which a change has stars inside a value. */
     public static final int MASKED_PARTS = 7;
 
+    /** A node runs the agent's recommended monitor where none is configured. No entry depends on it. */
+    public static final int RECOMMENDED_MONITORS = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

@@ -1,5 +1,6 @@
 package org.systole.simulator.cluster;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -190,6 +191,7 @@ public final class NodeProcess implements Effect.Visitor<Void> {
         } else {
             offered.addAll(fencing.capabilities());
             offered.addAll(machine.faults.undeployed ? List.of() : SimulatedAgent.TYPES);
+            SimulatedAgent.TYPES.forEach(type -> offered.add(Capabilities.monitorWord(type, Duration.ofSeconds(4))));
         }
         offered.add(tempo.word());
         offered.addAll(link.capabilities());

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -20,6 +21,7 @@ import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.state.Capabilities;
 
 /**
  * Has the agent of a resource, or any agent, called on this node past the cluster: {@code --force-check --force-start}
@@ -109,7 +111,11 @@ final class AgentCalls {
         }
         overrides.forEach((name, value) -> session.println(
                 "Overriding the cluster configuration for '" + given + "' with '" + name + "' = '" + value + "'"));
-        Duration limit = primitive.operation(operation.key(), Duration.ZERO).timeout();
+        Duration recommended = Capabilities.of(session.snapshot()
+                        .agents()
+                        .getOrDefault(session.snapshot().self(), new TreeSet<>()))
+                .recommendedTimeout(primitive.agent(), operation.key());
+        Duration limit = primitive.operation(operation.key(), Duration.ZERO).timeout(recommended);
         return call(given, new ResourceId(id), primitive.definition(), overrides, limit);
     }
 

@@ -156,14 +156,23 @@ public final class LocalOperations {
         }
         return definition.get().fencing()
                 ? CompletableFuture.supplyAsync(() -> device(call))
-                : service(definition.get(), request(definition.get(), read, call), ownParameters(read, call));
+                : service(
+                        definition.get(),
+                        request(definition.get(), read, call),
+                        ownParameters(read, call),
+                        call.settings(read).filter(o -> o.timeoutConfigured()).isPresent());
     }
 
     /** Cancelling the answer cancels the call. */
     private CompletableFuture<Execution> service(
-            Definition definition, ResourceAgent.Request request, SortedMap<String, String> own) {
+            Definition definition,
+            ResourceAgent.Request request,
+            SortedMap<String, String> own,
+            boolean timeoutConfigured) {
         Map<String, String> ownRevealed = revealed(request.resource(), own);
-        CompletableFuture<OperationRunner.Outcome> outcome = runner.submit(definition.agent(), request, ownRevealed);
+        CompletableFuture<OperationRunner.Outcome> outcome = timeoutConfigured
+                ? runner.submit(definition.agent(), request, ownRevealed)
+                : runner.submitWithDefaultTimeout(definition.agent(), request, ownRevealed);
         CompletableFuture<Execution> execution = outcome.thenApply(o -> {
             if (request.operation() == Operation.MONITOR && !request.probe()) {
                 watch(request.resource(), o);
