@@ -105,9 +105,10 @@ final class StallMonitor {
     private void sample() {
         Duration blocked = timer.sample(engine.currentStep(), System.nanoTime());
         View view = election.currentView();
-        boolean stepsDown = commitDeadline.sample(engine.commitIndex(), awaitsCommit(view), System.nanoTime());
+        boolean stepsDown = commitDeadline.sample(
+                engine.commitIndex(), engine.lastAppended(), awaitsCommit(view), System.nanoTime());
         if (stepsDown && !stalled) {
-            LOG.warn("SY-1220 This node is the leader but has committed nothing for several seconds; stepping down.");
+            LOG.warn("SY-1220 This node is the leader but cannot commit an entry within seconds; stepping down.");
         }
         stalled = stepsDown || blocked.compareTo(ANNOUNCE_AFTER) >= 0;
         if (!stalled || view == null) {
