@@ -1,5 +1,6 @@
 package org.systole.itests.acceptance;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.itests.acceptance.Role.ACTIVE;
 import static org.systole.itests.acceptance.Role.STANDBY;
 import static org.systole.itests.fixture.Layout.PAIR;
@@ -26,6 +27,11 @@ final class PowerScenarios {
                 new Scenario("power-cut-after-fencing-tests", PowerScenarios::powerCutAfterFencingTests)
                         .withoutFenceDelay()
                         .with(spec -> spec.withSecondChoice(STANDBY.node(spec.layout())))
+                        .mayFence(STANDBY),
+                new Scenario("reboot-with-long-deadtime", PowerScenarios::rebootStandby)
+                        .onlyOn(PAIR)
+                        .withoutFenceDelay()
+                        .with(spec -> spec.withSettings("deadtime 10"))
                         .mayFence(STANDBY),
                 new Scenario("power-cut-with-sbd-and-watchdog", PowerScenarios::activePowerCut)
                         .with(spec -> spec.withSbd().option("stonith-watchdog-timeout", "30s")),
@@ -66,6 +72,16 @@ final class PowerScenarios {
         incident.cluster.awaitSettled();
         incident.startMeasuring();
         incident.cutPower(incident.standby());
+    }
+
+    /** The reboot keeps the node off for less than {@code deadtime}, so a takeover follows it. */
+    private static void rebootStandby(Incident incident) {
+        incident.cluster.require(incident.active(), "stonith_admin --reboot " + incident.standby());
+        incident.awaitFencings(1);
+        incident.lastFor(15);
+        incident.cluster.awaitSettled();
+        incident.cluster.require(incident.standby(), "true");
+        assertThat(incident.fencings()).containsExactly(incident.standby());
     }
 
     private static void idlePowerCutWithoutFencing(Incident incident) {

@@ -457,6 +457,7 @@ final class Coordinator {
                 .filter(this::isLeftOutOfPlan)
                 .forEach(demand -> due.putIfAbsent(demand.target(), new Walk.Fence(demand.how(), demand.reason())));
         planning.current().ifPresent(plan -> Takeover.complete(known, due));
+        planning.current().ifPresent(plan -> InterruptedReboots.repeatOvertaken(known, due));
         due.keySet()
                 .removeIf(n -> known.state.node(n).life() != Life.UNCLEAN || absences.isBack(n) || hasBootedAnew(n));
         due.keySet().removeAll(workerFencing.held(planning.newest()));

@@ -2,9 +2,11 @@ package org.systole.core.controller;
 
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.Demand;
@@ -12,8 +14,10 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.IntentId;
+import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.transition.Walk;
 
 /** Has a node switched on again whose reboot was interrupted, or whose first device could not confirm its half. */
 final class InterruptedReboots {
@@ -52,6 +56,29 @@ final class InterruptedReboots {
                         .ifPresent(last -> decide(node, last));
             }
         }
+    }
+
+    /**
+     * The {@code off} of a reboot can arrive after its target has booted and joined, and no {@code on} follows it. A
+     * plan fences the node again only while some resource is managed.
+     */
+    static void repeatOvertaken(Knowledge known, SortedMap<NodeId, Walk.Fence> due) {
+        if (!known.state.fencingEnabled() || known.inMaintenance()) {
+            return;
+        }
+        SortedSet<NodeId> targets = new TreeSet<>();
+        for (Fencing attempt : known.state.fencingHistory()) {
+            if (attempt.outcome() == Fencing.Outcome.CONFIRMED) {
+                targets.remove(attempt.target());
+            } else if (attempt.outcome() == Fencing.Outcome.OVERTAKEN
+                    && attempt.switchesOnAgain()
+                    && known.at() - attempt.ended() <= LATEST_SECONDS) {
+                targets.add(attempt.target());
+            }
+        }
+        targets.stream()
+                .filter(node -> known.state.node(node).life() == Life.UNCLEAN)
+                .forEach(node -> due.putIfAbsent(node, new Walk.Fence("reboot", "")));
     }
 
     private void decide(NodeRecord node, Fencing last) {
