@@ -21,6 +21,7 @@ import org.systole.cib.view.Configuration;
 import org.systole.cib.view.MembersOnly;
 import org.systole.cib.view.Node;
 import org.systole.cib.view.Primitive;
+import org.systole.cib.view.RemovedResources;
 import org.systole.cib.view.Resource;
 import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.Text;
@@ -42,11 +43,13 @@ public final class ClusterSnapshot {
     private final SortedSet<NodeId> beingSwitchedOn = new TreeSet<>();
     private final SortedSet<NodeId> witnesses = new TreeSet<>();
     private final List<String> withoutSecret;
+    private final RemovedResources removed;
     private final SortedMap<NodeId, SortedSet<String>> missing = new TreeMap<>();
 
     private ClusterSnapshot(SnapshotInput input, ClusterSnapshot before) {
         this.input = input;
         this.origin = Origin.of(input.cib());
+        this.removed = RemovedResources.read(input.cib().childOrEmpty("status"));
         this.withoutSecret = input.cib()
                 .childOrEmpty("status")
                 .attribute("missing-secrets")
@@ -123,6 +126,7 @@ public final class ClusterSnapshot {
                 && beingSwitchedOn.equals(before.beingSwitchedOn)
                 && missing.equals(before.missing)
                 && withoutSecret.equals(before.withoutSecret)
+                && removed.byId().isEmpty() // their former dependents are in no island with them
                 && tickets.alike(before.tickets);
     }
 
@@ -289,6 +293,11 @@ public final class ClusterSnapshot {
                         .split(" ", -1))
                 .filter(id -> !id.isEmpty())
                 .toList();
+    }
+
+    /** The deleted resources that may still be active. */
+    public RemovedResources removed() {
+        return removed;
     }
 
     /** Whether some node is known to lack an agent. */

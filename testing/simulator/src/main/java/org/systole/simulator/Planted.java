@@ -174,6 +174,7 @@ final class Planted {
                 s.users(),
                 s.plugins(),
                 s.newResources(),
+                s.removed(),
                 fencing,
                 s.outages(),
                 s.graceEnds(),

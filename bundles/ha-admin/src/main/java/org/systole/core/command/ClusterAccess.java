@@ -343,10 +343,15 @@ public interface ClusterAccess {
                     .map(state -> MissingSecrets.after(state, proposed.childOrEmpty("configuration"), given));
         }
 
-        /** The proposed CIB, with the status that the scheduler needs of {@link #missingSecrets}. */
-        public Element withMissingSecrets(Element proposed, KeptSecrets given) {
+        /** The proposed CIB, with the status that the scheduler needs of missing secrets and deleted resources. */
+        public Element withDerivedStatus(Element proposed, KeptSecrets given) {
+            Element status = state().findFirst()
+                    .map(now -> now.assuming(proposed.childOrEmpty("configuration"))
+                            .removed()
+                            .writeTo(proposed.childOrEmpty("status")))
+                    .orElse(proposed.childOrEmpty("status"));
             return missingSecrets(proposed, given)
-                    .map(missing -> proposed.replacing(missing.markedIn(proposed.childOrEmpty("status"))))
+                    .map(missing -> proposed.replacing(missing.markedIn(status)))
                     .orElse(proposed);
         }
 

@@ -60,7 +60,8 @@ final class HistoryUnpacker {
     /** After which time a connection that broke is made anew; zero where something else has to happen first. */
     private final Duration cut;
 
-    private HistoryUnpacker(Optional<Primitive> primitive, boolean failuresExpired, ClusterSnapshot snapshot) {
+    private HistoryUnpacker(
+            String id, Optional<Primitive> primitive, boolean failuresExpired, ClusterSnapshot snapshot) {
         ClusterOptions options = snapshot.configuration().options();
         this.cut = primitive
                 .map(Connections::interval)
@@ -71,7 +72,8 @@ final class HistoryUnpacker {
         this.origin = snapshot.origin();
         this.failuresExpired = failuresExpired;
         this.handsOff = Management.handsOff(primitive, options);
-        this.unstopped = options.fencingEnabled() ? OnFail.FENCE : OnFail.BLOCK;
+        boolean blocks = snapshot.removed().of(id).filter(was -> was.blocks()).isPresent();
+        this.unstopped = options.fencingEnabled() && !blocks ? OnFail.FENCE : OnFail.BLOCK;
     }
 
     /** Replays one history. */
@@ -88,7 +90,7 @@ final class HistoryUnpacker {
         FailCounts counts = FailCounts.of(transientAttributes, name, anonymous);
         boolean expired =
                 primitive.isPresent() && (counts.count() == 0 || counts.expired(primitive.get(), snapshot.now()));
-        HistoryUnpacker reader = new HistoryUnpacker(primitive, expired, snapshot);
+        HistoryUnpacker reader = new HistoryUnpacker(history.id(), primitive, expired, snapshot);
         List<HistoryEntry> entries = reader.inOrder(history.entries());
         for (HistoryEntry entry : entries) {
             if (!entry.cancelled() && (entry.pending() || !telling(entry))) {

@@ -208,7 +208,11 @@ final class RuntimeResourceMaker {
             return;
         }
         String[] agent = found.get(0).agent().split(":", 3);
-        Element element = Element.of("primitive", "id", name, "class", agent[0], "type", agent[2]);
+        Element element = Element.of("primitive", "id", name, "class", agent[0], "type", agent[2])
+                .withChildren(snapshot.removed()
+                        .of(name)
+                        .map(was -> List.of(was.operations()))
+                        .orElse(List.of()));
         Element whole = agent[1].isEmpty() ? element : element.with("provider", agent[1]);
         ResourceId id = new ResourceId(name);
         List<ResourceState> known = inOneRole(found);

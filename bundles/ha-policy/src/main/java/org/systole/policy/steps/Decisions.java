@@ -30,9 +30,12 @@ public final class Decisions {
     private final Map<ResourceId, ResourceActions> works;
     private final Orderings relations;
     private final Unfencing unfencing;
+    private final OrphanOrder orphans;
     private final List<Change> changes;
 
-    private Decisions(Map<ResourceId, ResourceActions> works, Orderings relations, Unfencing unfencing) {
+    private Decisions(
+            Map<ResourceId, ResourceActions> works, Orderings relations, Unfencing unfencing, OrphanOrder orphans) {
+        this.orphans = orphans;
         this.unfencing = unfencing;
         this.changes = works.values().stream().map(Change::of).toList();
         this.works = Collections.unmodifiableMap(works);
@@ -91,7 +94,11 @@ public final class Decisions {
         Orderings relations = Orderings.of(snapshot, instances, works);
         MandatoryDependents followers = MandatoryDependents.of(snapshot, instances, works);
         OrderingUpdates.run(List.copyOf(works.values()), relations.all(), followers);
-        return new Decisions(works, relations, unfencing);
+        OrphanOrder orphans = new OrphanOrder(snapshot.removed(), works.values());
+        if (orphans.requireStops(health.quorate())) {
+            OrderingUpdates.run(List.copyOf(works.values()), relations.all(), followers);
+        }
+        return new Decisions(works, relations, unfencing, orphans);
     }
 
     private static boolean needsOwnRestart(ResourceActions work) {
@@ -192,5 +199,9 @@ public final class Decisions {
 
     Orderings relations() {
         return relations;
+    }
+
+    OrphanOrder orphans() {
+        return orphans;
     }
 }

@@ -62,6 +62,7 @@ public final class Sequence {
         byWork.forEach((work, steps) -> own.order(work, steps, probes));
         new Unfences(decisions, health, draft, probes, byWork).add();
         decisions.relations().all().forEach(relation -> relate(relation, fences.independentClones()));
+        decisions.orphans().order(draft, byWork);
         CloneNotifications notices = brackets(probes, fences);
         byWork.forEach((work, steps) -> own.monitors(work, steps, notices));
         new StoppedMonitors(snapshot, health, draft).add(byWork, probes);

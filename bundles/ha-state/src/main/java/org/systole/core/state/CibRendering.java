@@ -116,7 +116,7 @@ public final class CibRendering {
                     WorkerDeclarations.STATUS_ATTRIBUTE,
                     EntryCodec.names(state.roll().workers()));
         }
-        status = MissingSecrets.withAdopted(state, withMissingSecrets(status));
+        status = state.removed().writeTo(MissingSecrets.withAdopted(state, withMissingSecrets(status)));
         boolean copiesStay = state.level() < LogLevel.COPIES_MIGRATE; // some nodes would refuse to send one
         return cib.withChildren(
                 List.of(state.configuration(), copiesStay ? status.with("copies-stay", "true") : status));

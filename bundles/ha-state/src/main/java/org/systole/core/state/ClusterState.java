@@ -21,6 +21,7 @@ import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.FenceDevices;
+import org.systole.cib.view.RemovedResources;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.model.Incarnation;
 import org.systole.core.plugin.ClusterPlugins;
@@ -60,6 +61,7 @@ public record ClusterState(
         ClusterUsers users,
         ClusterPlugins plugins,
         NewResources newResources,
+        RemovedResources removed,
         FencingRecords fencing,
         OutageHistory outages,
         long graceEnds,
@@ -102,6 +104,7 @@ public record ClusterState(
                 ClusterUsers.NONE,
                 ClusterPlugins.NONE,
                 NewResources.NONE,
+                RemovedResources.NONE,
                 FencingRecords.none(),
                 OutageHistory.NONE,
                 0,
@@ -348,6 +351,7 @@ public record ClusterState(
             next.version = at;
             next.lastChange = change;
             next.facts = ResourceFacts.of(now);
+            next.removed = Orphans.removed(this, next.facts);
         });
     }
 
@@ -374,6 +378,10 @@ public record ClusterState(
 
     ClusterState withNewResources(NewResources now) {
         return now == newResources ? this : changed(next -> next.newResources = now);
+    }
+
+    ClusterState withRemoved(RemovedResources now) {
+        return now.equals(removed) ? this : changed(next -> next.removed = now);
     }
 
     ClusterState withFencing(FencingRecords now) {
@@ -424,6 +432,7 @@ public record ClusterState(
         private ClusterUsers users;
         private ClusterPlugins plugins;
         private NewResources newResources;
+        private RemovedResources removed;
         private FencingRecords fencing;
         private OutageHistory outages;
         private long graceEnds;
@@ -445,6 +454,7 @@ public record ClusterState(
             this.users = state.users;
             this.plugins = state.plugins;
             this.newResources = state.newResources;
+            this.removed = state.removed;
             this.fencing = state.fencing;
             this.outages = state.outages;
             this.graceEnds = state.graceEnds;
@@ -468,6 +478,7 @@ public record ClusterState(
                     users,
                     plugins,
                     newResources,
+                    removed,
                     fencing,
                     outages,
                     graceEnds,

@@ -249,6 +249,9 @@ public final class LogLevel {
     /** A node runs the agent's recommended monitor where none is configured. No entry depends on it. */
     public static final int RECOMMENDED_MONITORS = 7;
 
+    /** The order and the stop settings of a deleted resource are kept until it has stopped. */
+    public static final int REMOVED_RESOURCES = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

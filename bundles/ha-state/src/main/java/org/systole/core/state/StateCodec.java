@@ -22,6 +22,7 @@ import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.change.NodesChange;
+import org.systole.cib.view.RemovedResources;
 import org.systole.core.plugin.PluginCodec;
 
 /** The whole state as bytes, for snapshots: XML, so that a snapshot can be read by eye. */
@@ -55,6 +56,7 @@ public final class StateCodec {
                 .with("change", s.lastChange())
                 .with("calls", String.valueOf(s.calls()))
                 .with("time", String.valueOf(s.time()));
+        root = s.removed().writeTo(root);
         return s.graceEnds() == 0 ? root : root.with("grace-ends", String.valueOf(s.graceEnds()));
     }
 
@@ -97,6 +99,7 @@ public final class StateCodec {
                 ClusterUsers.read(e.children("user")),
                 PluginCodec.state(e.childOrEmpty("plugins")),
                 NewResources.read(e),
+                RemovedResources.read(e),
                 FencingCodec.records(e),
                 OutageCodec.read(e, OutageHistory.NONE),
                 Long.parseLong(e.attribute("grace-ends", "0")),

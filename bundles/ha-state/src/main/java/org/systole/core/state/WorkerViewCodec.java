@@ -20,6 +20,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.patch.CibPatch;
 import org.systole.cib.verify.Secrets;
+import org.systole.cib.view.RemovedResources;
 import org.systole.core.plugin.PluginCodec;
 
 /**
@@ -182,6 +183,7 @@ public final class WorkerViewCodec {
                         .map(plugins -> PluginCodec.state(plugins.childOrEmpty("plugins")))
                         .orElse(before.plugins()),
                 root.child("new-resources").map(NewResources::read).orElse(before.newResources()),
+                RemovedResources.read(root),
                 root.child("fencing").map(FencingCodec::records).orElse(before.fencing()),
                 OutageCodec.read(root, before.outages()),
                 Long.parseLong(root.attribute("grace-ends", "0")),

@@ -48,13 +48,8 @@ public final class OrderCheck implements Check {
         } else if (seen.kind() == Observation.Kind.DIED || seen.kind() == Observation.Kind.FAILED) {
             disturbed.put(seen.resource(), Long.MAX_VALUE);
         }
-        // Without quorum, a node acts only on its own resources. A deleted resource has lost its constraints.
-        if (seen.kind() != Observation.Kind.CALLED
-                || !facts.isMember(seen.node())
-                || facts.episode().configurations.stream()
-                        .dropWhile(version -> version.resource(seen.resource()).isEmpty())
-                        .anyMatch(version -> version.resource(seen.resource()).isEmpty())
-                || facts.configured().resource(seen.resource()).isEmpty()) {
+        // Without quorum, a node acts only on its own resources.
+        if (seen.kind() != Observation.Kind.CALLED || !facts.isMember(seen.node())) {
             return;
         }
         Machine machine = facts.cluster.machine(seen.node());

@@ -111,7 +111,7 @@ public final class PlanForecast implements Session.Forecast {
         return plan(
                 now,
                 unwrapped(verb) instanceof Verb.ChangeConfiguration request
-                        ? now.withMissingSecrets(change.cib(), request.secrets())
+                        ? now.withDerivedStatus(change.cib(), request.secrets())
                         : change.cib());
     }
 

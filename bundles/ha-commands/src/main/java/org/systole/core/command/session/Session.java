@@ -298,7 +298,7 @@ public final class Session {
     /** The plan the cluster would make if its document were this one. */
     public Plan planFor(Element cib) {
         ClusterAccess.Snapshot now = snapshot();
-        return surroundings.forecast().plan(now, now.withMissingSecrets(cib, secrets.values()));
+        return surroundings.forecast().plan(now, now.withDerivedStatus(cib, secrets.values()));
     }
 
     /** Who asks, for a verb. */

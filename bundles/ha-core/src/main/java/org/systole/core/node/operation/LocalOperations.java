@@ -160,7 +160,14 @@ public final class LocalOperations {
                         definition.get(),
                         request(definition.get(), read, call),
                         ownParameters(read, call),
-                        call.settings(read).filter(o -> o.timeoutConfigured()).isPresent());
+                        hasConfiguredTimeout(current, call));
+    }
+
+    private static boolean hasConfiguredTimeout(ClusterState state, Call call) {
+        return call.settings(state.view())
+                .map(operation -> operation.timeoutConfigured())
+                .or(() -> state.removed().of(call.resource().value()).map(was -> was.hasTimeout(call.operation())))
+                .orElse(false);
     }
 
     /** Cancelling the answer cancels the call. */

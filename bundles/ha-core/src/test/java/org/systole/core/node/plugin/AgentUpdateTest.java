@@ -309,6 +309,7 @@ class AgentUpdateTest {
                 s.users(),
                 plugins,
                 s.newResources(),
+                s.removed(),
                 s.fencing(),
                 s.outages(),
                 s.graceEnds(),

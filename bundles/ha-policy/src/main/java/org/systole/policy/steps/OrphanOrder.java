@@ -1,0 +1,126 @@
+package org.systole.policy.steps;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.systole.cib.view.RemovedResources;
+import org.systole.policy.state.NodeStatus;
+
+/**
+ * Keeps the place of a deleted resource in the order of stops: its former dependents stop first, and start again after
+ * it. Only the status of a Systole cluster records them.
+ */
+final class OrphanOrder {
+    private final List<Orphan> orphans = new ArrayList<>();
+
+    private record Orphan(
+            ResourceActions work,
+            List<ResourceActions> dependents,
+            List<ResourceActions> promotedDependents,
+            List<ResourceActions> prerequisites) {}
+
+    OrphanOrder(RemovedResources removed, Collection<ResourceActions> works) {
+        if (removed.byId().isEmpty()) {
+            return;
+        }
+        SortedMap<String, List<ResourceActions>> byId = new TreeMap<>();
+        works.forEach(
+                work -> byId.computeIfAbsent(RemovedResources.primitiveId(work.toString()), id -> new ArrayList<>())
+                        .add(work));
+        for (ResourceActions work : works) {
+            removed.of(work.toString())
+                    .filter(any -> work.instance.orphan() && work.managed())
+                    .ifPresent(was -> orphans.add(new Orphan(
+                            work,
+                            find(was.dependents(), byId),
+                            find(was.promotedDependents(), byId),
+                            find(was.prerequisites(), byId))));
+        }
+    }
+
+    private static List<ResourceActions> find(SortedSet<String> ids, Map<String, List<ResourceActions>> byId) {
+        return ids.stream()
+                .flatMap(id -> byId.getOrDefault(id, List.of()).stream())
+                .toList();
+    }
+
+    /** Has the dependents stopped, or else blocks the stop of the orphan. Returns whether there are any orphans. */
+    boolean requireStops(boolean quorate) {
+        boolean blockedAny = true;
+        while (blockedAny) {
+            blockedAny = false;
+            for (Orphan orphan : orphans) {
+                blockedAny |= blockIfInUse(orphan, quorate);
+            }
+        }
+        orphans.stream().filter(orphan -> isStopDue(orphan.work())).forEach(orphan -> {
+            BlockReason reason = BlockReason.required(Event.of(orphan.work(), Act.STOP));
+            orphan.promotedDependents().forEach(dependent -> dependent.askDemote(reason));
+            for (ResourceActions dependent : orphan.dependents()) {
+                if (dependent.requireStop(reason)) {
+                    String id = orphan.work().toString();
+                    dependent.note("ORDER", id, dependent + " stops before " + id + ", which was deleted");
+                }
+            }
+        });
+        return !orphans.isEmpty();
+    }
+
+    private static boolean isStopDue(ResourceActions orphan) {
+        return orphan.unstoppable.none()
+                && orphan.places.stream().anyMatch(place -> !place.unclean() && !isStopping(orphan, place));
+    }
+
+    private static boolean isStopping(ResourceActions work, NodeStatus place) {
+        return work.busyOn(place) != null
+                && work.busyOn(place).pending().operation().equals("stop");
+    }
+
+    /** Without quorum, a dependent that may keep running could not start again. */
+    private static boolean blockIfInUse(Orphan orphan, boolean quorate) {
+        for (ResourceActions dependent : orphan.dependents()) {
+            boolean canStop =
+                    dependent.managed() && dependent.unstoppable.none() && (quorate || dependent.wants(Act.STOP));
+            boolean runs = dependent.places.stream().anyMatch(place -> !place.unclean());
+            if (runs && !canStop && isStopDue(orphan.work())) {
+                orphan.work().unstoppable = BlockReason.unrunnable(Event.of(dependent, Act.STOP));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Orders the steps. Nothing waits for a stop that is blocked. */
+    void order(Draft draft, Map<ResourceActions, Steps> byWork) {
+        for (Orphan orphan : orphans) {
+            List<Integer> own = down(byWork.get(orphan.work()));
+            for (ResourceActions prerequisite : orphan.prerequisites()) {
+                own.forEach(first -> down(byWork.get(prerequisite)).forEach(then -> draft.orderOptional(first, then)));
+            }
+            if (orphan.work().unstoppable.none()) {
+                orphan.dependents().stream()
+                        .map(byWork::get)
+                        .forEach(steps -> enclose(draft, steps.stops, own, steps.starts));
+                orphan.promotedDependents().stream()
+                        .map(byWork::get)
+                        .forEach(steps -> enclose(draft, steps.demotes, own, steps.promotes));
+            }
+        }
+    }
+
+    private static List<Integer> down(Steps steps) {
+        return Stream.concat(steps.demotes.stream(), steps.stops.stream()).toList();
+    }
+
+    private static void enclose(Draft draft, List<Integer> before, List<Integer> own, List<Integer> after) {
+        for (int step : own) {
+            before.forEach(first -> draft.orderMandatory(first, step));
+            after.stream().filter(then -> !draft.underWay(then)).forEach(then -> draft.orderMandatory(step, then));
+        }
+    }
+}
