@@ -16,7 +16,7 @@ import org.systole.simulator.story.Step;
 public final class OutcomeCheck implements Check {
     private final Facts facts;
 
-    /** The fail counts that have existed in this episode, as node and resource. One can expire before a command ends. */
+    /** The fail counts of this episode, as node and resource. One can expire before a command ends. */
     private final Set<String> counted = new TreeSet<>();
 
     public OutcomeCheck(Facts facts) {
