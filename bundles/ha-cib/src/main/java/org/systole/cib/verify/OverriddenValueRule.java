@@ -7,8 +7,10 @@ import java.util.TreeMap;
 import org.systole.cib.Element;
 import org.systole.cib.view.Score;
 
-/** Finds options and defaults that never apply, because a set without a rule takes precedence. */
+/** Finds options, defaults and attributes that never apply, because a set without a rule takes precedence. */
 final class OverriddenValueRule implements Rule {
+    private static final List<String> OBJECTS =
+            List.of("node", "primitive", "template", "group", "clone", "master", "bundle");
     private static final Comparator<Occurrence> PRECEDENCE = Comparator.comparing(
                     (Occurrence set) -> !set.id().equals("cib-bootstrap-options"))
             .thenComparing(set -> -Score.of(set.element().attribute("score", "0"), 0));
@@ -16,13 +18,31 @@ final class OverriddenValueRule implements Rule {
     @Override
     public void check(Document document, Report report) {
         for (String name : List.of("crm_config", "rsc_defaults", "op_defaults")) {
-            document.section(name).ifPresent(section -> checkSection(section, report));
+            document.section(name)
+                    .ifPresent(section -> checkSets(section.children().toList(), report));
+        }
+        for (String name : List.of("nodes", "resources")) {
+            document.section(name).ifPresent(section -> checkObjects(section, report));
         }
     }
 
-    private static void checkSection(Occurrence section, Report report) {
+    private static void checkObjects(Occurrence parent, Report report) {
+        parent.children()
+                .filter(object -> OBJECTS.contains(object.element().name()))
+                .forEach(object -> {
+                    for (String name : List.of("instance_attributes", "meta_attributes", "utilization")) {
+                        List<Occurrence> sets = object.children(name).toList();
+                        if (sets.size() > 1) {
+                            checkSets(sets, report);
+                        }
+                    }
+                    checkObjects(object, report);
+                });
+    }
+
+    private static void checkSets(List<Occurrence> sets, Report report) {
         Map<String, Occurrence> effective = new TreeMap<>();
-        for (Occurrence set : section.children().sorted(PRECEDENCE).toList()) {
+        for (Occurrence set : sets.stream().sorted(PRECEDENCE).toList()) {
             for (Occurrence pair :
                     set.children("nvpair").filter(OverriddenValueRule::hasValue).toList()) {
                 String name = pair.element().attribute("name", "");

@@ -118,6 +118,11 @@ public final class Verifier {
                 List.of(new AclRule(true), new ExpressionRule()));
     }
 
+    /** The pairs of a {@code <configuration>} that have no effect, because another set takes precedence. */
+    public static List<Finding> overriddenValues(Element configuration) {
+        return run(Element.of("cib").and(configuration), Known.NOTHING, List.of(new OverriddenValueRule()));
+    }
+
     static List<Finding> errors(Element configuration, List<Rule> rules) {
         return run(Element.of("cib").and(configuration), Known.NOTHING, rules).stream()
                 .filter(Finding::isError)

@@ -7,12 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.systole.cib.Element;
 import org.systole.cib.change.Authorship;
 import org.systole.cib.change.SettingRetention;
 import org.systole.cib.change.SettingRetention.Source;
+import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Secrets;
+import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.ChangeReview;
 import org.systole.core.command.session.Refusal;
@@ -30,6 +33,7 @@ import org.systole.support.InputLimit;
  * changes in it, and only these are made. {@link SettingRetention} protects what no user wrote.
  */
 final class Apply {
+    private static final int MAX_WARNINGS = 20;
     private static final Set<String> OPTIONS = Set.of("cluster_property_set", "meta_attributes", "node");
 
     /** Objects of the file that are not placed yet, by id. */
@@ -64,6 +68,7 @@ final class Apply {
                 overlay(base, given, session.words().has("prune")),
                 isXml && since.isPresent() ? Source.EDITOR : Source.FILE);
         retention.summary().ifPresent(session::println);
+        warnOfOverriddenValues(session, given, base, retention.configuration());
         boolean changed = ConfigurationEdit.make(session, ChangeReview.Policy.FILE, base, retention.configuration());
         return changed && session.words().has("exit-code") ? ExitCode.INVALID : ExitCode.OK;
     }
@@ -76,6 +81,20 @@ final class Apply {
                         .findFirst()
                         .orElse(0)
                 == '<';
+    }
+
+    /** The cluster's answer names only the pairs that were not overridden before. */
+    private static void warnOfOverriddenValues(Session session, Element given, Element base, Element wanted) {
+        List<Finding> findings = Verifier.overriddenValues(wanted);
+        if (findings.isEmpty()) {
+            return;
+        }
+        List<Finding> added = Verifier.added(Finding.Severity.WARNING, findings, Verifier.overriddenValues(base));
+        Set<String> stated = given.descendants().map(Element::id).collect(Collectors.toSet());
+        findings.stream()
+                .filter(finding -> stated.contains(finding.object()) && !added.contains(finding))
+                .limit(MAX_WARNINGS)
+                .forEach(finding -> session.warn("Warning: " + finding.sentence() + "; " + finding.fix() + "."));
     }
 
     /** Otherwise the later of two objects with one name would silently replace the earlier. */
