@@ -59,6 +59,8 @@
       changed_when: false
       run_once: true
 
+    # This keeps what an operator has disabled or put into maintenance, unless the file states that value.
+    # Without --yes, it fails instead of stopping a service or getting a node fenced.
     - name: Apply the configuration
       ansible.builtin.command:
         cmd: systole apply --file - --wait --output-as json

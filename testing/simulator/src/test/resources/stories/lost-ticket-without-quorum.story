@@ -7,5 +7,5 @@ configure constraint ticket site web-clone loss-policy=fence
 configure systole ticket grant site --force
 idle: break-devices
 idle: power-cut node3
-idle: root@node1$ systole ticket revoke site --force
+idle: root@node1$ systole ticket revoke site --force --yes
 then +3000ms: power-cut node2

@@ -181,7 +181,7 @@ class ProblemCodesIT {
         cluster.cutPower("node3");
         expect("maintenance", "status-incomplete");
         // If node3 was the coordinator, the outcome is unknown until another node has taken over.
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> run("systole property set maintenance-mode=false"));
+        await().atMost(TestCluster.LIMIT).untilAsserted(() -> run("systole property set maintenance-mode=false --yes"));
         expect("node-unclean", "fencing-blocked");
         provoke(FULL_MAP, "node-offline", "failover-no-quorum");
         cluster.restorePower("node3");

@@ -58,7 +58,7 @@ class SurvivingWorkersIT {
         cluster.require(VOTER, "systole restore /var/tmp/backup");
         cluster.startSoftware(VOTER);
         awaitOutput(VOTER, "systole status", "may be older than their resources: node2");
-        cluster.require(VOTER, "systole property set maintenance-mode=false");
+        cluster.require(VOTER, "systole property set maintenance-mode=false --yes");
         assertStaysMountedOnlyOn("node2");
 
         cluster.bed().plug("node2");
@@ -102,7 +102,7 @@ class SurvivingWorkersIT {
         cluster.require(VOTER, "systole restore /var/tmp/backup");
         cluster.startSoftware(VOTER);
         awaitOutput(VOTER, "systole status", "node2 may be running data");
-        cluster.require(VOTER, "systole property set maintenance-mode=false");
+        cluster.require(VOTER, "systole property set maintenance-mode=false --yes");
         awaitOutput(VOTER, "crm_resource --locate -r address", "running on: node1");
         assertStaysMountedOnlyOn("node2");
 

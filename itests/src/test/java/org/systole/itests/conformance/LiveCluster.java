@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.systole.itests.cluster.Debian13;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 import org.systole.testbed.BedException;
 import org.systole.testbed.BedOptions;
@@ -113,7 +114,12 @@ final class LiveCluster implements AutoCloseable {
 
     void configure(String configuration) throws IOException {
         shared.write("configuration.xml", configuration);
-        require("node1", "cibadmin --replace -o configuration -x /usr/local/sbin/shared/configuration.xml");
+        String file = "/usr/local/sbin/shared/configuration.xml";
+        require(
+                "node1",
+                product instanceof SystoleProduct
+                        ? TestCluster.replacement("configuration", "cat " + file)
+                        : "cibadmin --replace -o configuration -x " + file);
     }
 
     Programs.Ended run(String node, String script) {

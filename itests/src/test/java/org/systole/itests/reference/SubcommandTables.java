@@ -16,7 +16,17 @@ final class SubcommandTables {
 
     /** The page explains these once. */
     private static final Set<String> COMMON_OPTIONS = Set.of(
-            "base", "dry-run", "safe", "wait", "timeout", "reason", "quiet", "output-as", "output-to", "text-fancy");
+            "base",
+            "dry-run",
+            "safe",
+            "yes",
+            "wait",
+            "timeout",
+            "reason",
+            "quiet",
+            "output-as",
+            "output-to",
+            "text-fancy");
 
     private static final int MOST_OPTIONS = 2;
 

@@ -3,6 +3,7 @@ package org.systole.cib.change;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
@@ -11,14 +12,15 @@ import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.Turns;
 
 /**
- * Tells who wrote an {@code nvpair} or a constraint. The answer depends only on its id and name, so it is the same for
+ * Tells who wrote an {@code nvpair} or a constraint. The answer depends only on the document, so it is the same for
  * a cluster, a stored version and a file of any release (decision 0052).
  */
 public final class Authorship {
     /** Ends the id of a pair that an agent has written. */
     public static final String AGENT_SUFFIX = AgentRecords.SUFFIX;
 
-    static final Set<String> SETS = Set.of("cluster_property_set", "instance_attributes", "utilization");
+    static final Set<String> SETS =
+            Set.of("cluster_property_set", "instance_attributes", "meta_attributes", "utilization");
 
     private static final String DATA_STATUS = "-data-status";
     private static final String PROMOTION_SCORE = "master-";
@@ -29,6 +31,10 @@ public final class Authorship {
         USER,
         /** An option that Systole sets for a new cluster. */
         INITIAL_OPTION,
+        /** One of the {@link Holds}. It is exported, and a file ends it by stating another value. */
+        HOLD,
+        /** What the end of a hold has left, and has no effect. It is not exported, or it would end the next hold. */
+        RELEASE,
 
         /** A move, a ban, an acknowledgement or a promotion score. It is not exported, but a file may set it. */
         TEMPORARY,
@@ -43,6 +49,7 @@ public final class Authorship {
     }
 
     private final Set<String> resources = new TreeSet<>();
+    private final Set<String> inheritedNames = new TreeSet<>();
 
     /** Takes the {@code <configuration>} elements whose settings will be classified. */
     Authorship(Element... configurations) {
@@ -51,18 +58,35 @@ public final class Authorship {
                         configuration -> configuration.childOrEmpty("resources").descendants())
                 .filter(element -> element.name().equals("primitive"))
                 .forEach(primitive -> resources.add(primitive.id()));
+        Stream.of(configurations).map(Holds::inheritedNames).forEach(inheritedNames::addAll);
     }
 
-    Kind ofPair(Element owner, Element pair) {
+    Kind ofPair(Element owner, Element set, Element pair) {
         String name = pair.attribute("name", "");
         if (pair.id().endsWith(AGENT_SUFFIX)) {
             return Kind.RECORD;
+        }
+        if (Holds.isHold(owner, set, pair)) {
+            return Kind.HOLD;
+        }
+        if (Holds.isRelease(owner, set, pair) && !overrides(owner, set, name)) {
+            return Kind.RELEASE;
         }
         return switch (owner.name()) {
             case "crm_config" -> ofProperty(name);
             case "node" -> ofNodeAttribute(name);
             default -> Kind.USER;
         };
+    }
+
+    private boolean overrides(Element owner, Element set, String name) {
+        return owner.name().equals("template")
+                || (!owner.name().equals("node") && inheritedNames.contains(owner.id() + " " + name))
+                || owner.children(set.name())
+                        .filter(other -> !other.id().equals(set.id()))
+                        .anyMatch(other -> other.attribute("id-ref").isPresent()
+                                || other.anyMatch(
+                                        pair -> pair.attribute("name", "").equals(name)));
     }
 
     private static Kind ofProperty(String name) {
@@ -102,24 +126,24 @@ public final class Authorship {
     /** The part of a {@code <configuration>} that belongs in a file. */
     public static Element exported(Element configuration) {
         return new Authorship(configuration)
-                .withoutUnexportedPairs(configuration, set -> null)
+                .withPairs(configuration, kind -> isExported(kind) && kind != Kind.RELEASE, set -> null)
                 .mapChildren(section -> section.name().equals("constraints")
                         ? section.mapChildren(constraint -> isExported(ofConstraint(constraint)) ? constraint : null)
                         : section);
     }
 
-    /** The {@code <configuration>} with all its sets, but without the pairs that an export omits. */
+    /** The {@code <configuration>} with all its sets, but without the pairs whose ids a file must not take. */
     public static Element withExportedPairs(Element configuration) {
-        return new Authorship(configuration).withoutUnexportedPairs(configuration, set -> set);
+        return new Authorship(configuration).withPairs(configuration, Authorship::isExported, set -> set);
     }
 
-    private Element withoutUnexportedPairs(Element owner, UnaryOperator<Element> ifEmptied) {
+    private Element withPairs(Element owner, Predicate<Kind> wanted, UnaryOperator<Element> ifEmptied) {
         return owner.mapChildren(child -> {
             if (!SETS.contains(child.name())) {
-                return withoutUnexportedPairs(child, ifEmptied);
+                return withPairs(child, wanted, ifEmptied);
             }
             List<Element> rest = child.children().stream()
-                    .filter(pair -> isExported(ofPair(owner, pair)))
+                    .filter(pair -> wanted.test(ofPair(owner, child, pair)))
                     .toList();
             Element set = child.withChildren(rest);
             return rest.isEmpty() && !child.children().isEmpty() ? ifEmptied.apply(set) : set;

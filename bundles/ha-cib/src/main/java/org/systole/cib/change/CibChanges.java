@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
@@ -26,7 +27,7 @@ import org.systole.cib.view.Turns;
  * request that would change it is refused, and the status inside a whole {@code <cib>} given as payload is ignored.
  * Stars in place of a secret, as they are shown to most, mean the secret that is stored. Replacing or erasing all
  * options keeps those that Systole sets for a new cluster, and no replaced or merged section starts or ends a drill or
- * a reboot.
+ * a reboot. A replacement ends a hold by omitting it only if it was made from the current version.
  */
 public final class CibChanges {
     /** Attributes of the root that the cluster writes; a payload can only raise the version. */
@@ -122,10 +123,11 @@ public final class CibChanges {
             return Edit.bad("<" + crowded.get().name() + "> exceeds the limit of " + MAX_CHILDREN + " elements");
         }
         Placing placing = new Placing(cib, payload);
-        UnaryOperator<Edit> retaining =
-                edit -> payload.name().matches("cib|configuration|crm_config|nodes|node|constraints")
-                        ? edit.then(next -> withRetainedSettings(cib, next, SettingRetention.Source.CIBADMIN))
-                        : edit;
+        boolean keepsHolds = request.operation() == CibRequest.Operation.REPLACE
+                && !isCopyOf(cib, request.payload().orElseThrow());
+        UnaryOperator<Edit> retaining = edit -> retentionFor(payload, keepsHolds)
+                .map(source -> edit.then(next -> withRetainedSettings(cib, next, source)))
+                .orElse(edit);
         // A command sets an attribute by merging one <node>, and means exactly that.
         UnaryOperator<Edit> merging = payload.name().equals("node") ? UnaryOperator.identity() : retaining;
         return switch (request.operation()) {
@@ -135,11 +137,34 @@ public final class CibChanges {
             case REPLACE -> retaining.apply(placing.replace(request.target()));
             case DELETE -> delete(cib, request, true);
             case DELETE_ALL -> delete(cib, request, false);
-            case ERASE -> erase(cib).then(next -> withRetainedSettings(cib, next, SettingRetention.Source.CIBADMIN));
+            case ERASE -> erase(cib)
+                    .then(next -> withRetainedSettings(cib, next, SettingRetention.Source.CIBADMIN_COPY));
             case PATCH -> patch(cib, payload);
             case BUMP -> new Edit.Done(cib);
             case UPGRADE -> upgrade(cib);
         };
+    }
+
+    private static Optional<SettingRetention.Source> retentionFor(Element payload, boolean keepsHolds) {
+        if (payload.name().matches("cib|configuration|crm_config|nodes|node|constraints")) {
+            return Optional.of(keepsHolds ? SettingRetention.Source.CIBADMIN : SettingRetention.Source.CIBADMIN_COPY);
+        }
+        return Optional.of(SettingRetention.Source.OBJECT)
+                .filter(any -> keepsHolds && !payload.name().matches("nvpair|rsc_location"));
+    }
+
+    /**
+     * Whether the payload was made from the current version, so that its author has seen every hold. Edits of a file
+     * raise its epoch, but leave the record of the cluster's last change.
+     */
+    private static boolean isCopyOf(Element cib, Element payload) {
+        CibVersion current = CibVersion.of(cib);
+        CibVersion given = CibVersion.of(payload);
+        return payload.name().equals("cib")
+                && given.adminEpoch() >= current.adminEpoch()
+                && given.epoch() >= current.epoch()
+                && Stream.of("cib-last-written", "update-client", "update-user")
+                        .allMatch(name -> payload.attribute(name).equals(cib.attribute(name)));
     }
 
     private static Edit.Done withRetainedSettings(Element before, Element after, SettingRetention.Source source) {

@@ -1,6 +1,7 @@
 package org.systole.cib.change;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
@@ -17,7 +19,7 @@ import org.systole.cib.change.Authorship.Kind;
 /**
  * Carries the settings that no user wrote from a {@code <configuration>} into the one that replaces it. They keep their
  * positions, so a repeated replacement changes nothing. They are removed with their resource or node. It also carries
- * the {@link ProtectiveOptions}.
+ * the {@link ProtectiveOptions} and the {@link Holds}.
  */
 public final class SettingRetention {
     private static final int MAX_NAMED = 12;
@@ -26,25 +28,34 @@ public final class SettingRetention {
     public enum Source {
         /** A file, which says nothing about what it omits. */
         FILE,
-        /** The edited XML of a version, from which a user may have deleted a move. */
+        /** The edited XML of a version, from which a user may have deleted a move or a hold. */
         EDITOR,
-        /** A stored version, which undoes all that users have done since, except switching on ACLs or fencing. */
+        /** A stored version, which undoes all that users have done since, but ends no hold, ACLs or fencing. */
         HISTORY,
         /** Pacemaker's tools, which agents and fence handlers use too, and which do not know Systole's options. */
         CIBADMIN,
-        /** A request that replaces or deletes less than a section. */
+        /** The same with a copy of the current version, from which a user may have deleted a hold. */
+        CIBADMIN_COPY,
+        /** A request that replaces one object or set. */
+        OBJECT,
+        /** Any other request that changes less than a section. */
         PART;
 
         private Set<Kind> retained() {
             return switch (this) {
-                case FILE -> EnumSet.of(Kind.INITIAL_OPTION, Kind.TEMPORARY, Kind.RECORD, Kind.TURN);
-                case EDITOR, HISTORY -> EnumSet.of(Kind.INITIAL_OPTION, Kind.RECORD, Kind.TURN);
-                case CIBADMIN -> EnumSet.of(Kind.INITIAL_OPTION, Kind.TURN);
+                case FILE -> EnumSet.of(
+                        Kind.INITIAL_OPTION, Kind.HOLD, Kind.RELEASE, Kind.TEMPORARY, Kind.RECORD, Kind.TURN);
+                case EDITOR -> EnumSet.of(Kind.INITIAL_OPTION, Kind.RECORD, Kind.TURN);
+                case HISTORY -> EnumSet.of(Kind.HOLD, Kind.INITIAL_OPTION, Kind.RECORD, Kind.TURN);
+                case CIBADMIN -> EnumSet.of(Kind.HOLD, Kind.INITIAL_OPTION, Kind.TURN);
+                case CIBADMIN_COPY -> EnumSet.of(Kind.INITIAL_OPTION, Kind.TURN);
+                case OBJECT -> EnumSet.of(Kind.HOLD);
                 case PART -> EnumSet.noneOf(Kind.class);
             };
         }
     }
 
+    private final Source source;
     private final Set<Kind> retained;
     private final Authorship authorship;
     private final SortedSet<String> protection;
@@ -52,10 +63,13 @@ public final class SettingRetention {
     private final Set<String> targets = new TreeSet<>();
     private final SortedSet<String> kept = new TreeSet<>();
     private final SortedSet<String> ignored = new TreeSet<>();
+    private final SortedSet<String> holds = new TreeSet<>();
     private final Element configuration;
+    private int holdPairs;
 
     /** Takes two {@code <configuration>} elements. */
     public SettingRetention(Element current, Element wanted, Source source) {
+        this.source = source;
         this.retained = source.retained();
         this.authorship = new Authorship(current, wanted);
         this.protection = source == Source.HISTORY
@@ -68,7 +82,22 @@ public final class SettingRetention {
         Stream.of("resources", "tags")
                 .flatMap(section -> wanted.childOrEmpty(section).descendants())
                 .forEach(element -> targets.add(element.id()));
-        this.configuration = retain(withoutProtectiveOptions(wanted));
+        Element result = retain(withDefaultsSection(withoutProtectiveOptions(wanted)));
+        Element stated = source == Source.HISTORY ? Element.of("configuration") : wanted;
+        this.configuration = retained.contains(Kind.HOLD)
+                ? Holds.followingPrimitives(current, stated, result, this::noteHold)
+                : result;
+    }
+
+    /** The section is optional, so the holds in it may lack their owner. */
+    private Element withDefaultsSection(Element wanted) {
+        Element empty = Element.of("rsc_defaults");
+        Element defaults = currentOwners.getOrDefault(key(empty), empty);
+        boolean isNeeded = retained.contains(Kind.HOLD)
+                && wanted.child(empty.name()).isEmpty()
+                && sets(defaults)
+                        .anyMatch(set -> set.children("nvpair").anyMatch(pair -> Holds.isHold(defaults, set, pair)));
+        return isNeeded ? wanted.and(empty) : wanted;
     }
 
     private Element withoutProtectiveOptions(Element wanted) {
@@ -101,6 +130,10 @@ public final class SettingRetention {
                 .filter(name -> kept.contains(name))
                 .forEach(name ->
                         sentences.add("To switch " + name + " off, run: systole property set " + name + "=false."));
+        if (!holds.isEmpty()) {
+            sentences.add("These holds stay: " + names(holds) + ". To end one, set its value, or use systole resource"
+                    + " enable, resource manage, maintenance off or online.");
+        }
         if (!ignored.isEmpty()) {
             sentences.add("Not written, because an agent, a fence handler or Systole maintains them: " + names(ignored)
                     + ".");
@@ -118,9 +151,17 @@ public final class SettingRetention {
             return wanted;
         }
         Element current = currentOwners.getOrDefault(key(wanted), Element.of(wanted.name()));
-        return wanted.name().equals("constraints")
-                ? retainConstraints(current, wanted)
-                : retainPairs(current, withoutChangedRecords(current, wanted.mapChildren(this::retain)));
+        if (wanted.name().equals("constraints")) {
+            return retainConstraints(current, wanted);
+        }
+        int earlier = holdPairs;
+        Element result = retainPairs(current, withoutChangedRecords(current, wanted.mapChildren(this::retain)));
+        // YAML has no empty sets and no order of sets, so an object that lacked only a hold can differ in those.
+        boolean isSame = source == Source.FILE
+                && holdPairs > earlier
+                && !current.children().isEmpty()
+                && normalized(result).equals(normalized(current));
+        return isSame ? current : result;
     }
 
     private Element retainConstraints(Element current, Element wanted) {
@@ -165,7 +206,7 @@ public final class SettingRetention {
         List<Element> stored = namesakes(current, set, pair).toList();
         boolean changes = !stored.contains(pair)
                 && Stream.concat(Stream.of(pair), stored.stream())
-                        .anyMatch(candidate -> isRecord(authorship.ofPair(current, candidate)));
+                        .anyMatch(candidate -> isRecord(authorship.ofPair(current, set, candidate)));
         if (changes
                 && stored.stream().noneMatch(other -> other.attribute("value").equals(pair.attribute("value")))) {
             ignored.add(pair.attribute("name", pair.id()));
@@ -177,10 +218,13 @@ public final class SettingRetention {
         Element result = wanted;
         for (Element set : sets(current).toList()) {
             for (Element pair : set.children()) {
-                Kind kind = authorship.ofPair(current, pair);
+                Kind kind = authorship.ofPair(current, set, pair);
                 boolean protects =
                         current.name().equals("crm_config") && protection.contains(pair.attribute("name", ""));
-                if ((protects || retained.contains(kind))
+                if (retained.contains(kind) && (kind == Kind.HOLD || kind == Kind.RELEASE)) {
+                    result = retainHoldPair(current, set, pair, result);
+                    holdPairs++;
+                } else if ((protects || retained.contains(kind))
                         && namesakes(wanted, set, pair).noneMatch(given -> !kind.isRecord() || given.equals(pair))) {
                     result = insert(result, indexOf(current, set), set, pair);
                     noteKept(pair.attribute("name", pair.id()));
@@ -188,6 +232,49 @@ public final class SettingRetention {
             }
         }
         return result;
+    }
+
+    /** A stored version states nothing about a hold that began later, even if it has another value. */
+    private Element retainHoldPair(Element current, Element set, Element pair, Element wanted) {
+        Predicate<Element> isPlain =
+                other -> other.name().equals(set.name()) && other.child("rule").isEmpty();
+        Predicate<Element> isNamesake = other -> other.attribute("name").equals(pair.attribute("name"));
+        Element rest = source != Source.HISTORY
+                ? wanted
+                : wanted.mapChildren(other -> isPlain.test(other)
+                        ? other.mapChildren(
+                                given -> isNamesake.test(given) && !Holds.isHold(wanted, other, given) ? null : given)
+                        : other);
+        boolean isHold = Holds.isHold(current, set, pair);
+        boolean isStated = rest.children(set.name())
+                .filter(other -> !isHold || isPlain.test(other))
+                .flatMap(other -> other.children("nvpair"))
+                .anyMatch(isNamesake);
+        if (isStated) {
+            return rest;
+        }
+        if (isHold) {
+            noteHold(current, pair);
+        }
+        return insert(rest, indexOf(current, set), set, pair);
+    }
+
+    private void noteHold(Element owner, Element pair) {
+        String name = owner.attribute("uname", owner.attribute("id", owner.name()));
+        holds.add(pair.attribute("name", "") + "=" + pair.attribute("value", "")
+                + (owner.name().equals("crm_config") ? "" : " of " + name));
+    }
+
+    /** Without empty sets, and without the order of children that have different names. */
+    private static Element normalized(Element element) {
+        return element.withChildren(element.children().stream()
+                .filter(child -> !Authorship.SETS.contains(child.name())
+                        || !child.children().isEmpty()
+                        || child.attribute("id-ref").isPresent())
+                .sorted(Comparator.comparing(child ->
+                        child.name().equals("nvpair") ? "nvpair " + child.attribute("name", "") : child.name()))
+                .map(SettingRetention::normalized)
+                .toList());
     }
 
     private void noteKept(String name) {

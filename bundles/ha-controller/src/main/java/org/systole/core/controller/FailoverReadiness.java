@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.view.FenceAgentClass;
@@ -17,9 +19,11 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TargetChecks;
 import org.systole.core.state.TwoNodeMode;
+import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
 /**
@@ -65,6 +69,30 @@ public final class FailoverReadiness {
 
     public boolean needsFencing(NodeId lost) {
         return state.fencingEnabled() && !state.node(lost).harmless();
+    }
+
+    /**
+     * The nodes that are fenced if this plan holds. No plan has those that were absent during maintenance mode, or have
+     * shut down and left resources running.
+     */
+    public SortedSet<NodeId> fencings(Plan plan) {
+        SortedSet<NodeId> nodes = new TreeSet<>();
+        for (Plan.Step step : plan.steps()) {
+            if (step.action() instanceof Action.Fence fence && fence.cuts()) {
+                nodes.add(fence.node());
+            }
+        }
+        for (NodeRecord record : state.nodes().values()) {
+            boolean isLost = record.online() && !state.options().maintenance() && needsFencing(record.node());
+            if (view.members().containsKey(record.node())) {
+                if (record.life() == Life.UNSEEN) {
+                    nodes.remove(record.node()); // it is joining
+                }
+            } else if (isLost || NodeShutdowns.needsFencing(state, record, plan)) {
+                nodes.add(record.node());
+            }
+        }
+        return nodes;
     }
 
     /** A device of the node's first fencing level after which the node stays off or cut off. */

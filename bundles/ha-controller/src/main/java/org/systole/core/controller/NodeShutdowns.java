@@ -154,11 +154,7 @@ final class NodeShutdowns {
         }
         evaluated = plan;
         for (NodeRecord node : known.state.nodes().values()) {
-            if (node.hasLeftResources()
-                    && known.state.fencingEnabled()
-                    && active(node).noneMatch(resource -> isUnmanaged(known.state, node.node(), resource, plan))
-                    && active(node).noneMatch(resource -> waitsForOperator(node, resource))
-                    && isAwaited(node, plan)
+            if (needsFencing(known.state, node, plan)
                     && new FencingReadiness(known.state)
                             .of(node.node(), known)
                             .obstacle()
@@ -170,11 +166,19 @@ final class NodeShutdowns {
         }
     }
 
+    /** Whether the node has left resources running that are all managed, and that the plan needs elsewhere. */
+    static boolean needsFencing(ClusterState state, NodeRecord node, Plan plan) {
+        return node.hasLeftResources()
+                && state.fencingEnabled()
+                && active(node).noneMatch(resource -> isUnmanaged(state, node.node(), resource, plan))
+                && active(node).noneMatch(resource -> waitsForOperator(state, node, resource))
+                && isAwaited(node, plan);
+    }
+
     /** Whether a failure, such as one with {@code on-fail=block}, rules out an automatic recovery. */
-    private boolean waitsForOperator(NodeRecord node, ResourceId resource) {
+    private static boolean waitsForOperator(ClusterState state, NodeRecord node, ResourceId resource) {
         return node.resources().get(resource).known().failed()
-                && known.state
-                        .view()
+                && state.view()
                         .primitive(resource)
                         .map(primitive -> FailureBan.isLasting(primitive, resource, node))
                         .orElse(true);

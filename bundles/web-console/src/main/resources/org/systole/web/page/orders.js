@@ -94,9 +94,10 @@ export async function propose(title, path, values, { shown, upload, grave = fals
   const offersYes = (exit) => {
     if (exit !== UNSAFE || values.yes === "yes" || !plan.textContent.includes("--yes")) return false;
     const stops = /\bstop/.test(plan.textContent);
+    const fences = plan.textContent.includes("would be fenced");
     values.yes = "yes";
-    status.textContent = `Not executed yet: this change ${stops ? "would stop services" : "needs your confirmation"}.`;
-    go.textContent = stops ? "Execute and stop services" : "Execute anyway";
+    status.textContent = `Not executed yet: this change ${fences ? "would get a node fenced" : stops ? "would stop services" : "needs your confirmation"}.`;
+    go.textContent = fences ? "Execute and fence" : stops ? "Execute and stop services" : "Execute anyway";
     go.classList.add("grave");
     go.disabled = false;
     return true;

@@ -54,6 +54,6 @@ final class FollowUps {
                 .getOrDefault("is-managed", "true");
         return Optional.of("systole resource defaults is-managed=true")
                 .filter(any -> value.equals("false"))
-                .map(moment::change);
+                .map(moment::confirmedChange);
     }
 }

@@ -150,6 +150,11 @@ final class Moment {
                 + "$ " + line;
     }
 
+    /** A change that can lead to a fencing, which the operator mostly confirms. */
+    String confirmedChange(String line) {
+        return change(line + dice.maybe(0.7, " --yes"));
+    }
+
     /** The same for a change, sometimes with one of the common options. */
     String change(String line) {
         if (line.startsWith("attrd_updater")) {

@@ -109,7 +109,7 @@ final class ResourceEvents {
         String name = ConfigurationGenerator.TICKET;
         long end = moment.cluster.wallMillis() / 1000 + moment.dice.between(10, 60);
         return Optional.of(moment.dice.oneOf(
-                        "systole ticket revoke " + name + " --force",
+                        "systole ticket revoke " + name + " --force --yes",
                         "systole ticket grant " + name + " --force",
                         "systole ticket standby " + name,
                         "systole ticket activate " + name,
@@ -161,7 +161,7 @@ final class ResourceEvents {
         if (configured.is("maintenance-mode")) {
             lines.add("systole maintenance off");
         }
-        return moment.dice.any(lines).map(moment::change);
+        return moment.dice.any(lines).map(moment::confirmedChange);
     }
 
     /** A resource can have the name of a worker. */

@@ -21,6 +21,7 @@ import org.systole.simulator.check.Facts;
 import org.systole.simulator.check.FenceResultCheck;
 import org.systole.simulator.check.FencingCheck;
 import org.systole.simulator.check.ForecastCheck;
+import org.systole.simulator.check.HoldCheck;
 import org.systole.simulator.check.MembershipCheck;
 import org.systole.simulator.check.NodeChangeCheck;
 import org.systole.simulator.check.OrderCheck;
@@ -131,6 +132,7 @@ public final class Run {
                 new EditCheck(facts),
                 new ProcedureCheck(facts),
                 new RightsCheck(facts),
+                new HoldCheck(facts),
                 new SecretCheck(facts),
                 new SecretLifeCheck(facts),
                 new PreviewCheck(facts),
@@ -193,7 +195,7 @@ public final class Run {
         List<String> batch =
                 configuration.stream().filter(BATCH_LINE.asMatchPredicate()).toList();
         if (!batch.isEmpty()) {
-            configure("systole batch --force <<< " + String.join(" ;; ", batch));
+            configure("systole batch --force --yes <<< " + String.join(" ;; ", batch));
         }
         configuration.stream()
                 .filter(BATCH_LINE

@@ -51,7 +51,7 @@ public record Outage(String resource, String where, String then) {
         return primitive(resource);
     }
 
-    private static String primitive(String instance) {
+    static String primitive(String instance) {
         return instance.replaceFirst(":\\d+$", "");
     }
 

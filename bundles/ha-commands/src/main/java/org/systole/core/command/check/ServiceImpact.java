@@ -72,6 +72,27 @@ public final class ServiceImpact {
         return all;
     }
 
+    /** The nodes that would be fenced. */
+    public List<NodeId> fencings() {
+        return CausedFencings.of(now, change.after(), () -> plan(false), () -> plan(true));
+    }
+
+    /** The services that would stop, and then run on no node. */
+    public List<Outage> lastingOutages() {
+        Set<String> spared = primitives(change.before().childOrEmpty("configuration"))
+                .filter(primitive -> primitive.attribute("class", "").equals("stonith"))
+                .map(Element::id)
+                .collect(Collectors.toSet());
+        plan(true).placement().forEach((id, places) -> {
+            if (!places.isEmpty()) {
+                spared.add(Outage.primitive(id.value()));
+            }
+        });
+        return Outage.between(plan(false), plan(true)).stream()
+                .filter(outage -> !spared.contains(outage.primitive()))
+                .toList();
+    }
+
     /** The deleted primitives that are active, each with a node. Nothing depends on a running fence device. */
     public Map<String, String> deletedWhileActive() {
         Set<String> deleted = deleted(change);

@@ -48,7 +48,13 @@ final class BatchCommand {
         Element before = session.cib();
         Set<String> forced = new TreeSet<>();
         Element after = edit(session, before, file.equals("-") ? "Line " : file + ":", lines, forced);
-        return new DraftSubmitter(session).submit(before, after, forced);
+        // As on a command line, --safe permits the stop of what a line names.
+        Session naming = session.with(session.words().with("lines", String.join(" ", names(lines))));
+        return new DraftSubmitter(naming).submit(before, after, forced);
+    }
+
+    private static List<String> names(List<String> lines) {
+        return lines.stream().map(CommandLines::split).flatMap(List::stream).toList();
     }
 
     /** The agents validate the batch as a whole, so one line cannot overrule them for the others. */

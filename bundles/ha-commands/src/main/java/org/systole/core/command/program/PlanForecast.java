@@ -24,6 +24,7 @@ import org.systole.cib.view.RuleZone;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
+import org.systole.core.command.check.CausedFencings;
 import org.systole.core.command.check.MissingAgents;
 import org.systole.core.command.check.Outage;
 import org.systole.core.command.session.Refusal;
@@ -195,6 +196,24 @@ public final class PlanForecast implements Session.Forecast {
                         .noneMatch(r -> named.contains(r.id())))
                 .map(Outage::toString)
                 .toList();
+    }
+
+    @Override
+    public List<NodeId> fenced(Snapshot now, Verb verb) {
+        // Judging a change of the configuration costs more than editing it, and mostly no node is in question.
+        if (verb instanceof Verb.ChangeConfiguration request
+                && !CausedFencings.arePossible(now, CibChanges.draft(now.cib(), request.request()))) {
+            return List.of();
+        }
+        try {
+            if (!(verb.accept(new Previews(now.cib())) instanceof Planned planned)) {
+                return List.of();
+            }
+            Change change = planned.edit().apply();
+            return CausedFencings.of(now, change.cib(), () -> plan(now, now.cib()), () -> planAfter(now, verb, change));
+        } catch (Refusal e) {
+            return List.of(); // the cluster refuses it too, and records that
+        }
     }
 
     @Override

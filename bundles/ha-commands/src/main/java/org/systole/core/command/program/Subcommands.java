@@ -27,12 +27,12 @@ import org.systole.core.command.words.UsageError;
 /** Every subcommand of {@code systole}, with what runs it. Read-only once it is constructed. */
 final class Subcommands {
     static final Option EVERYTHING = Option.flag('a', "all", "all entries, not only the last 60");
-    private static final Option YES = Option.flag('y', "yes", "proceed even if resources stop");
+    private static final Option YES = Option.flag('y', "yes", "proceed even if resources stop or a node is fenced");
     private static final Option FILE = Option.value('f', "file", "FILE", "the input; - for standard input");
     private static final Option PROMOTED =
             Option.flag(' ', "promoted", "only the promoted role").alias("master");
     private static final List<Option> FOR_CHANGES =
-            List.of(Common.DRY_RUN, Syntax.SAFE, Syntax.WAIT, Common.TIMEOUT, Common.REASON, Common.QUIET);
+            List.of(Common.DRY_RUN, Syntax.SAFE, YES, Syntax.WAIT, Common.TIMEOUT, Common.REASON, Common.QUIET);
 
     static final Subcommands ALL = new Subcommands();
 

@@ -60,7 +60,7 @@ final class Systole implements Command {
             if (!declaration.accepts(option)) {
                 // -f is an input file here, but with pcs the command would change that file and not the cluster.
                 boolean tolerated = ObjectCommand.NAMES.contains(operands.get(0))
-                        ? option.matches("dry-run|safe|force|reason|timeout|quiet|verbose")
+                        ? option.matches("dry-run|safe|yes|force|reason|timeout|quiet|verbose")
                         : ONCE_GLOBAL.contains(option);
                 if (!tolerated) {
                     throw new UsageError("--" + option + " does not apply to " + declaration.name());

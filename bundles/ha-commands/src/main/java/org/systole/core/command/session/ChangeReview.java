@@ -11,7 +11,9 @@ import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.cib.change.Alterations;
 import org.systole.cib.change.CibChanges;
+import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Secrets;
+import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.check.Mistake;
@@ -84,8 +86,9 @@ public record ChangeReview(Session session, Policy policy) {
             printDifference(change);
             warn(session, warnings(mistakes, impact, false));
             List<String> missing = announceMissingSecrets(change);
-            confirm(impact.orElseThrow(
-                    () -> new NotAllowed("permission denied: this requires read access to the whole configuration.")));
+            ServiceImpact known = impact.orElseThrow(
+                    () -> new NotAllowed("permission denied: this requires read access to the whole configuration."));
+            confirm(known, outages(known));
             if (!missing.isEmpty()
                     && !session.words().has("yes")
                     && !session.words().has("dry-run")) {
@@ -101,8 +104,22 @@ public record ChangeReview(Session session, Policy policy) {
         if (session.words().has("dry-run")) {
             printDifference(change);
         }
+        // A form has no --safe, and its user may not know what a constraint does.
+        if (impact.isPresent() && isForm() && isValid(change)) {
+            confirm(impact.get(), impact.get().lastingOutages());
+        }
         // No plan is made for a configuration that the cluster has not found valid.
         return session.reviewed(() -> warnings(mistakes, impact, true));
+    }
+
+    private boolean isForm() {
+        return session.terminal().way().equals("web")
+                && session.words().operands().equals(List.of("batch"))
+                && !session.readsPart();
+    }
+
+    private static boolean isValid(ProposedChange change) {
+        return Verifier.addedBy(change.before(), change.after()).stream().noneMatch(Finding::isError);
     }
 
     /** Prints and returns those that the change would leave missing, and that are not missing now. */
@@ -184,7 +201,7 @@ public record ChangeReview(Session session, Policy policy) {
         }
     }
 
-    private void confirm(ServiceImpact impact) throws Refusal {
+    private static List<Outage> outages(ServiceImpact impact) {
         List<Outage> planned = impact.outages();
         List<Outage> outages = new ArrayList<>(planned);
         Set<String> listed = planned.stream().map(Outage::primitive).collect(Collectors.toSet());
@@ -193,12 +210,17 @@ public record ChangeReview(Session session, Policy policy) {
                 outages.add(new Outage(resource, node, "is deleted while it runs"));
             }
         });
-        if (outages.isEmpty()) {
-            return;
+        return outages;
+    }
+
+    /** One {@code --yes} confirms everything, so the first refusal must name a fencing too. */
+    private void confirm(ServiceImpact impact, List<Outage> outages) throws Refusal {
+        if (!outages.isEmpty()) {
+            session.println("This change stops running resources:");
+            outages.forEach(outage -> session.println("  " + outage));
         }
-        session.println("This change stops running resources:");
-        outages.forEach(outage -> session.println("  " + outage));
-        if (session.words().has("yes")) {
+        new ChangeSubmitter(session).refuseFencing(impact::fencings);
+        if (outages.isEmpty() || session.words().has("yes")) {
             return;
         }
         if (!session.words().has("dry-run")) {

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
@@ -17,7 +18,7 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.NotAllowed;
 import org.systole.core.request.Verb;
 
-/** Submits the changes of a command: checks {@code --safe}, makes the dry run, and writes the audit record. */
+/** Submits the changes of a command: checks {@code --safe} and {@code --yes}, makes the dry run, and audits. */
 public record ChangeSubmitter(Session session) {
     ExitCode submit(Verb verb) throws Refusal {
         Supplier<List<String>> warnings = List::of;
@@ -36,6 +37,8 @@ public record ChangeSubmitter(Session session) {
     }
 
     private ExitCode execute(Verb verb) throws Refusal {
+        List<NodeId> fenced = fencings(verb);
+        refuseFencing(() -> fenced);
         if (session.words().has("safe")) {
             refuseIfOthersStop(verb);
         }
@@ -48,6 +51,10 @@ public record ChangeSubmitter(Session session) {
             accepted.warnings().forEach(warning -> session.warn("Warning: " + warning));
             session.record("dry run");
             session.print(forecast);
+            if (!fenced.isEmpty()) {
+                session.println("This change gets " + names(fenced) + " fenced."
+                        + (needsYes() ? " To make it, add --yes." : ""));
+            }
             session.data(
                     "plan",
                     forecast.lines()
@@ -63,6 +70,9 @@ public record ChangeSubmitter(Session session) {
         if (answer instanceof Answer.Done done) {
             session.record("done: " + done.sentence());
             done.warnings().forEach(warning -> session.warn("Warning: " + warning));
+            if (!fenced.isEmpty()) {
+                session.warn("Warning: This change gets " + names(fenced) + " fenced.");
+            }
             if (!session.words().has("quiet")) {
                 session.remark(done.sentence());
             }
@@ -73,6 +83,39 @@ public record ChangeSubmitter(Session session) {
             throw refusal(new Answer.Refused(refused.code(), refused.sentence() + who));
         }
         throw refusal(answer);
+    }
+
+    /** A request that names a node to fence needs no confirmation. */
+    private List<NodeId> fencings(Verb verb) {
+        boolean isChange = verb instanceof Verb.ChangeConfiguration
+                || verb instanceof Verb.ChangeTicket
+                || verb instanceof Verb.SetTransientAttribute;
+        return isChange && !session.cluster().isFile()
+                ? session.forecast().fenced(session.snapshot(), verb)
+                : List.of();
+    }
+
+    /** Pacemaker's commands have no such option, and the programs that call them could not pass it. */
+    private boolean needsYes() {
+        return session.program().equals("systole") && !session.words().has("yes");
+    }
+
+    /** Throws if these nodes would be fenced with {@code --safe}, or without {@code --yes}. */
+    void refuseFencing(Supplier<List<NodeId>> fenced) throws Refusal {
+        boolean safe = session.words().has("safe");
+        List<NodeId> nodes = safe || (needsYes() && !session.words().has("dry-run")) ? fenced.get() : List.of();
+        if (!nodes.isEmpty()) {
+            session.record("refused: " + names(nodes) + " would be fenced");
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed, because " + names(nodes) + " would be fenced. Check systole status, and"
+                            + " start Systole where it is missing. "
+                            + (safe ? "--safe permits no fencing." : "To proceed anyway, add --yes."));
+        }
+    }
+
+    private static String names(List<NodeId> nodes) {
+        return nodes.stream().map(NodeId::value).collect(Collectors.joining(", "));
     }
 
     /** Who has changed the same meanwhile, in a sentence with a blank before it; empty if that is not the matter. */

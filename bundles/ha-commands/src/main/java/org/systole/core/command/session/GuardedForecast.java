@@ -2,6 +2,7 @@ package org.systole.core.command.session;
 
 import java.util.List;
 import java.util.Set;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
@@ -48,6 +49,13 @@ final class GuardedForecast implements Session.Forecast {
     @Override
     public boolean endsQuorum(Snapshot now, Verb verb) throws Refusal {
         return forecast.endsQuorum(cluster.whole(), permitted(verb));
+    }
+
+    /** A caller who may cause a fencing is asked, even if that caller may see no plan. */
+    @Override
+    public List<NodeId> fenced(Snapshot now, Verb verb) {
+        Verb meant = cluster.meant(verb);
+        return cluster.refusal(meant).isPresent() ? List.of() : forecast.fenced(cluster.unrestricted(), meant);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
@@ -93,6 +94,9 @@ public final class Session {
          * @throws Refusal where the change would be refused
          */
         boolean endsQuorum(Snapshot now, Verb verb) throws Refusal;
+
+        /** The nodes that would be fenced only because of this change. None for one that would be refused. */
+        List<NodeId> fenced(Snapshot now, Verb verb);
 
         /** The plan the cluster would make if its document were this one. */
         Plan plan(Snapshot now, Element cib);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
@@ -62,11 +63,25 @@ final class OmittedIds {
                 return child;
             }
             Element match = child.id().isEmpty()
-                    ? candidates.getOrDefault(key(child), new ArrayDeque<>()).poll()
+                    ? take(candidates.getOrDefault(key(child), new ArrayDeque<>()), child)
                     : current.get(identity(child));
             return completeChild(child, match == null ? Element.of(child.name()) : match, prefix);
         });
         return significant(result).equals(significant(old)) ? result.withChildren(old.children()) : result;
+    }
+
+    /** An export can omit a whole set, so the first set that has one of the names comes before the others. */
+    private static Element take(Deque<Element> candidates, Element child) {
+        if (candidates.size() < 2 || !CONTAINERS.contains(child.name())) {
+            return candidates.poll();
+        }
+        Set<String> names = child.children("nvpair").map(OmittedIds::key).collect(Collectors.toSet());
+        Element match = candidates.stream()
+                .filter(set -> set.children("nvpair").map(OmittedIds::key).anyMatch(names::contains))
+                .findFirst()
+                .orElse(candidates.peek());
+        candidates.remove(match);
+        return match;
     }
 
     private Element completeChild(Element child, Element old, String prefix) {

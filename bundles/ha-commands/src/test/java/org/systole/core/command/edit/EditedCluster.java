@@ -71,7 +71,8 @@ final class EditedCluster implements ClusterAccess {
                 "test",
                 "<cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0'><configuration>"
                         + "<crm_config/><nodes><node id='1' uname='node1'/></nodes>" + sections
-                        + "</configuration><status/></cib>")));
+                        + "</configuration><status><node_state id='1' uname='node1' in_ccm='true' crmd='online'"
+                        + " join='member' expected='member'/></status></cib>")));
     }
 
     EditedCluster(Element cib) {

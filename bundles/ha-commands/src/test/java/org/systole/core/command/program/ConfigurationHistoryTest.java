@@ -159,7 +159,8 @@ class ConfigurationHistoryTest {
                 .get(cluster.versions().all().size() - 1)
                 .version()
                 .toString();
-        assertThat(run("systole", "config", "rollback", "0.12")).isEqualTo(ExitCode.OK);
+        assertThat(run("cibadmin", "--delete", "--xpath", "//group[@id='server0']/meta_attributes"))
+                .isEqualTo(ExitCode.OK);
         terminal.clear();
         assertThat(run("systole", "config", "rollback", stopped)).isEqualTo(ExitCode.UNSAFE);
         assertThat(terminal.out())

@@ -232,6 +232,51 @@ class SettingAuthorsTest {
         assertThat(user("systole config export")).contains("fake: three");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--exit-code", "--exit-code --prune"})
+    void theSameFileEndsNoHoldAndChangesNothing(String options) {
+        user("systole maintenance off");
+        user("systole maintenance off db");
+        String export = user("systole config export");
+        assertThat(apply(export, options)).contains("Nothing to do").doesNotContain("holds");
+        user("systole resource disable db");
+        user("systole resource unmanage db");
+        user("systole maintenance on db");
+        user("systole maintenance on node2");
+        user("systole standby node3");
+        user("systole maintenance on");
+
+        assertThat(apply(SITE, options)).contains("Nothing to do");
+        assertThat(apply(export, options)).contains("Nothing to do", "target-role=Stopped of db");
+    }
+
+    @Test
+    void theEditorCanDeleteAHold() {
+        user("systole resource disable db");
+
+        apply(xml().replaceAll(".*target-role.*\n", ""), "--prune --since " + version());
+
+        assertThat(xml()).doesNotContain("target-role");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<rsc_defaults>%s</rsc_defaults>",
+                "<resources><primitive id='db' class='ocf' provider='heartbeat' type='Dummy'>%s</primitive></resources>"
+            })
+    void applyReportsAnOverriddenValueOnceEachTime(String owner) {
+        String sets =
+                "<meta_attributes id='high' score='9'><nvpair id='h' name='priority' value='1'/></meta_attributes>"
+                        + "<meta_attributes id='low'><nvpair id='l' name='priority' value='%s'/></meta_attributes>";
+
+        for (String value : new String[] {"2", "3", "3"}) {
+            assertThat(apply(owner.formatted(sets.formatted(value)), ""))
+                    .containsOnlyOnce("has no effect, because the set high");
+        }
+        assertThat(apply("properties: {batch-limit: 8}", "")).doesNotContain("has no effect");
+    }
+
     @Test
     void aFileEndsAStandbyThatAnAgentHasBegun() {
         agent("crm_attribute -N node2 -n standby -v on");

@@ -3,6 +3,7 @@ package org.systole.core.command.session;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess.Snapshot;
@@ -26,6 +27,11 @@ public final class FakeForecast implements Session.Forecast {
     @Override
     public boolean endsQuorum(Snapshot now, Verb verb) {
         return false;
+    }
+
+    @Override
+    public List<NodeId> fenced(Snapshot now, Verb verb) {
+        return List.of();
     }
 
     @Override

@@ -1,0 +1,108 @@
+package org.systole.simulator.check;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.systole.api.model.NodeId;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeRecord;
+import org.systole.simulator.cluster.Observation;
+import org.systole.simulator.cluster.Shell;
+import org.systole.simulator.story.Step;
+
+/**
+ * An operator's hold outlasts a replacement of the configuration that does not state its value. A change leads to a
+ * fencing only with {@code --yes}, and never with {@code --safe}.
+ */
+public final class HoldCheck implements Check {
+    private static final String REPLACEMENTS = "(systole (apply|config rollback)|cibadmin --replace)";
+    private static final String CHANGES = "systole (apply|batch|config|maintenance|property|ticket|constraint"
+            + "|resource (manage|defaults|enable|update|create))";
+    private static final Map<String, String> OF_RESOURCES =
+            new TreeMap<>(Map.of("target-role", "Stopped", "is-managed", "false", "maintenance", "true"));
+
+    private final Facts facts;
+
+    /** Whether no fencing could have begun without the first step of the episode. */
+    private boolean wasIdle;
+
+    public HoldCheck(Facts facts) {
+        this.facts = facts;
+    }
+
+    @Override
+    public void beforeStep(Step step) {
+        ClusterState state = facts.cluster.log.committed();
+        boolean suspended = (facts.configured().is("maintenance-mode")
+                        || state.nodes().values().stream().anyMatch(NodeRecord::hasLeftResources))
+                && facts.cluster.nodes().stream()
+                        .allMatch(node -> state.fencing().demand(node).isEmpty());
+        wasIdle = facts.episode().beganCalm || suspended;
+    }
+
+    @Override
+    public void afterCommand(Step step, Shell.Result result) {
+        if (!step.startsWith(REPLACEMENTS) || facts.episode().steps.size() != 1) {
+            return;
+        }
+        Configured after = facts.configured();
+        SortedMap<String, Boolean> now = holds(after);
+        holds(facts.episode().configurations.get(0)).forEach((hold, held) -> {
+            if (held && !now.getOrDefault(hold, true) && !isStated(step, hold.split(" ", 2)[0])) {
+                facts.cluster.report("hold-ended", hold + " has ended, although '" + step.text() + "' omits it");
+            }
+        });
+    }
+
+    /** For each setting and each object that can have it, whether it holds that object. */
+    private SortedMap<String, Boolean> holds(Configured configured) {
+        SortedMap<String, Boolean> holds = new TreeMap<>();
+        List.of("maintenance-mode", "stop-all-resources")
+                .forEach(option -> holds.put(option + " of the cluster", configured.is(option)));
+        for (NodeId node : facts.cluster.nodes()) {
+            List.of("standby", "maintenance")
+                    .forEach(name -> holds.put(
+                            name + " of node " + node,
+                            Resource.isTrue(configured.attributes(node).getOrDefault(name, ""))));
+        }
+        for (Resource primitive : configured.primitives()) {
+            OF_RESOURCES.forEach((name, value) -> holds.put(
+                    name + " of " + primitive.id(), primitive.meta(name, "").equals(value)));
+        }
+        return holds;
+    }
+
+    /** A version states nothing. An export may state only what a resource needs to override its parent. */
+    private boolean isStated(Step step, String name) {
+        Pattern ended = Pattern.compile("\\b" + name + "\\W+(value\\W+)?(false|off|Started|true)");
+        Optional<String> file = step.words().stream()
+                .filter(word -> !word.equals("cluster.yaml") || OF_RESOURCES.containsKey(name))
+                .map(word -> facts.cluster.records.files.get(word))
+                .filter(text -> text != null)
+                .findFirst();
+        return ended.matcher(file.orElse(step.command().orElseThrow().input())).find();
+    }
+
+    @Override
+    public void settled() {
+        Episode episode = facts.episode();
+        if (episode.steps.size() != 1) {
+            return;
+        }
+        Step step = episode.steps.get(0);
+        boolean confirmed = step.words().contains("--yes") && !step.words().contains("--safe");
+        if (!confirmed
+                && step.startsWith(CHANGES)
+                && wasIdle
+                && episode.seen(Observation.Kind.FAILED).findAny().isEmpty()) {
+            episode.seen(Observation.Kind.FENCE_COMMAND)
+                    .filter(seen -> seen.detail().matches("off|disconnect"))
+                    .findFirst()
+                    .ifPresent(seen -> facts.cluster.report(
+                            "unconfirmed-fencing", "'" + step.text() + "' has led to this: " + seen));
+        }
+    }
+}
