@@ -3,7 +3,6 @@ package org.systole.itests.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +22,7 @@ class HoldsIT {
     private TestCluster cluster;
 
     @Test
-    void holdsOutlastEveryReplacement() throws IOException {
+    void holdsOutlastEveryReplacement() throws Exception {
         try (TestCluster started = TestCluster.start("holds", ClusterSpec.of(Layout.THREE_VOTERS))) {
             cluster = started;
             cluster.awaitService("node2");
@@ -58,7 +57,7 @@ class HoldsIT {
         assertThat(nodesThatMount(device)).containsExactly("node2");
     }
 
-    private void aServingNodeIsNotFenced(List<String> replacements) {
+    private void aServingNodeIsNotFenced(List<String> replacements) throws Exception {
         String device = cluster.require("node2", "findmnt -no SOURCE /san/0").strip();
         run("systole maintenance on --wait");
         cluster.stopSoftware("node2");
