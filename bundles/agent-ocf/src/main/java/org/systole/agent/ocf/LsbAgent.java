@@ -120,18 +120,25 @@ final class LsbAgent implements ResourceAgent {
     private Result confirmStop(Call call) throws InterruptedException {
         Deadline by = call.deadline().earlierBy(call.deadline().left().dividedBy(10));
         Completed status = ask("status", call);
-        while (status.ok() && by.left().compareTo(POLL) > 0) {
+        while (!isStopped(status) && !status.notStarted() && !status.timedOut() && by.left().compareTo(POLL) > 0) {
             surroundings.ticker().pause(POLL);
             status = ask("status", call);
         }
-        if (status.notStarted() || status.timedOut()) {
-            return call.steps().failed("the stop cannot be confirmed: " + status.summary());
+        if (isStopped(status)) {
+            return call.steps().ok();
         }
         return status.ok()
                 ? call.steps()
                         .failed(script.file() + " stop succeeded, but its status still reports the service as"
                                 + " running; check the script's stop and status actions")
-                : call.steps().ok();
+                : call.steps()
+                        .failed("the stop cannot be confirmed: " + status.summary()
+                                + "; the status of a stopped service must exit with 3");
+    }
+
+    /** LSB has three codes for a service that does not run. Any other leaves its state unknown. */
+    private static boolean isStopped(Completed status) {
+        return !status.notStarted() && !status.timedOut() && status.exit() >= 1 && status.exit() <= 3;
     }
 
     private Result monitor(Call call) throws InterruptedException {

@@ -78,6 +78,23 @@ class LsbAgentTest implements ResourceAgentContract {
     }
 
     @Test
+    void stopFailsWhileStatusCannotTell() throws Exception {
+        Result stop = calls("[ $1 = stop ] || exit 4").within(Duration.ofSeconds(2)).stop();
+
+        assertThat(stop.status()).isEqualTo(Status.GENERIC_ERROR);
+        assertThat(stop.reason()).contains("cannot be confirmed");
+    }
+
+    @Test
+    void stopWaitsUntilStatusCanTell() throws Exception {
+        Path asked = dir.resolve("asked");
+        String unknownTwice = "[ $1 = stop ] || { echo >> %1$s; [ $(wc -l < %1$s) -lt 3 ] && exit 4; exit 3; }";
+
+        assertThat(calls(unknownTwice.formatted(asked)).stop().status()).isEqualTo(Status.OK);
+        assertThat(asked).hasSize(3);
+    }
+
+    @Test
     void stopWaitsForADaemonThatEndsAfterTheScript() throws Exception {
         Path asked = dir.resolve("asked");
         String thirdStatusIsStopped = "[ $1 = stop ] || { echo >> %1$s; [ $(wc -l < %1$s) -lt 3 ] || exit 3; }";

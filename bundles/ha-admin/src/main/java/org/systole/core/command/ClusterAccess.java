@@ -29,6 +29,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.LastingFailures;
 import org.systole.core.state.MissingSecrets;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OutageHistory;
@@ -309,6 +310,16 @@ public interface ClusterAccess {
         /** The resources that a failed first probe keeps from starting, which the CIB does not show. */
         public List<String> blockedResources() {
             return failedFirstProbes().stream().map(Problem::subject).toList();
+        }
+
+        /** The primitives with a failure that only a cleanup clears, on this node or on any. */
+        public List<String> withLastingFailure(Optional<NodeId> only) {
+            return state().flatMap(state -> state.nodes().values().stream()
+                            .filter(node -> only.orElse(node.node()).equals(node.node()))
+                            .flatMap(node -> node.resources().keySet().stream()
+                                    .filter(id -> LastingFailures.exist(state, node, id))))
+                    .map(id -> id.value().replaceFirst(":[0-9]+$", ""))
+                    .toList();
         }
 
         public List<Problem> failedFirstProbes() {

@@ -1,17 +1,15 @@
 package org.systole.core.controller;
 
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.OnFail;
 import org.systole.cib.view.Primitive;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LastingFailures;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OperationRecord;
 import org.systole.core.state.ResourceRecord;
@@ -28,9 +26,6 @@ import org.systole.policy.state.FailCounts;
  */
 record FailureBan(ResourceId resource, NodeId node, ResourceRecord record, long failedAt) {
     private static final String FAIL_COUNT = "fail-count-";
-
-    /** With these, the operator has asked for the outage. */
-    private static final Set<OnFail> LASTING = Set.of(OnFail.STOP, OnFail.BLOCK, OnFail.STANDBY, OnFail.FENCE);
 
     /** The bans in a plan that was made for this state. */
     static List<FailureBan> of(Plan plan, ClusterState state) {
@@ -55,7 +50,7 @@ record FailureBan(ResourceId resource, NodeId node, ResourceRecord record, long 
                 || !record.certainlyInactive()
                 || record.pending().isPresent()
                 || record.lockedSince() > 0
-                || isLasting(primitive.get(), resource, node)) {
+                || LastingFailures.exist(state, node, resource)) {
             return Optional.empty();
         }
         FailCounts counts = FailCounts.of(node.attributes(), resource.value(), false);
@@ -68,27 +63,6 @@ record FailureBan(ResourceId resource, NodeId node, ResourceRecord record, long 
                         node.node(),
                         record,
                         Math.max(counts.last(), failure.map(OperationRecord::at).orElse(0L))));
-    }
-
-    /** Whether a stop has failed, or an operation whose {@code on-fail} keeps the resource down. */
-    static boolean isLasting(Primitive primitive, ResourceId resource, NodeRecord node) {
-        String prefix = FAIL_COUNT + resource + "#";
-        Stream<String> counted = node.attributes().subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
-                .map(name -> name.substring(prefix.length()));
-        Stream<String> recorded =
-                failures(node.resources().get(resource)).map(line -> line.operation() + "_" + line.intervalMillis());
-        return Stream.concat(counted, recorded).anyMatch(key -> isLasting(primitive, key));
-    }
-
-    private static boolean isLasting(Primitive primitive, String operationKey) {
-        int split = operationKey.lastIndexOf('_');
-        if (split < 0 || !operationKey.substring(split + 1).matches("[0-9]{1,18}")) {
-            return false;
-        }
-        String operation = operationKey.substring(0, split);
-        Duration interval = Duration.ofMillis(Long.parseLong(operationKey.substring(split + 1)));
-        return operation.equals("stop")
-                || LASTING.contains(primitive.operation(operation, interval).onFail());
     }
 
     private static Optional<OperationRecord> lastFailure(ResourceRecord record) {

@@ -28,7 +28,6 @@ import org.systole.core.state.ResourceRecord;
  * operation on this node removes it, so it outlives both the process and the Raft log. See decision 0046.
  */
 final class LocalActivity {
-    private static final int NOT_INSTALLED = 5;
     private static final int NOT_RUNNING = 7;
     private static final Duration DEFAULT_STOP_TIMEOUT = Duration.ofSeconds(20);
     /** Resources that were found running count as started before all others, in the order of their group. */
@@ -65,6 +64,18 @@ final class LocalActivity {
     /** The records for which the Raft log has no counterpart in this incarnation. */
     List<ActiveResource> unrecorded() {
         return unrecorded.stream().map(resource -> active.get(resource)).toList();
+    }
+
+    /** Whether the resource was started, found, or perhaps delivered here, and nothing has shown it stopped since. */
+    boolean mayBeActive(ResourceId resource) {
+        ResourceRecord record = known.me().resources().get(resource);
+        return active.containsKey(resource) || (record != null && record.known().brought());
+    }
+
+    /** The operation in progress with this ID; empty for one of a fence device. */
+    Optional<Effect.Operate> operation(IntentId id) {
+        return Optional.ofNullable(operations.get(id))
+                .map(running -> new Effect.Operate(id, running.intent(), Optional.of(running.definition())));
     }
 
     boolean isOperating(ResourceId resource) {
@@ -113,7 +124,7 @@ final class LocalActivity {
         }
         boolean answered = result.ended() == Ended.DONE || result.ended() == Ended.NOT_INSTALLED;
         if (operation.intent().isProbe()) {
-            return answered && (result.rc() == NOT_RUNNING || result.rc() == NOT_INSTALLED);
+            return answered && result.rc() == NOT_RUNNING;
         }
         return answered && operation.intent().operation().equals("stop") && result.rc() == 0;
     }
@@ -144,11 +155,11 @@ final class LocalActivity {
         return different;
     }
 
-    /** Records what a probe has found running, what a migration may deliver, and parameters changed by a reload. */
+    /** Records what a probe has found running or failed, what a migration may deliver, and reloaded parameters. */
     private void adopt(ResourceId resource, NodeRecord me) {
         ResourceRecord record = me.resources().get(resource);
         if (record != null
-                && (record.runs() || record.known() == Known.ARRIVING)
+                && (record.runs() || record.known().failed() || record.known() == Known.ARRIVING)
                 && record.pending().isEmpty()) {
             long order = active.containsKey(resource) ? active.get(resource).order() : FOUND + placeInGroup(resource);
             record.definition()

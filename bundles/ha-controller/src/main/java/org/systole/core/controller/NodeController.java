@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
@@ -16,6 +17,7 @@ import org.systole.core.model.Votes;
 import org.systole.core.request.Answer;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
+import org.systole.core.state.UnrecordedActivity;
 import org.systole.policy.Plan;
 
 /**
@@ -33,6 +35,8 @@ public final class NodeController {
     private final Alone alone;
     private final LocalActivity activity;
     private final UnrecordedResources unrecorded;
+    private final InconclusiveProbes inconclusive;
+    private final UncommittedStopFailures stopFailures;
     private final Outsiders outsiders;
     private final Requests requests;
     private final SelfFencing selfFencing;
@@ -42,6 +46,7 @@ public final class NodeController {
     private final TicketLeases ticketLeases;
     private final SettingProblems settingProblems = new SettingProblems();
 
+    private List<String> publishedProbes = List.of();
     private boolean leaving;
 
     public NodeController(ControllerSettings settings, Brain brain, Incarnation incarnation) {
@@ -51,6 +56,8 @@ public final class NodeController {
         coordinator = new Coordinator(known, outsiders);
         activity = new LocalActivity(known);
         unrecorded = new UnrecordedResources(known, activity);
+        inconclusive = new InconclusiveProbes(known, activity);
+        stopFailures = new UncommittedStopFailures(known);
         ticketLeases = new TicketLeases(known);
         alone = new Alone(known, participant, ticketLeases);
         requests = new Requests(known);
@@ -77,9 +84,7 @@ public final class NodeController {
             if (event instanceof Event.Tick) {
                 selfFencing.tick();
             }
-            if (activity.follow()) {
-                participant.reportUnrecorded(activity.unrecorded());
-            }
+            followActivity();
             participant.decide();
             boolean shutsDown = alone.leaves() && !participant.reboots().isRebootingAnotherNode();
             twoNodes.decide(shutsDown || alone.isRejoining(), participant.isProved());
@@ -95,6 +100,31 @@ public final class NodeController {
             leaveIfDrained();
         }
         return activity.withRecords(known.takeEffects());
+    }
+
+    private void followActivity() {
+        boolean changed = activity.follow();
+        inconclusive.decide();
+        stopFailures.forgetCommitted();
+        if (changed || !publishedProbes.equals(inconclusive.words())) {
+            publishedProbes = inconclusive.words();
+            participant.reportActivity(Stream.concat(
+                            activity.unrecorded().stream().flatMap(UnrecordedActivity::words), publishedProbes.stream())
+                    .toList());
+        }
+    }
+
+    private void ended(Event.OperationEnded reported) {
+        Event.OperationEnded conclusive = inconclusive.judge(reported);
+        Event.OperationEnded event = activity.operation(reported.id())
+                .filter(operation -> !inconclusive.isLocal(operation.id()))
+                .map(operation -> stopFailures.judge(operation.intent(), conclusive.execution()))
+                .map(result -> new Event.OperationEnded(reported.id(), result))
+                .orElse(conclusive);
+        activity.ended(event);
+        if (!inconclusive.ended(event) && !unrecorded.ended(event) && !alone.ended(event)) {
+            participant.ended(event);
+        }
     }
 
     private void take(Event event) {
@@ -123,10 +153,7 @@ public final class NodeController {
         } else if (event instanceof Event.Submitted e) {
             known.settled(e.ticket(), e.submission());
         } else if (event instanceof Event.OperationEnded e) {
-            activity.ended(e);
-            if (!unrecorded.ended(e) && !alone.ended(e)) {
-                participant.ended(e);
-            }
+            ended(e);
         } else if (event instanceof Event.MonitorEnded e) {
             participant.ended(e);
         } else if (event instanceof Event.FencingEnded e) {
@@ -267,6 +294,7 @@ public final class NodeController {
         NodeShutdowns.leftOnWitness(known.me()).ifPresent(all::add);
         all.addAll(outsiders.problems());
         unrecorded.problem().ifPresent(all::add);
+        all.addAll(inconclusive.problems());
         all.addAll(ProblemCode.CLOCK.each("", known.clock.problems()));
         all.addAll(ProblemCode.CLOCK.each("", ticketLeases.problems()));
         all.addAll(ProblemCode.SETTINGS.each("", settingProblems.of(known.state)));

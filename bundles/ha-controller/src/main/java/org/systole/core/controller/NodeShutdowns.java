@@ -16,6 +16,7 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LastingFailures;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.UnrecordedActivity;
@@ -178,10 +179,7 @@ final class NodeShutdowns {
     /** Whether a failure, such as one with {@code on-fail=block}, rules out an automatic recovery. */
     private static boolean waitsForOperator(ClusterState state, NodeRecord node, ResourceId resource) {
         return node.resources().get(resource).known().failed()
-                && state.view()
-                        .primitive(resource)
-                        .map(primitive -> FailureBan.isLasting(primitive, resource, node))
-                        .orElse(true);
+                && (state.view().primitive(resource).isEmpty() || LastingFailures.exist(state, node, resource));
     }
 
     /** Whether a start or a promotion elsewhere needs the node to be off. */

@@ -11,7 +11,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.XmlCharacters;
-import org.systole.core.state.ActiveResource;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
@@ -56,7 +55,7 @@ final class Participant {
     private NodeRecord settledIn;
     private NodeRecord begunIn;
     private SortedSet<String> offered = new TreeSet<>();
-    private List<String> unrecorded = List.of();
+    private List<String> activityWords = List.of();
     private SortedSet<String> agreedOn;
     private boolean agentsUnderWay;
     private boolean drainUnderWay;
@@ -89,7 +88,7 @@ final class Participant {
         offered.removeIf(word -> word.isBlank() || word.contains(" ") || !XmlCharacters.areLegal(word));
         offered.add(Capabilities.SPOKEN);
         offered.add(LogLevel.WORD + LogLevel.NEWEST);
-        offered.addAll(unrecorded);
+        offered.addAll(activityWords);
         agreedOn = null;
     }
 
@@ -98,9 +97,10 @@ final class Participant {
         return offered;
     }
 
-    void reportUnrecorded(List<ActiveResource> records) {
-        unrecorded.forEach(offered::remove);
-        unrecorded = records.stream().flatMap(UnrecordedActivity::words).toList();
+    /** Replaces the words about resources that may be active here. */
+    void reportActivity(List<String> words) {
+        activityWords.forEach(offered::remove);
+        activityWords = words;
         if (!offered.isEmpty()) {
             offered(offered);
         }

@@ -106,6 +106,7 @@ final class UnrecordedResources {
         boolean free = record == null
                 || (record.pending().isEmpty() && (record.certainlyInactive() || record.known() == Known.UNHEARD));
         return free
+                && !known.me().capabilities().isInconclusive(own.id())
                 && AgentTemplate.covers(known.me().agents(), own.definition().agent());
     }
 

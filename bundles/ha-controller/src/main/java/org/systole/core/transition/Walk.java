@@ -209,6 +209,11 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         }
 
         private void decide(Intent intent) {
+            if (intent.isProbe() && state.node(intent.node()).capabilities().isInconclusive(intent.resource())) {
+                waiting.add("probe of " + intent.resource() + " on " + intent.node()
+                        + " is waiting: its agent cannot tell whether it runs there");
+                return;
+            }
             Admission.refusal(state, intent).ifPresentOrElse(waiting::add, () -> intents.add(intent));
         }
 

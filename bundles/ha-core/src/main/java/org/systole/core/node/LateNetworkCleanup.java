@@ -13,6 +13,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LastingFailures;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
 
@@ -50,7 +51,8 @@ final class LateNetworkCleanup implements Runnable {
             wasUp = true;
             affected.addAll(self.resources().keySet());
         }
-        affected.removeIf(id -> !isBusy(self, id) && !failedToStart(self, id));
+        affected.removeIf(id -> !isBusy(self, id)
+&& (!failedToStart(self, id) || LastingFailures.exist(snapshot.state(), self, id)));
         if (submitted.isDone() && snapshot.quorate()) {
             submitted = CompletableFuture.allOf(affected.stream()
                     .filter(id -> !isBusy(self, id))

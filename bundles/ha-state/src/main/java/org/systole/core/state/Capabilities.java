@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.fencing.FencingDriver.Trait;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.Operation;
@@ -51,6 +52,9 @@ public record Capabilities(
 
     /** Prefix of {@code UUID:DIGEST} or {@code BOOT:DIGEST}. */
     public static final String TOKEN_DIGEST = "systole:token-digest:";
+
+    /** Prefix of a resource that may be active on the node, and whose agent cannot tell. */
+    public static final String INCONCLUSIVE = "systole:inconclusive:";
 
     static final String UNRECORDED = "systole:unrecorded:";
 
@@ -144,6 +148,11 @@ public record Capabilities(
     /** Whether it is a worker without the cluster key. Version 0.3.0 does not publish that. */
     public boolean hasOnlyWorkersKey() {
         return words.contains(WORKERS_KEY);
+    }
+
+    /** Whether the node repeats the probe of this resource by itself, until its agent can tell. */
+    public boolean isInconclusive(ResourceId resource) {
+        return words.contains(INCONCLUSIVE + resource);
     }
 
     public boolean hasDriver(String type) {

@@ -118,7 +118,7 @@ final class History {
 
     private void settleIntent(Entry.Result result, ResourceRecord record, Intent intent) {
         OperationRecord line = StrayDelivery.judged(record, line(result, intent, ended(result), result.rc()));
-        boolean failed = failed(intent, line);
+        boolean failed = isFailure(line);
         if (failed && record.known() == Known.UNHEARD && MissingSecrets.isProbeWithoutSecret(state, intent)) {
             newResources = newResources.including(result.resource()); // a stop would fail too, and fence the node
         }
@@ -218,9 +218,10 @@ final class History {
                 intent.peer());
     }
 
-    private static boolean failed(Intent intent, OperationRecord line) {
-        if (!intent.isProbe()) {
-            return !line.asExpected();
+    /** What a probe finds is no failure, even if it is not what was expected. A notification has none. */
+    static boolean isFailure(OperationRecord line) {
+        if (!line.operation().equals("monitor") || line.intervalMillis() > 0) {
+            return !line.asExpected() && !line.operation().equals(Intent.NOTIFY);
         }
         boolean answer = line.meaning() == RC_OK
                 || line.meaning() == RC_NOT_RUNNING

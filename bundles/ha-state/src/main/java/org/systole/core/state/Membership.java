@@ -25,7 +25,7 @@ final class Membership {
         boolean doubted = before.life() == Life.UNCLEAN && !Return.isOpen(state, entry.node());
         Life as = sameBoot && doubted ? Life.UNCLEAN : Life.ONLINE;
         NodeRecord after = before.joined(entry.incarnation(), as, !sameBoot);
-        after = after.withResources(sameBoot ? perhapsStillActive(before) : perhapsBrought(before));
+        after = after.withResources(sameBoot ? perhapsStillActive(state, before) : perhapsBrought(before));
         after = after.withAttribute(NodeRecord.SHUTDOWN, Optional.empty());
         ClusterState next = withoutExecutor(state.withNode(after), entry.node(), entry.at());
         if (!sameBoot || !before.announcedNewIncarnation()) {
@@ -37,16 +37,18 @@ final class Membership {
 
     /**
      * A new life in the same boot proves nothing stopped: what may have been active is unknown until a probe, also
-     * where no agent is left to probe with. The rest is as if never heard of.
+     * where no agent is left to probe with. {@link LastingFailures} stay. The rest is as if never heard of.
      */
-    static TreeMap<ResourceId, ResourceRecord> perhapsStillActive(NodeRecord before) {
+    static TreeMap<ResourceId, ResourceRecord> perhapsStillActive(ClusterState state, NodeRecord before) {
         if (before.isDownAndIdle()) {
             return perhapsBrought(before);
         }
         TreeMap<ResourceId, ResourceRecord> unknown =
                 before.life() == Life.DOWN ? perhapsBrought(before) : new TreeMap<>();
         before.resources().forEach((id, record) -> {
-            if (!record.certainlyInactive()) {
+            if (state.level() >= LogLevel.LASTING_FAILURES && LastingFailures.exist(state, before, id)) {
+                unknown.put(id, LastingFailures.kept(record));
+            } else if (!record.certainlyInactive()) {
                 unknown.put(id, record.doubted());
             }
         });

@@ -40,7 +40,7 @@ public record Reprobe(NodeId node, Incarnation incarnation, long index) {
         return record.incarnation()
                 .filter(incarnation -> record.mayFence(incarnation) && value.equals(index + " " + incarnation))
                 .filter(incarnation -> !new Reprobe(entry.node(), incarnation, index).isApplied(state))
-                .map(incarnation -> state.withNode(record.withResources(Membership.perhapsStillActive(record))
+                .map(incarnation -> state.withNode(record.withResources(Membership.perhapsStillActive(state, record))
                         .withAttribute(APPLIED, Optional.of(Long.toString(entryIndex)))))
                 .orElse(state);
     }

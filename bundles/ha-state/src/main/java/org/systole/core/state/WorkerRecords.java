@@ -83,15 +83,15 @@ public final class WorkerRecords {
         if (lost < 2) {
             return state;
         }
-        ClusterState next = state.mapNodes(node -> state.isWorker(node.node()) ? unprobed(node) : node);
+        ClusterState next = state.mapNodes(node -> state.isWorker(node.node()) ? unprobed(state, node) : node);
         return state.level() < LogLevel.UNRECORDED_ACTIVITY
                 ? next
                 : next.withRoll(next.roll().withUnreported(next.roll().workers()));
     }
 
-    private static NodeRecord unprobed(NodeRecord worker) {
+    private static NodeRecord unprobed(ClusterState state, NodeRecord worker) {
         return worker.life() == Life.DOWN
                 ? worker.withLife(Life.UNSEEN, "")
-                : worker.withResources(Membership.perhapsStillActive(worker));
+                : worker.withResources(Membership.perhapsStillActive(state, worker));
     }
 }

@@ -20,10 +20,15 @@ public final class ExclusionCheck implements Check {
         this.facts = facts;
         // Before a cleanup, an operator ends what a failed stop has left.
         facts.cluster.log.listen((before, entry, after) -> {
-            if (entry instanceof Entry.CleanUp cleanUp && !cleanUp.retry()) {
+            if (entry instanceof Entry.CleanUp cleanUp && !cleanUp.retry() && isCleaningUp()) {
                 endHidden(cleanUp.resource().value());
             }
         });
+    }
+
+    private boolean isCleaningUp() {
+        return facts.episode().steps.stream()
+                .anyMatch(step -> step.text().matches(".*(cleanup|--refresh|crm_failcount|failcount reset).*"));
     }
 
     private void endHidden(String resource) {

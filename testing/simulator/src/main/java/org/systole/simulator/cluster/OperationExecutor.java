@@ -49,6 +49,10 @@ final class OperationExecutor {
         Intent intent = effect.intent();
         String action = intent.isProbe() ? "probe" : intent.operation();
         Optional<Definition> definition = effect.definition().or(() -> configured(intent.resource()));
+        if (repeatsInconclusiveProbe(intent)) {
+            process.after(1, () -> end(queue, SimulatedAgent.exit(5)));
+            return;
+        }
         long millis = 1;
         if (definition.filter(known -> !known.fencing()).isPresent() && !process.machine().faults.undeployed) {
             cluster.record(
@@ -65,13 +69,7 @@ final class OperationExecutor {
         Runnable end = () -> {
             if (process.isAlive()) {
                 Event.Execution result = call(intent.resource(), definition, action, intent.peer());
-                process.run(() -> {
-                    queue.remove();
-                    if (!queue.isEmpty()) {
-                        begin(queue);
-                    }
-                    process.tell(new Event.OperationEnded(effect.id(), result));
-                });
+                process.run(() -> end(queue, result));
             }
         };
         if (timesOut) {
@@ -80,6 +78,22 @@ final class OperationExecutor {
         } else {
             cluster.busyWithin(millis, millis, end);
         }
+    }
+
+    private void end(Deque<Effect.Operate> queue, Event.Execution result) {
+        Effect.Operate ended = queue.remove();
+        if (!queue.isEmpty()) {
+            begin(queue);
+        }
+        process.tell(new Event.OperationEnded(ended.id(), result));
+    }
+
+    /** Like a monitor that keeps failing, this is no new event, and the cluster can be at rest meanwhile. */
+    private boolean repeatsInconclusiveProbe(Intent intent) {
+        return intent.isProbe()
+                && !process.machine().faults.undeployed
+                && process.machine().faults.withoutProgram.contains(intent.resource().value())
+                && process.controller().state().node(process.node()).capabilities().isInconclusive(intent.resource());
     }
 
     private Optional<Definition> configured(ResourceId resource) {

@@ -15,11 +15,16 @@ final class FollowUps {
     private static final Pattern MOVE = Pattern.compile(".*\\$ .*(move|ban|standby|rebalance).*");
     private static final Pattern CAUSES_PROBES = Pattern.compile("(repair|reset) .*|.*\\$ .*(refresh|cleanup).*");
 
+    private static final Pattern HIDES_A_SERVICE = Pattern.compile("remove-program .*|fail .* half-stop .*");
+
     private FollowUps() {}
 
     static Optional<String> after(String previous, Moment moment) {
         if (HOLD.matcher(previous).matches()) {
             return Optional.of(workOnANode(moment));
+        }
+        if (HIDES_A_SERVICE.matcher(previous).matches()) {
+            return Optional.of(probeAgain(previous.split(" ", -1), moment));
         }
         if (MOVE.matcher(previous).matches() && moment.cluster.isBusy()) {
             return moment.dice.pick(ResourceEvents.redirections()).draw().apply(moment);
@@ -30,11 +35,20 @@ final class FollowUps {
         return TAKES_A_NODE_DOWN.matcher(previous).matches() ? whileANodeIsDown(moment) : Optional.empty();
     }
 
+    /** What makes the cluster ask an agent that cannot tell, or that misses what a stop has left. */
+    private static String probeAgain(String[] fault, Moment moment) {
+        return moment.command(moment.dice.oneOf(
+                "systole resource refresh " + fault[2],
+                "systole resource refresh",
+                fault[0].equals("fail") ? "systole resource restart " + fault[2] : "systole maintenance on"));
+    }
+
     /** An operator holds resources in order to work on a machine, and that can go wrong. */
     private static String workOnANode(Moment moment) {
         NodeId node = moment.victim();
         return moment.dice.oneOf(
-                "power-cut " + node, "power-cut " + node, "reset " + node, moment.command("systole drain " + node));
+                "power-cut " + node, "power-cut " + node, "reset " + node,
+                (moment.configured.hasFencing() ? "kill " : "reset ") + node, moment.command("systole drain " + node));
     }
 
     /** The operator makes sure that the node is off, or goes on to the next one. */

@@ -66,10 +66,27 @@ final class ResourceRepair {
                     + " recorded failures; nothing to clean up. To probe again anyway, run: systole resource refresh");
             return ExitCode.OK;
         }
+        // crm_resource --refresh is defined as a cleanup of all that it names.
+        boolean keepsFailures = everything && session.program().equals("systole");
+        List<String> lasting = session.snapshot().withLastingFailure(node);
+        List<String> held = targets.stream()
+.filter(target -> keepsFailures && lasting.contains(target)).toList();
+        if (!held.isEmpty() && session.words().has("resource")) {
+            throw new Refusal(ExitCode.UNSAFE, notRefreshed(held.get(0)));
+        }
         for (String target : targets) {
-            session.submit(new Verb.CleanUp(new ResourceId(target), node, session.origin()));
+            if (held.contains(target)) {
+                session.println(notRefreshed(target));
+            } else {
+                session.submit(new Verb.CleanUp(new ResourceId(target), node, session.origin()));
+            }
         }
         return ExitCode.OK;
+    }
+
+    private static String notRefreshed(String resource) {
+        return resource + " is not probed again, because that would clear a failure that waits for an operator. Check"
+                + " that nothing of it is left running, and then run: systole resource cleanup " + resource;
     }
 
     private static List<String> targets(Session session, ResourceTree tree, boolean everything) throws Refusal {
