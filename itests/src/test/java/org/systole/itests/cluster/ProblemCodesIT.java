@@ -33,7 +33,8 @@ class ProblemCodesIT {
 
     /**
      * These need a PVFS2 set-up, further machines, a replaced Raft log, an unfinished upgrade, or last only for a
-     * moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent.
+     * moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent, and
+     * {@link PossiblyActiveIT} the crash loop.
      */
     private static final List<String> NOT_PROVOKED = List.of(
             "diverged-logs",
@@ -41,6 +42,7 @@ class ProblemCodesIT {
             "failover-check-failed",
             "other",
             "pvfs2-server-missing",
+            "resource-crashing",
             "shared-file",
             "shared-file-conflict",
             "storage-creation",

@@ -7,16 +7,7 @@ public final class InitialOptions {
     private InitialOptions() {}
 
     public static Element apply(Element cib, int nodes) {
-        Element common = setIfAbsent(TwoNodeDefault.apply(cib, nodes), "no-quorum-grace", "30s");
-        return isFromPacemaker(cib) ? common : setIfAbsent(common, "failure-retry", "true");
-    }
-
-    /** Its operators may rely on a failed resource staying down. */
-    private static boolean isFromPacemaker(Element cib) {
-        return cib.childOrEmpty("configuration")
-                .childOrEmpty("crm_config")
-                .descendants()
-                .anyMatch(e -> e.attribute("name", "").matches("dc-version|cluster-infrastructure"));
+        return setIfAbsent(TwoNodeDefault.apply(cib, nodes), "no-quorum-grace", "30s");
     }
 
     static Element setIfAbsent(Element cib, String name, String value) {

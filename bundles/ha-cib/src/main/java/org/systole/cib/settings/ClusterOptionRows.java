@@ -24,7 +24,7 @@ final class ClusterOptionRows {
             stop-all-resources | boolean | false | ClusterOptionEffectsTest#stopAllResourcesStopsEverything | Whether all resources are stopped.
             symmetric-cluster | boolean | true | ClusterOptionEffectsTest#anAsymmetricClusterRunsOnlyWhatIsAllowedSomewhere | Whether a resource may run on a node that no constraint names.
             start-failure-is-fatal | boolean | true | ClusterOptionEffectsTest#aFailedStartIsRetriedInPlaceUnlessItIsFatal | Whether one failed start bans the resource from the node.
-            failure-retry | boolean | false | LastResortRecoveryTest#aClusterWithoutTheOptionOnlyOffersIt | Whether a resource that can run nowhere because of earlier failures is retried with a growing delay. A new cluster sets it.
+            failure-retry | boolean | true | LastResortRecoveryTest#aClusterWithoutTheOptionOnlyOffersIt | Whether a resource that can run nowhere because of earlier failures is retried with a growing delay.
             enable-startup-probes | boolean | true | no effect | Resources are always probed, because nothing may start while it could be running elsewhere.
             stop-removed-resources stop-orphan-resources | boolean | true | ClusterOptionEffectsTest#aDeletedResourceIsStoppedUnlessTheOptionSaysOtherwise | Whether a resource that is deleted while it runs is stopped.
             cancel-removed-actions stop-orphan-actions stop-removed-actions | boolean | true | OperationSettingsTest#aRemovedMonitorRunsOnUntilRemovedActionsAreCancelled | Whether a monitor that is deleted from the configuration is cancelled at once, and not only when its resource stops.

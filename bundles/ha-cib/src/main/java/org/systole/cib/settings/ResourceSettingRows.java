@@ -13,7 +13,7 @@ final class ResourceSettingRows {
             requires | {nothing quorum fencing unfencing} |  | scenarios/requires-quorum-not-awaiting-fencing.txt | The condition for starting the resource; by default `quorum` for fence devices and `fencing` otherwise.
             provides | {unfencing} |  | FencingHoldsIT#aFabricFencingLastsUntilTheNodeHasRebooted | On a fence device: nodes must be unfenced by it before they run resources.
             fencing-kind | {power fabric} |  | FenceDeviceSettingsTest#aDeclaredKindDecidesAboutTheReboot | On a fence device: whether it stops the machine, or only cuts its access to storage or a network.
-            migration-threshold | limit | INFINITY | scenarios/migration-threshold.txt | The number of failures on a node after which the resource moves away; 0 for never.
+            migration-threshold | limit | INFINITY | scenarios/migration-threshold.txt | The number of failures on a node after which the resource moves away; 0 for never. If it is not set, a resource that keeps crashing moves if another node can run it.
             failure-timeout | duration | 0 | scenarios/failures-forgotten.txt | The time after which failures expire; 0 for never.
             failure-retry | boolean |  | LastResortRecoveryTest#theMetaAttributeOverridesTheOption | Whether the resource is retried when it can run nowhere because of earlier failures; by default the cluster option of that name.
             multiple-active | {stop_start stop_only stop_unexpected block} | stop_start | scenarios/multiple-active-stop-only.txt | What the cluster does when the resource is found active on several nodes.

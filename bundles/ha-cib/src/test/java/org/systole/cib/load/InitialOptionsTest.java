@@ -16,21 +16,11 @@ class InitialOptionsTest {
     }
 
     @Test
-    void aConfigurationFromPacemakerDoesNotGetRetries() {
-        Element empty = Element.of("cib");
-
-        assertThat(options(empty, 3).toString()).contains("failure-retry");
-        assertThat(options(InitialOptions.setIfAbsent(empty, "dc-version", "2.1.5"), 3)
-                        .toString())
-                .doesNotContain("failure-retry");
-    }
-
-    @Test
     void aNewClusterGetsAGracePeriodUnlessItSetsOne() {
         Element empty = Element.of("cib");
 
-        assertThat(options(empty, 2)).containsExactly("two-node=true", "no-quorum-grace=30s", "failure-retry=true");
+        assertThat(options(empty, 2)).containsExactly("two-node=true", "no-quorum-grace=30s");
         assertThat(options(InitialOptions.setIfAbsent(empty, "no-quorum-grace", "0"), 3))
-                .containsExactly("no-quorum-grace=0", "failure-retry=true");
+                .containsExactly("no-quorum-grace=0");
     }
 }

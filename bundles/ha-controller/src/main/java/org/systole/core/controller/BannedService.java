@@ -88,7 +88,7 @@ record BannedService(
 
     /** The meta attribute overrides the cluster option. */
     private static boolean isRetried(ClusterState state, ResourceId resource, boolean asIfEnabled) {
-        boolean cluster = asIfEnabled || state.options().truth(OPTION, false);
+        boolean cluster = asIfEnabled || state.options().truth(OPTION, true);
         return state.view()
                 .primitive(resource)
                 .filter(primitive -> Text.truth(primitive.meta(OPTION, ""), cluster))

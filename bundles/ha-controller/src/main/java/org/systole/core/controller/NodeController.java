@@ -16,6 +16,7 @@ import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Answer;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.CrashLoops;
 import org.systole.core.state.Life;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.policy.Plan;
@@ -295,6 +296,9 @@ public final class NodeController {
         all.addAll(outsiders.problems());
         unrecorded.problem().ifPresent(all::add);
         all.addAll(inconclusive.problems());
+        if (known.coordinating()) {
+            all.addAll(CrashLoops.problems(known.state, known.at()));
+        }
         all.addAll(ProblemCode.CLOCK.each("", known.clock.problems()));
         all.addAll(ProblemCode.CLOCK.each("", ticketLeases.problems()));
         all.addAll(ProblemCode.SETTINGS.each("", settingProblems.of(known.state)));

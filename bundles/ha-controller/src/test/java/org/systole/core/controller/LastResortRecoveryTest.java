@@ -19,7 +19,7 @@ class LastResortRecoveryTest {
     private CoordinatedCluster cluster;
 
     private void create(boolean retry, String resources, String constraints, String... failing) {
-        cluster = new CoordinatedCluster((retry ? options("failure-retry=true") : "") + "<resources>" + DEVICE
+        cluster = new CoordinatedCluster((retry ? "" : options("failure-retry=false")) + "<resources>" + DEVICE
                 + resources + "</resources><constraints>" + constraints + "</constraints>");
         cluster.failing.addAll(List.of(failing));
         cluster.settle();

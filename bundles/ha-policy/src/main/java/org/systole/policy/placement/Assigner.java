@@ -36,6 +36,9 @@ final class Assigner {
     private final Capacity capacity;
     private final Set<ResourceId> underWay = new LinkedHashSet<>();
 
+    /** What the cluster adds to the configuration, so that no resource restarts endlessly. */
+    record Corrections(Pins pins, CrashBans crashes) {}
+
     Assigner(
             ClusterSnapshot snapshot,
             Instances instances,
@@ -43,7 +46,8 @@ final class Assigner {
             ResolvedColocations links,
             Assignments table,
             Causes causes,
-            Pins pins) {
+            Corrections corrections) {
+        Pins pins = corrections.pins();
         this.capacity = table.capacity();
         this.snapshot = snapshot;
         this.health = health;
@@ -54,7 +58,7 @@ final class Assigner {
         this.choice =
                 new BestNode(health, table, causes, capacity, snapshot.origin().prefersSpareNode());
         Locations locations = new Locations(snapshot, health);
-        Preferences preferences = new Preferences(snapshot, instances, health, locations, causes, pins);
+        Preferences preferences = new Preferences(snapshot, instances, health, locations, causes, corrections);
         this.colocations = new Colocations(health, links, preferences, table, causes, underWay);
         this.promotion = new Promotion(snapshot, health, locations, table, links, causes, pins);
         this.bundles = new BundleAssigner(health, this, table, promotion);

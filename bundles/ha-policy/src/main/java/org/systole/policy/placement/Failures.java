@@ -22,6 +22,7 @@ final class Failures {
     private final ClusterSnapshot snapshot;
     private final NodeStatuses health;
     private final Causes causes;
+    private final CrashBans crashes;
     /** The nodes on which something has failed; asked for each resource, and mostly there are none or few. */
     private final List<NodeStatus> counting;
     /** What runs inside other resources, by those. */
@@ -30,7 +31,8 @@ final class Failures {
     /** What says that trying again is no use, by the name histories use: copies of an anonymous clone share it. */
     private final Map<ResourceId, List<ResourceState>> bans = new LinkedHashMap<>();
 
-    Failures(ClusterSnapshot snapshot, Instances instances, NodeStatuses health, Causes causes) {
+    Failures(ClusterSnapshot snapshot, Instances instances, NodeStatuses health, Causes causes, CrashBans crashes) {
+        this.crashes = crashes;
         instances.all().forEach(i -> ban(i, instances));
         this.snapshot = snapshot;
         this.health = health;
@@ -72,6 +74,7 @@ final class Failures {
 
     /** Rules out, in the scores by node index, where it failed too often or for good. */
     void rule(Instance instance, int[] scores) {
+        crashes.rule(instance, scores, causes);
         List<ResourceState> banning = bans.getOrDefault(instance.name(), List.of());
         if (banning.isEmpty() && counting.isEmpty()) {
             return;

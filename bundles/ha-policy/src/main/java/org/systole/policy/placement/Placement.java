@@ -52,7 +52,7 @@ public final class Placement {
 
     /** One after the other; who comes first has more choice. */
     public static Placement of(ClusterSnapshot snapshot, Instances instances, NodeStatuses health) {
-        return of(snapshot, instances, health, Map.of());
+        return CrashBans.place(snapshot, instances, health, bans -> of(snapshot, instances, health, Map.of(), bans));
     }
 
     /**
@@ -70,22 +70,25 @@ public final class Placement {
             Set<ResourceId> untouched) {
         Map<ResourceId, Turn> known = new LinkedHashMap<>();
         untouched.forEach(id -> known.put(id, before.turns.get(id)));
-        Placement placement = known.isEmpty() ? null : of(snapshot, instances, health, known);
-        return placement == null ? of(snapshot, instances, health) : placement;
+        return CrashBans.place(snapshot, instances, health, bans -> {
+            Placement placement = known.isEmpty() ? null : of(snapshot, instances, health, known, bans);
+            return placement == null ? of(snapshot, instances, health, Map.of(), bans) : placement;
+        });
     }
 
     /** Null if one of those whose turns are known would now choose otherwise. */
     private static Placement of(
-            ClusterSnapshot snapshot, Instances whole, NodeStatuses health, Map<ResourceId, Turn> known) {
+            ClusterSnapshot snapshot, Instances whole, NodeStatuses health, Map<ResourceId, Turn> known, CrashBans bans) {
         List<Instance> all = new ArrayList<>(whole.all().toList());
         all.addAll(whole.orphans());
         Instances instances = whole.without(known.keySet());
         Causes causes = new Causes(all.size());
         Pins pins = new Pins(snapshot, whole, health);
         Capacity capacity = new Capacity(snapshot, instances, health, pins);
+        Assigner.Corrections corrections = new Assigner.Corrections(pins, bans);
         Assignments table = new Assignments(health, all, capacity);
         ResolvedColocations links = ResolvedColocations.of(snapshot, instances);
-        Assigner begin = new Assigner(snapshot, instances, health, links, table, causes, pins);
+        Assigner begin = new Assigner(snapshot, instances, health, links, table, causes, corrections);
         // A running cluster reaches none, and plans what would connect it as any other resource.
         List<RemoteNode> remotes = new AssignmentOrder(snapshot, health, capacity, begin)
                 .connections(
@@ -99,7 +102,7 @@ public final class Placement {
         boolean guests = remotes.stream().anyMatch(r -> r.guest() && !r.bundle());
         if (guests) { // which may be inside of something on a remote node, or go with it
             NodeStatuses reached = health.remotesConnected(seated(table));
-            Assigner inner = new Assigner(snapshot, instances, reached, links, table, causes, pins);
+            Assigner inner = new Assigner(snapshot, instances, reached, links, table, causes, corrections);
             remotes.stream()
                     .filter(r -> r.guest() && !r.bundle())
                     .forEach(r -> instances.unit(r.connection()).ifPresent(inner::assign));
@@ -111,7 +114,7 @@ public final class Placement {
         remotes.stream().filter(RemoteNode::bundle).forEach(r -> seated.add(r.connection())); // seen to one by one
         NodeStatuses connected = remotes.isEmpty() ? health : health.connected(seated);
         Assigner assigner =
-                remotes.isEmpty() ? begin : new Assigner(snapshot, instances, connected, links, table, causes, pins);
+                remotes.isEmpty() ? begin : new Assigner(snapshot, instances, connected, links, table, causes, corrections);
         AssignmentOrder precedence = new AssignmentOrder(snapshot, health, capacity, assigner);
         List<RuntimeResource> units = new ArrayList<>(whole.units());
         units.addAll(instances.implied());

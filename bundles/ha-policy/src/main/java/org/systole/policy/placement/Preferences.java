@@ -45,8 +45,8 @@ final class Preferences {
             NodeStatuses health,
             Locations locations,
             Causes causes,
-            Pins pins) {
-        this.pins = pins;
+            Assigner.Corrections corrections) {
+        this.pins = corrections.pins();
         this.snapshot = snapshot;
         this.sticky = snapshot.origin().staysWithoutStickiness()
                 && snapshot.configuration()
@@ -56,7 +56,7 @@ final class Preferences {
         this.health = health;
         this.locations = locations;
         this.causes = causes;
-        this.failures = new Failures(snapshot, instances, health, causes);
+        this.failures = new Failures(snapshot, instances, health, causes, corrections.crashes());
         this.circumstances = new NodeCriteria(snapshot, health, causes);
     }
 

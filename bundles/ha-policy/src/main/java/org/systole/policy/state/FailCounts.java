@@ -22,6 +22,14 @@ import org.systole.cib.view.Text;
  * @param last seconds since the epoch of the last one; 0 where unknown
  */
 public record FailCounts(String name, int count, long last) {
+    /** So many failures in a row are a crash loop. */
+    public static final int CRASH_LOOP = 5;
+
+    private static final String LAST_FAILURE = "last-failure-";
+
+    /** With the prefix of a failure's time, the count ends with the failures. Only a Systole cluster writes it. */
+    private static final String IN_A_ROW = "#in-a-row";
+
     private static final FailCounts NONE = new FailCounts("", 0, 0);
     /** The feature set since which failures are counted for each operation. */
     private static final String BY_OPERATION = "3.0.13";
@@ -96,6 +104,23 @@ public record FailCounts(String name, int count, long last) {
             }
         }
         return names;
+    }
+
+    /** The attribute that counts the failures of a running resource that have followed each other closely. */
+    public static String inARowAttribute(ResourceId resource) {
+        return LAST_FAILURE + resource + IN_A_ROW;
+    }
+
+    /** The resources that keep crashing on a node, with their failures in a row. */
+    public static SortedMap<ResourceId, Integer> crashLoops(SortedMap<String, String> transientAttributes) {
+        SortedMap<ResourceId, Integer> loops = new TreeMap<>();
+        for (ResourceId resource : names(transientAttributes)) {
+            int failures = Score.of(transientAttributes.getOrDefault(inARowAttribute(resource), "0"), 0);
+            if (failures >= CRASH_LOOP) {
+                loops.put(resource, failures);
+            }
+        }
+        return loops;
     }
 
     /** All attributes but those about failures. */

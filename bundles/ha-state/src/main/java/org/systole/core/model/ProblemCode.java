@@ -19,6 +19,7 @@ public enum ProblemCode {
     RESOURCE_FAILED(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),
     RESOURCE_STOPPED(true, "To see the cause: systole why RESOURCE"),
     RESOURCE_BANNED(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),
+    RESOURCE_CRASHING(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),
     NO_PRIMARY(true, "To see the promotion scores: systole attribute list"),
     RECOVERY_BLOCKED(true, "To see the blocked steps: systole diagnose"),
     UNRECORDED_RESOURCE(

@@ -143,6 +143,9 @@ final class History {
         }
         if (!failed && intent.operation().equals("stop")) {
             after = ShutdownLocks.stopped(state, node, intent, after);
+            if (record.runs() && state.level() >= LogLevel.CRASH_LOOPS) {
+                node = CrashLoops.afterStop(node, result.resource(), at);
+            }
         }
         if (intent.isReload() && !failed) {
             after = after.reloaded(lastId(result), line);
@@ -305,6 +308,10 @@ final class History {
             after = withFailure(after, result, line).withKnown(afterFailure(record.known(), line));
         }
         put(result.resource(), after);
+        // A failure that an operator reports has no digest, and is no crash.
+        if (!line.asExpected() && record.runs() && !result.digest().isEmpty() && state.level() >= LogLevel.CRASH_LOOPS) {
+            node = CrashLoops.afterFailure(node, result, at);
+        }
         if (!line.asExpected()) {
             count(result);
         }

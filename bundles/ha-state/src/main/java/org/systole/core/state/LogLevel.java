@@ -254,6 +254,9 @@ public final class LogLevel {
     /** A failure that only a cleanup clears outlasts a new incarnation of its node in the same boot. */
     public static final int LASTING_FAILURES = 7;
 
+    /** The failures of a running resource that follow each other closely are counted. */
+    public static final int CRASH_LOOPS = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

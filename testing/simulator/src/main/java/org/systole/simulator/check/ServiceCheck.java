@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.simulator.cluster.AgentFaults;
+import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.SimulatedAgent;
 import org.systole.simulator.cluster.Violation;
 
@@ -91,7 +92,7 @@ public final class ServiceCheck implements Check {
     private boolean isExcludedByFailure(Resource primitive, NodeId node, boolean runsNowhere) {
         List<Resource> family = primitive.top().primitives();
         boolean retried = runsNowhere
-                && facts.configured().is("failure-retry")
+                && Resource.isTrue(facts.configured().option("failure-retry", "true"))
                 && !primitive.isCloned()
                 && family.stream()
                         .allMatch(member -> facts.failures
@@ -106,10 +107,20 @@ public final class ServiceCheck implements Check {
                         .canFail(member.id(), "start", "promote", "monitor", AgentFaults.CRASH))
                 || (!retried
                         && family.stream().flatMap(facts.failures::of).anyMatch(failure -> failure.node()
-                                .equals(node)))
+                                .equals(node) && !(runsNowhere && isMereCrash(failure))))
                 || facts.configured().primitives().stream()
                         .flatMap(other -> facts.failures.answeredWith(other, "standby"))
                         .anyMatch(failure -> failure.node().equals(node));
+    }
+
+    /** Without a {@code migration-threshold}, crashes never keep a service down, even if retries are off. */
+    private boolean isMereCrash(Observation failure) {
+        return failure.detail().equals("monitor")
+                && facts.configured()
+                        .resource(failure.resource())
+                        .filter(resource -> resource.meta("migration-threshold", "").isEmpty()
+                                && resource.onFail("monitor").stream().allMatch("restart"::equals))
+                        .isPresent();
     }
 
     private boolean satisfiesDependencies(Resource primitive, NodeId node, boolean promoted) {

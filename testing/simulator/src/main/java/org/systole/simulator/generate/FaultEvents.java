@@ -42,7 +42,7 @@ final class FaultEvents {
         return List.of(
                 EventKind.ifPossible(moment -> moment.running()
                                 .map(instance ->
-                                        "crash " + instance + " " + moment.dice.oneOf("1", "1", "1", "2", "4")))
+                                        "crash " + instance + " " + moment.dice.oneOf("1", "1", "1", "2", "4", "7", "12")))
                         .times(3),
                 EventKind.ifPossible(moment -> moment.anywhere()
                         .map(instance -> "fail " + instance + " "

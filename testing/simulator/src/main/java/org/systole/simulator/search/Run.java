@@ -14,6 +14,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.simulator.check.Check;
+import org.systole.simulator.check.CrashLoopCheck;
 import org.systole.simulator.check.DisturbanceCheck;
 import org.systole.simulator.check.EditCheck;
 import org.systole.simulator.check.ExclusionCheck;
@@ -127,6 +128,7 @@ public final class Run {
                 new ServiceCheck(facts),
                 new DisturbanceCheck(facts),
                 new RecoveryCheck(facts),
+                new CrashLoopCheck(facts),
                 new OutageCheck(facts),
                 new OutcomeCheck(facts),
                 new EditCheck(facts),
