@@ -12,7 +12,7 @@ import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 
-/** A service that may still run gets no second instance, and one that keeps crashing moves. The process tables judge. */
+/** Process tables show that a service that may still run is not started again, and that a crashing one moves. */
 @Tag("cluster")
 @Timeout(1500)
 class PossiblyActiveIT {
@@ -100,10 +100,11 @@ class PossiblyActiveIT {
         systole("resource update app op monitor interval=1s");
         cluster.require("node2", "touch /var/tmp/packaged.half-stop");
         cluster.run("node1", "systole standby node2");
-        await().atMost(TestCluster.LIMIT)
-                .until(() -> cluster.require("node1", "systole resource failcount").contains("INFINITY"));
+        await().atMost(TestCluster.LIMIT).until(() -> cluster.require("node1", "systole resource failcount")
+                .contains("INFINITY"));
         cluster.awaitSettled();
-        assertThat(cluster.run("node1", "systole resource refresh app").text()).contains("systole resource cleanup app");
+        assertThat(cluster.run("node1", "systole resource refresh app").text())
+                .contains("systole resource cleanup app");
 
         systole("maintenance on");
         cluster.stopSoftware("node2");
@@ -147,16 +148,16 @@ class PossiblyActiveIT {
     }
 
     private void awaitStatus(String text) {
-        await().atMost(TestCluster.LIMIT)
-                .untilAsserted(() -> assertThat(cluster.run("node1", "systole diagnose").text().replaceAll("\\s+", " "))
-                        .contains(text));
+        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
+                        cluster.run("node1", "systole diagnose").text().replaceAll("\\s+", " "))
+                .contains(text));
     }
 
     /** The cluster probes again by itself, and finds the same process. */
     private void awaitAdopted(List<Long> daemon) {
-        await().atMost(TestCluster.LIMIT)
-                .untilAsserted(() -> assertThat(cluster.run("node1", "crm_resource -r app --locate").text())
-                        .contains("node2"));
+        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
+                        cluster.run("node1", "crm_resource -r app --locate").text())
+                .contains("node2"));
         cluster.awaitSettled();
         assertOnlyOn("node2");
         assertThat(daemons("node2")).isEqualTo(daemon);

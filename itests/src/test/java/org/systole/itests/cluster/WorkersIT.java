@@ -122,7 +122,7 @@ class WorkersIT {
     }
 
     @Test
-    void aDisklessWorkerRebootsWithoutFencingAndRegainsItsPlugins() throws Exception {
+    void aDisklessWorkerRejoinsAfterItsFencingAndRegainsItsPlugins() throws Exception {
         Files.copy(
                 new PlugInBuilder(cluster.bed().directory().resolve("flag")).flag(),
                 cluster.bed().inside("node1", "/var/tmp/flag.jar"));
@@ -137,9 +137,10 @@ class WorkersIT {
         cluster.cutPower("node2");
         awaitStatus("node3", "UNCLEAN");
         cluster.restorePower("node2");
+        awaitOutput("node3", "systole diagnose", "node2 joins only after it has been fenced");
+        cluster.device().setReachable(true);
         cluster.awaitService("node[12]");
         awaitOutput("node2", "ls /run", "flag");
-        assertThat(cluster.fencings()).isEmpty();
     }
 
     @Test

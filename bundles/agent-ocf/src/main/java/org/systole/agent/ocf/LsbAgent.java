@@ -120,7 +120,10 @@ final class LsbAgent implements ResourceAgent {
     private Result confirmStop(Call call) throws InterruptedException {
         Deadline by = call.deadline().earlierBy(call.deadline().left().dividedBy(10));
         Completed status = ask("status", call);
-        while (!isStopped(status) && !status.notStarted() && !status.timedOut() && by.left().compareTo(POLL) > 0) {
+        while (!isStopped(status)
+                && !status.notStarted()
+                && !status.timedOut()
+                && by.left().compareTo(POLL) > 0) {
             surroundings.ticker().pause(POLL);
             status = ask("status", call);
         }

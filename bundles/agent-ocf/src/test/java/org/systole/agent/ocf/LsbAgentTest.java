@@ -79,7 +79,8 @@ class LsbAgentTest implements ResourceAgentContract {
 
     @Test
     void stopFailsWhileStatusCannotTell() throws Exception {
-        Result stop = calls("[ $1 = stop ] || exit 4").within(Duration.ofSeconds(2)).stop();
+        Result stop =
+                calls("[ $1 = stop ] || exit 4").within(Duration.ofSeconds(2)).stop();
 
         assertThat(stop.status()).isEqualTo(Status.GENERIC_ERROR);
         assertThat(stop.reason()).contains("cannot be confirmed");

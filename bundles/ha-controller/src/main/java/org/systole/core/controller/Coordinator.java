@@ -275,7 +275,7 @@ final class Coordinator {
                 String why = "is absent, and another machine has started under its name";
                 membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
             } else if (record.online() && possibleClone) {
-                String why = "has started in a new boot, and its version cannot prove that it is the same machine";
+                String why = "has started in a new boot, and cannot prove that it is the same machine";
                 membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
             } else if (record.isLiving(incarnation) && shutdowns.isFinished(record)) {
                 membership(node, new Entry.Drained(term(), node, incarnation, known.at()));

@@ -37,8 +37,8 @@ final class InconclusiveProbes {
     /** Returns the event as the rest of the controller must see it. */
     Event.OperationEnded judge(Event.OperationEnded event) {
         Event.Execution result = event.execution();
-        Optional<Effect.Operate> probe =
-                activity.operation(event.id()).filter(operation -> operation.intent().isProbe());
+        Optional<Effect.Operate> probe = activity.operation(event.id())
+                .filter(operation -> operation.intent().isProbe());
         if (probe.isEmpty()) {
             return event;
         }
@@ -72,7 +72,8 @@ final class InconclusiveProbes {
                 // No log has this index.
                 IntentId id = new IntentId(Long.MAX_VALUE - 1, issued++);
                 localProbes.add(id);
-                known.effect(new Effect.Operate(id, retry.probe().intent(), retry.probe().definition()));
+                known.effect(new Effect.Operate(
+                        id, retry.probe().intent(), retry.probe().definition()));
             }
         });
     }

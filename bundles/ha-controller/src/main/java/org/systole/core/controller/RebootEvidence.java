@@ -4,10 +4,13 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
+import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.ResourceRecord;
 
 /**
  * Decides whether a node's new boot proves that its previous boot has ended. Earlier versions do not record their
@@ -46,6 +49,44 @@ final class RebootEvidence {
      * When a whole cluster starts, no node has observed another, and none would be left to execute the fencing.
      */
     boolean isInconclusive(NodeRecord node, Incarnation candidate) {
+        return mayBeCopiedWorker(node, candidate) || mayBeClonedDisk(node, candidate);
+    }
+
+    /**
+     * A full copy of a worker has its identifiers, and passes for its reboot while the worker is cut off. That matters
+     * for what must not run twice. A worker that cannot be fenced, or not now, has only its reboot to release them.
+     */
+    private boolean mayBeCopiedWorker(NodeRecord node, Incarnation candidate) {
+        return known.state.isWorker(node.node())
+                && node.life() != Life.DOWN
+                && node.incarnation()
+                        .filter(recorded -> recorded.uuid().equals(candidate.uuid()) && !recorded.sameBoot(candidate))
+                        .filter(recorded -> recorded.boot().equals(observedBoots.get(node.node())))
+                        .isPresent()
+                && known.state.fencingEnabled()
+                && !known.inMaintenance()
+                && node.resources().entrySet().stream().anyMatch(entry -> isExclusive(entry.getKey(), entry.getValue()))
+                && !new FencingReadiness(known.state)
+                        .levels(node.node())
+                        .levels()
+                        .isEmpty();
+    }
+
+    private boolean isExclusive(ResourceId id, ResourceRecord record) {
+        boolean perhapsPromoted =
+                record.known().perhapsPromoted() || record.pending().isPresent();
+        return !record.certainlyInactive()
+                && record.known() != Known.UNHEARD
+                && !record.isFenceDevice()
+                && known.state
+                        .view()
+                        .primitive(id)
+                        .filter(primitive -> primitive.managed() && !primitive.maintenance())
+                        .filter(primitive -> !primitive.anonymous() || (primitive.promotable() && perhapsPromoted))
+                        .isPresent();
+    }
+
+    private boolean mayBeClonedDisk(NodeRecord node, Incarnation candidate) {
         return node.incarnation()
                         .filter(recorded -> recorded.uuid().equals(candidate.uuid()))
                         .filter(recorded ->
@@ -61,8 +102,11 @@ final class RebootEvidence {
         return known.view.members().entrySet().stream()
                 .filter(member -> known.state.nodes().containsKey(member.getKey()))
                 .filter(member -> isInconclusive(known.state.node(member.getKey()), member.getValue()))
-                .map(member -> member.getKey() + " joins only after it has been fenced: it ran an earlier version,"
-                        + " whose reboot cannot be told from a clone of its disk. If it has rebooted, you can run:"
+                .map(member -> member.getKey() + " joins only after it has been fenced: "
+                        + (known.state.isWorker(member.getKey())
+                                ? "it was running resources, and its reboot cannot be told from a copy of its machine."
+                                : "it ran an earlier version, whose reboot cannot be told from a clone of its disk.")
+                        + " If it has rebooted, you can run:"
                         + " systole fence confirm " + member.getKey())
                 .toList();
     }

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.controller.CoordinatedCluster.service;
 import static org.systole.core.controller.Members.NODE1;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Primitive;
 import org.systole.core.model.Problem;
 import org.systole.core.state.CrashLoops;
 import org.systole.core.state.Entry;
@@ -55,7 +57,9 @@ class CrashLoopsTest {
             NodeId node = place(resource);
             ResourceId id = new ResourceId(resource);
             IntentId since = cluster.state().node(node).resources().get(id).last();
-            Entry.Result result = new Entry.Result(id, "monitor", 10_000, since, false, Ended.DONE, 7, "", "d", 5);
+            Primitive primitive = cluster.state().view().primitive(id).orElseThrow();
+            String digest = primitive.digest(primitive.operation("monitor", Duration.ofSeconds(10)));
+            Entry.Result result = new Entry.Result(id, "monitor", 10_000, since, false, Ended.DONE, 7, "", digest, 5);
             cluster.members.apply(
                     new Entry.Results(node, Members.life(node), List.of(result), cluster.members.known.wallSeconds));
             cluster.settle();

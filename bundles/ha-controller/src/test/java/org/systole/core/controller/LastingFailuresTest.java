@@ -34,7 +34,8 @@ class LastingFailuresTest {
     private static void crashAndProbeAgain(CoordinatedCluster cluster) {
         cluster.members.monitor("web", NODE1, 7);
         cluster.settle();
-        cluster.members.apply(new Reprobe(NODE1, Members.life(NODE1), cluster.members.known.position.index()).entry(101));
+        cluster.members.apply(
+                new Reprobe(NODE1, Members.life(NODE1), cluster.members.known.position.index()).entry(101));
     }
 
     private static boolean exist(CoordinatedCluster cluster) {

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.controller.CoordinatedCluster.options;
 import static org.systole.core.controller.Members.NODE1;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.api.model.NodeId;
+import org.systole.cib.change.NodesChange;
 import org.systole.core.model.Incarnation;
+import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 
 class RebootEvidenceTest {
     private static final int RELEASED_LEVEL = 3;
+    private static final NodeId WORKER = new NodeId("io1");
     private static final Incarnation NEW_BOOT =
             new Incarnation(Members.life(NODE1).uuid(), "boot2", 2);
 
@@ -49,6 +54,37 @@ class RebootEvidenceTest {
 
         assertThat(cluster.settle().state().node(NODE1).isLiving(NEW_BOOT)).isTrue();
         assertThat(cluster.fencings()).isEmpty();
+    }
+
+    /** The worker io1 runs the resources, and then a machine with its identifiers appears in a new boot. */
+    private static CoordinatedCluster workerInNewBoot(String resources) {
+        CoordinatedCluster cluster = new CoordinatedCluster(options() + "<resources>" + resources + "</resources>");
+        cluster.members.apply(
+                new Entry.ChangeNodes(new NodesChange.AddWorkers(List.of(WORKER), false), "", "test", 100));
+        Members.NODES.forEach(node -> cluster.attribute(node, "standby", "on"));
+        assertThat(cluster.joins(WORKER).runFor(5).running()).contains("web on io1");
+        cluster.operations.clear();
+        cluster.members.see(WORKER, new Incarnation(Members.life(WORKER).uuid(), "boot2", 2));
+        return cluster.runFor(5);
+    }
+
+    @Test
+    void aWorkersNewBootReleasesAnExclusiveResourceOnlyAfterFencing() {
+        CoordinatedCluster cluster = workerInNewBoot(CoordinatedCluster.DEVICE + CoordinatedCluster.service("web"));
+
+        assertThat(cluster.operations).contains("reboot io1").noneMatch(one -> one.startsWith("start web"));
+        assertThat(cluster.confirmFencings().state().node(WORKER).online()).isTrue();
+    }
+
+    @Test
+    void aWorkerWithOnlyCloneInstancesOrWithoutADeviceJoinsAfterItsReboot() {
+        String clone = "<clone id='c'>" + CoordinatedCluster.service("web") + "</clone>";
+        for (String resources : List.of(CoordinatedCluster.DEVICE + clone, CoordinatedCluster.service("web"))) {
+            CoordinatedCluster cluster = workerInNewBoot(resources);
+
+            assertThat(cluster.state().node(WORKER).online()).isTrue();
+            assertThat(cluster.fencings()).isEmpty();
+        }
     }
 
     @Test

@@ -15,7 +15,8 @@ class UncommittedStopFailuresTest {
 
     private int reported(String operation, int rc) {
         Intent intent = new Intent(operation, new ResourceId("web"), SELF, Members.life(SELF), 1000, 0, "", 100);
-        return failures.judge(intent, new Event.Execution(false, Ended.DONE, rc, "", 1)).rc();
+        return failures.judge(intent, new Event.Execution(false, Ended.DONE, rc, "", 1))
+                .rc();
     }
 
     private void failWithoutQuorum() {

@@ -51,8 +51,8 @@ final class LateNetworkCleanup implements Runnable {
             wasUp = true;
             affected.addAll(self.resources().keySet());
         }
-        affected.removeIf(id -> !isBusy(self, id)
-&& (!failedToStart(self, id) || LastingFailures.exist(snapshot.state(), self, id)));
+        affected.removeIf(id ->
+                !isBusy(self, id) && (!failedToStart(self, id) || LastingFailures.exist(snapshot.state(), self, id)));
         if (submitted.isDone() && snapshot.quorate()) {
             submitted = CompletableFuture.allOf(affected.stream()
                     .filter(id -> !isBusy(self, id))

@@ -66,7 +66,10 @@ final class CrashBans {
                 List<Instance> all =
                         instances.all().filter(one -> one.name().equals(name)).toList();
                 boolean applies = !all.isEmpty()
-                        && all.get(0).primitive().meta("migration-threshold", "").isEmpty()
+                        && all.get(0)
+                                .primitive()
+                                .meta("migration-threshold", "")
+                                .isEmpty()
                         && !FailCounts.of(node.report().transientAttributes(), name.value(), false)
                                 .expired(all.get(0).primitive(), snapshot.now())
                         && !isHealthy(all, node.id()::equals)
@@ -91,13 +94,14 @@ final class CrashBans {
         return instances
                 .all()
                 .filter(one -> !without.assignment(one).sameNode(with.assignment(one))
-                        || without.assignment(one).role() != with.assignment(one).role())
+                        || without.assignment(one).role()
+                                != with.assignment(one).role())
                 .collect(Collectors.groupingBy(Instance::name, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .filter(changed -> count(changed, with, Assignment::assigned)
-                                < count(changed, without, Assignment::assigned)
-                        || count(changed, with, promoted) < count(changed, without, promoted))
+                .filter(changed ->
+                        count(changed, with, Assignment::assigned) < count(changed, without, Assignment::assigned)
+                                || count(changed, with, promoted) < count(changed, without, promoted))
                 .flatMap(Collection::stream)
                 .toList();
     }
@@ -109,8 +113,10 @@ final class CrashBans {
     /** Lifts the bans of the lowest rank among those that are closest to the losers. */
     private CrashBans relaxedFor(List<Instance> losers, ConstrainedTogether together) {
         List<ResourceId> names = losers.stream().map(Instance::name).distinct().toList();
-        List<Optional<ResourceId>> services =
-                losers.stream().map(one -> together.representative(one.top())).distinct().toList();
+        List<Optional<ResourceId>> services = losers.stream()
+                .map(one -> together.representative(one.top()))
+                .distinct()
+                .toList();
         List<Ban> suspects = matching(ban -> names.contains(ban.resource()))
                 .or(() -> matching(ban -> services.contains(together.representative(ban.top()))))
                 .orElse(bans);

@@ -78,7 +78,11 @@ public final class Placement {
 
     /** Null if one of those whose turns are known would now choose otherwise. */
     private static Placement of(
-            ClusterSnapshot snapshot, Instances whole, NodeStatuses health, Map<ResourceId, Turn> known, CrashBans bans) {
+            ClusterSnapshot snapshot,
+            Instances whole,
+            NodeStatuses health,
+            Map<ResourceId, Turn> known,
+            CrashBans bans) {
         List<Instance> all = new ArrayList<>(whole.all().toList());
         all.addAll(whole.orphans());
         Instances instances = whole.without(known.keySet());
@@ -113,8 +117,9 @@ public final class Placement {
                 .forEach(r -> seated.remove(r.connection()));
         remotes.stream().filter(RemoteNode::bundle).forEach(r -> seated.add(r.connection())); // seen to one by one
         NodeStatuses connected = remotes.isEmpty() ? health : health.connected(seated);
-        Assigner assigner =
-                remotes.isEmpty() ? begin : new Assigner(snapshot, instances, connected, links, table, causes, corrections);
+        Assigner assigner = remotes.isEmpty()
+                ? begin
+                : new Assigner(snapshot, instances, connected, links, table, causes, corrections);
         AssignmentOrder precedence = new AssignmentOrder(snapshot, health, capacity, assigner);
         List<RuntimeResource> units = new ArrayList<>(whole.units());
         units.addAll(instances.implied());

@@ -10,8 +10,8 @@ import org.systole.core.model.ProblemCode;
 import org.systole.policy.state.FailCounts;
 
 /**
- * Counts the failures of a running resource that follow each other closely, in a transient attribute of the node. A fail
- * count cannot tell a crash loop from a few failures in a year.
+ * Counts the failures of a running resource that follow each other closely, in a transient attribute of the node. A
+ * fail count cannot tell a crash loop from a few failures in a year.
  */
 public final class CrashLoops {
     /** A resource that has run for this long, and for three of its monitor's intervals, has recovered. */
@@ -22,7 +22,8 @@ public final class CrashLoops {
     /** The node after a monitor has found a running resource failed, and before that failure is counted. */
     static NodeRecord afterFailure(NodeRecord node, Entry.Result monitor, long at) {
         String name = FailCounts.inARowAttribute(monitor.resource());
-        if (!hasFailedWithin(node, monitor.resource(), Math.max(STABLE_SECONDS, 3 * monitor.intervalMillis() / 1000), at)) {
+        if (!hasFailedWithin(
+                node, monitor.resource(), Math.max(STABLE_SECONDS, 3 * monitor.intervalMillis() / 1000), at)) {
             return node.withAttribute(name, Optional.empty());
         }
         int before = Math.max(1, Score.of(node.attributes().getOrDefault(name, "1"), 1));

@@ -309,7 +309,10 @@ final class History {
         }
         put(result.resource(), after);
         // A failure that an operator reports has no digest, and is no crash.
-        if (!line.asExpected() && record.runs() && !result.digest().isEmpty() && state.level() >= LogLevel.CRASH_LOOPS) {
+        if (!line.asExpected()
+                && record.runs()
+                && !result.digest().isEmpty()
+                && state.level() >= LogLevel.CRASH_LOOPS) {
             node = CrashLoops.afterFailure(node, result, at);
         }
         if (!line.asExpected()) {

@@ -29,7 +29,8 @@ public final class LastingFailures {
         Stream<String> recorded = record.history().values().stream()
                 .filter(History::isFailure)
                 .map(line -> line.operation() + "_" + line.intervalMillis());
-        return Stream.concat(counted, recorded).anyMatch(key -> isLasting(state.facts().primitive(resource), key));
+        return Stream.concat(counted, recorded)
+                .anyMatch(key -> isLasting(state.facts().primitive(resource), key));
     }
 
     private static boolean isLasting(Optional<Primitive> primitive, String operationKey) {
@@ -41,8 +42,8 @@ public final class LastingFailures {
         Duration interval = Duration.ofMillis(Long.parseLong(operationKey.substring(split + 1)));
         return operation.equals("stop")
                 || primitive
-                        .filter(configured ->
-                                LASTING.contains(configured.operation(operation, interval).onFail()))
+                        .filter(configured -> LASTING.contains(
+                                configured.operation(operation, interval).onFail()))
                         .isPresent();
     }
 

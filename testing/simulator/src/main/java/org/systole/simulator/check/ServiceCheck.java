@@ -106,8 +106,10 @@ public final class ServiceCheck implements Check {
                         .faults
                         .canFail(member.id(), "start", "promote", "monitor", AgentFaults.CRASH))
                 || (!retried
-                        && family.stream().flatMap(facts.failures::of).anyMatch(failure -> failure.node()
-                                .equals(node) && !(runsNowhere && isMereCrash(failure))))
+                        && family.stream()
+                                .flatMap(facts.failures::of)
+                                .anyMatch(failure ->
+                                        failure.node().equals(node) && !(runsNowhere && isMereCrash(failure))))
                 || facts.configured().primitives().stream()
                         .flatMap(other -> facts.failures.answeredWith(other, "standby"))
                         .anyMatch(failure -> failure.node().equals(node));
@@ -118,8 +120,9 @@ public final class ServiceCheck implements Check {
         return failure.detail().equals("monitor")
                 && facts.configured()
                         .resource(failure.resource())
-                        .filter(resource -> resource.meta("migration-threshold", "").isEmpty()
-                                && resource.onFail("monitor").stream().allMatch("restart"::equals))
+                        .filter(resource ->
+                                resource.meta("migration-threshold", "").isEmpty()
+                                        && resource.onFail("monitor").stream().allMatch("restart"::equals))
                         .isPresent();
     }
 

@@ -22,6 +22,13 @@ public final class WorkerCheck implements Check {
     private final SimulatedCluster cluster;
     private final List<Watched> copies = new ArrayList<>();
 
+    /** The machines that ran what must not run twice, at the last reset. */
+    private final List<NodeId> ranServices = new ArrayList<>();
+
+    private boolean hasBegun;
+    private boolean voterHasRestarted;
+    private boolean confirmedByHand;
+
     /** A copy, and whether the voters have had the chance to recognize it. */
     private static final class Watched {
         final WorkerCopy copy;
@@ -46,9 +53,24 @@ public final class WorkerCheck implements Check {
 
     @Override
     public void beforeStep(Step step) {
+        hasBegun = true;
+        confirmedByHand |= step.text().matches(".*(confirm|stonith_admin -C).*");
+        if (step.startsWith("reset")) {
+            ranServices.clear();
+            cluster.machines().stream()
+                    .filter(machine -> machine.services.keySet().stream().anyMatch(this::isExclusive))
+                    .forEach(machine -> ranServices.add(machine.node));
+        }
         if (step.startsWith("copy")) {
             cluster.agenda.after(0, () -> cluster.provisioning.copies.forEach(this::watch));
         }
+    }
+
+    private boolean isExclusive(String service) {
+        return facts.configured()
+                .resource(service)
+                .filter(resource -> !resource.isCloned() || resource.isPromotable())
+                .isPresent();
     }
 
     private Watched watch(WorkerCopy copy) {
@@ -82,7 +104,7 @@ public final class WorkerCheck implements Check {
         }
     }
 
-    /** The run ends when a copy joins, because the manual then promises nothing. */
+    /** The run ends when a copy joins, because it has no controller. */
     private void committed(Watched watched, ClusterState state) {
         WorkerCopy copy = watched.copy;
         NodeRecord record = state.node(copy.name);
@@ -103,7 +125,34 @@ public final class WorkerCheck implements Check {
         if (watched.recognizable && !forgotten && watched.restores == cluster.provisioning.restores()) {
             cluster.report("copy-joined", "a copy that had run beside " + copy.name + " has taken its place");
         }
+        if (isProtected(copy.name)) {
+            cluster.machine(copy.name).services.keySet().stream()
+                    .filter(service -> facts.configured()
+                            .resource(service)
+                            .filter(resource -> !resource.isCloned() && !facts.isHeld(resource))
+                            .isPresent())
+                    .findFirst()
+                    .ifPresent(service -> cluster.report(
+                            "copy-released", "a copy of " + copy.name + " has joined, which still runs " + service));
+        }
         cluster.halt();
+    }
+
+    /** Whether a power device can fence the worker, and every voter has seen it join in its current process. */
+    private boolean isProtected(NodeId worker) {
+        return facts.configured().hasFencing()
+                && facts.configured().devices().stream()
+                        .allMatch(device -> device.agent().endsWith(FenceDevices.POWER))
+                && !facts.configured().devices().isEmpty()
+                && !voterHasRestarted
+                && !confirmedByHand
+                && cluster.machine(worker).power;
+    }
+
+    @Override
+    public void observed(Observation seen) {
+        voterHasRestarted |=
+                hasBegun && seen.kind() == Observation.Kind.PROCESS_STARTED && !cluster.isWorker(seen.node());
     }
 
     @Override
@@ -113,7 +162,7 @@ public final class WorkerCheck implements Check {
                 .filter(step -> step.startsWith("reset-diskless")
                         || (step.startsWith("reset") && step.words().size() == 2))
                 .map(step -> new NodeId(step.words().get(1)))
-                .filter(node -> cluster.isWorker(node) && hasRebootedInTime(node))
+                .filter(node -> cluster.isWorker(node) && hasRebootedInTime(node) && !ranServices.contains(node))
                 .ifPresent(worker -> forbidFencing(worker, "rebooted-worker-fenced"));
         if (episode.beganCalm
                 && !episode.steps.isEmpty()

@@ -92,8 +92,15 @@ final class OperationExecutor {
     private boolean repeatsInconclusiveProbe(Intent intent) {
         return intent.isProbe()
                 && !process.machine().faults.undeployed
-                && process.machine().faults.withoutProgram.contains(intent.resource().value())
-                && process.controller().state().node(process.node()).capabilities().isInconclusive(intent.resource());
+                && process.machine()
+                        .faults
+                        .withoutProgram
+                        .contains(intent.resource().value())
+                && process.controller()
+                        .state()
+                        .node(process.node())
+                        .capabilities()
+                        .isInconclusive(intent.resource());
     }
 
     private Optional<Definition> configured(ResourceId resource) {

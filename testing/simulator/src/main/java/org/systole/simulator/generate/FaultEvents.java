@@ -41,8 +41,8 @@ final class FaultEvents {
     static List<EventKind> ofAgents() {
         return List.of(
                 EventKind.ifPossible(moment -> moment.running()
-                                .map(instance ->
-                                        "crash " + instance + " " + moment.dice.oneOf("1", "1", "1", "2", "4", "7", "12")))
+                                .map(instance -> "crash " + instance + " "
+                                        + moment.dice.oneOf("1", "1", "1", "2", "4", "7", "12")))
                         .times(3),
                 EventKind.ifPossible(moment -> moment.anywhere()
                         .map(instance -> "fail " + instance + " "

@@ -47,8 +47,11 @@ final class FollowUps {
     private static String workOnANode(Moment moment) {
         NodeId node = moment.victim();
         return moment.dice.oneOf(
-                "power-cut " + node, "power-cut " + node, "reset " + node,
-                (moment.configured.hasFencing() ? "kill " : "reset ") + node, moment.command("systole drain " + node));
+                "power-cut " + node,
+                "power-cut " + node,
+                "reset " + node,
+                (moment.configured.hasFencing() ? "kill " : "reset ") + node,
+                moment.command("systole drain " + node));
     }
 
     /** The operator makes sure that the node is off, or goes on to the next one. */

@@ -70,7 +70,8 @@ final class ResourceRepair {
         boolean keepsFailures = everything && session.program().equals("systole");
         List<String> lasting = session.snapshot().withLastingFailure(node);
         List<String> held = targets.stream()
-.filter(target -> keepsFailures && lasting.contains(target)).toList();
+                .filter(target -> keepsFailures && lasting.contains(target))
+                .toList();
         if (!held.isEmpty() && session.words().has("resource")) {
             throw new Refusal(ExitCode.UNSAFE, notRefreshed(held.get(0)));
         }
