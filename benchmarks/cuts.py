@@ -25,7 +25,8 @@ DEVICE = """<primitive id="power-%s" class="stonith" type="fence_dummy"><instanc
 <nvpair id="power-%s-c" name="pcmk_host_check" value="static-list"/></instance_attributes></primitive>"""
 CIB = """<cib validate-with="pacemaker-3.7" crm_feature_set="3.16.0" admin_epoch="0" epoch="1" num_updates="0">
 <configuration><crm_config><cluster_property_set id="o"><nvpair id="o-a" name="stonith-action" value="off"/>
-</cluster_property_set></crm_config><nodes/><resources>%s<group id="web"><primitive id="address" class="ocf"
+</cluster_property_set></crm_config><nodes/><resources>%s<group id="web"><meta_attributes id="web-m">
+<nvpair id="web-t" name="migration-threshold" value="INFINITY"/></meta_attributes><primitive id="address" class="ocf"
 provider="heartbeat" type="IPaddr2"><instance_attributes id="address-a"><nvpair id="address-i" name="ip" value="%s"/>
 <nvpair id="address-n" name="cidr_netmask" value="24"/></instance_attributes><operations><op id="address-m"
 name="monitor" interval="10s" timeout="20s"/></operations></primitive><primitive id="server" class="ocf"

@@ -251,6 +251,7 @@ public final class LogLevel {
 
     /** The order and the stop settings of a deleted resource are kept until it has stopped. */
     public static final int REMOVED_RESOURCES = 7;
+
     /** A failure that only a cleanup clears outlasts a new incarnation of its node in the same boot. */
     public static final int LASTING_FAILURES = 7;
 
