@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.itests.fixture.ClusterSpec;
-import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 
 /** Process tables show that a service that may still run is not started again, and that a crashing one moves. */
@@ -17,7 +16,7 @@ import org.systole.itests.fixture.TestCluster;
 @Timeout(1500)
 class PossiblyActiveIT {
     private static final List<String> NODES = List.of("node1", "node2", "node3");
-    private static final String SCRIPT = SystoleStack.BASE + "/ocf/resource.d/test/Packaged";
+    private static final String SCRIPT = "/var/lib/systole/ocf/resource.d/test/Packaged";
 
     /** Marker files remove its program, make one stop lose the PID file only, or make the daemon exit at once. */
     private static final String AGENT =
