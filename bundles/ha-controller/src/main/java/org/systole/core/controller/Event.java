@@ -61,7 +61,7 @@ public sealed interface Event {
     /** One run of a monitor begun by {@link Effect.Watch}. */
     record MonitorEnded(MonitorKey key, Execution execution) implements Event {}
 
-    /** What came of {@link Effect.Fence}; {@code PENDING} never comes. */
+    /** What came of {@link Effect.Fence}; {@code PENDING} reports a failed command after the outcome. */
     record FencingEnded(Fencing attempt, Fencing.Outcome outcome, String said) implements Event {
         public FencingEnded {
             said = DiagnosticText.sanitize(said);

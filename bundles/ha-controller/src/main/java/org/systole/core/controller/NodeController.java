@@ -17,6 +17,7 @@ import org.systole.core.model.Votes;
 import org.systole.core.request.Answer;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.CrashLoops;
+import org.systole.core.state.Fencing;
 import org.systole.core.state.Life;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.policy.Plan;
@@ -158,7 +159,10 @@ public final class NodeController {
         } else if (event instanceof Event.MonitorEnded e) {
             participant.ended(e);
         } else if (event instanceof Event.FencingEnded e) {
-            participant.ended(e);
+            participant.reboots().notes().ended(e);
+            if (e.outcome() != Fencing.Outcome.PENDING) {
+                participant.ended(e);
+            }
         } else if (event instanceof Event.DeviceProved e) {
             participant.proved(e);
         } else if (event instanceof Event.DeviceChanged e) {

@@ -265,6 +265,7 @@ final class Participant {
                 operate();
                 fence();
                 proofs.decide();
+                reboots.notes().decide();
             }
             watching.follow();
             report();

@@ -26,6 +26,7 @@ final class RebootCompletion {
     private static final long SWITCH_ON_SECONDS = 30;
 
     private final Knowledge known;
+    private final FencingNotes notes;
     private final SortedMap<IntentId, Fencing> unfinished = new TreeMap<>();
     private Optional<PowerCut> takeover = Optional.empty();
     private OptionalLong rebootingPeerInView = OptionalLong.empty();
@@ -35,6 +36,11 @@ final class RebootCompletion {
 
     RebootCompletion(Knowledge known) {
         this.known = known;
+        this.notes = new FencingNotes(known);
+    }
+
+    FencingNotes notes() {
+        return notes;
     }
 
     /** Draining a node ends its attempt. One of two nodes also stays between attempts, as no other could continue. */
@@ -67,6 +73,7 @@ final class RebootCompletion {
 
     /** The devices have confirmed a takeover's order in the current view. */
     void peerSwitchedOff(FencingOrder order) {
+        notes.takeoverSwitchedOff(order.target());
         takeover = Optional.of(new PowerCut(order, known.view.number()));
     }
 

@@ -49,7 +49,7 @@ final class FencingSteps {
     private record DeviceResult(Device device, Fencing.Outcome outcome, String text) {}
 
     /**
-     * @param report receives the outcome once
+     * @param report receives the outcome once, and then {@code PENDING} for each device that fails to switch on
      * @param finished called after the last command
      */
     FencingSteps(
@@ -295,6 +295,8 @@ final class FencingSteps {
                         call.ownReboot()
                                 ? "The device is not known to cut power, so switch it on only if the machine is off."
                                 : "Switch it on manually.");
+                report.accept(
+                        Fencing.Outcome.PENDING, "not switched on again with " + call.device() + ": " + result.text());
                 next.run();
             }
         });

@@ -106,6 +106,15 @@ public record FencingRecords(
                 .withoutDemands(d -> !d.cuts() && !d.byCluster() && meant.test(d.target()));
     }
 
+    /** The same with more text in the record of an ended attempt, unless it has that already. */
+    FencingRecords withNote(IntentId attempt, String note) {
+        List<Fencing> all = new ArrayList<>(history);
+        all.replaceAll(f -> f.id().equals(attempt) && !f.said().contains(note)
+                ? f.ended(f.outcome(), f.said() + "; " + note, f.ended())
+                : f);
+        return new FencingRecords(demands, pending, all, brake, reports);
+    }
+
     FencingRecords with(Brake now) {
         return new FencingRecords(demands, pending, history, now, reports);
     }

@@ -104,6 +104,11 @@ final class FencingRules {
     }
 
     ClusterState result(Entry.FenceResult entry) throws Refused {
+        if (entry.outcome() == Fencing.Outcome.PENDING
+                && state.level() >= LogLevel.FENCING_NOTES
+                && fencing.history().stream().anyMatch(ended -> ended.id().equals(entry.attempt()))) {
+            return state.withFencing(fencing.withNote(entry.attempt(), entry.said()));
+        }
         Fencing attempt = state.fencings().get(entry.target());
         refuseIf(
                 attempt == null || !attempt.id().equals(entry.attempt()) || entry.outcome() == Fencing.Outcome.PENDING,

@@ -258,6 +258,9 @@ public final class LogLevel {
     /** The failures of a running resource that follow each other closely are counted. */
     public static final int CRASH_LOOPS = 7;
 
+    /** A fencing result with the outcome {@code PENDING} adds its text to the record of an ended attempt. */
+    public static final int FENCING_NOTES = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 
