@@ -53,15 +53,17 @@ class DeletedResourcesTest {
         assertThat(cluster.state().removed()).isEqualTo(RemovedResources.NONE);
     }
 
+    private static String db(boolean managed) {
+        String pair = "<nvpair id='v' name='is-managed' value='" + managed + "'/>";
+        return DB.replace("/>", "><meta_attributes id='m'>" + pair + "</meta_attributes></primitive>");
+    }
+
     @Test
     void itWaitsForAnUnmanagedDependent() {
-        replaceMembers(
-                DB.replace(
-                        "/>",
-                        "><meta_attributes id='m'><nvpair id='v' name='is-managed' value='false'/></meta_attributes></primitive>"));
+        replaceMembers(db(false));
         assertThat(cluster.operations).isEmpty();
 
-        replaceMembers(DB);
+        replaceMembers(db(true));
         assertThat(cluster.operations).containsExactly("stop db on node1", "stop disk on node1", "start db on node1");
     }
 
