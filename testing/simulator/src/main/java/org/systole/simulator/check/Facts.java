@@ -141,7 +141,9 @@ public final class Facts {
     /** While no resource is managed, only a pair fences a lost node; see docs/reference/fencing.md. */
     boolean fencesNothing() {
         return cluster.voters().size() != 2
-                && configured().primitives().stream().allMatch(this::mayBeUnmanaged)
+                && configured().primitives().stream()
+                        .allMatch(primitive -> mayBeUnmanaged(primitive)
+                                || places(primitive.id(), false).stream().anyMatch(node -> isSet(node, "maintenance")))
                 && configured().devices().stream().allMatch(Resource::mayBeUnmanaged);
     }
 
