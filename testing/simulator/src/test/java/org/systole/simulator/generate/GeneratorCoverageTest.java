@@ -61,7 +61,7 @@ systole maintenance on node2
 crm_attribute -N node2 -n systole-reboot -v failed
 """;
 
-    private static final int DRAWS = 150;
+    private static final int DRAWS = 400;
     /** No further examples are run of a command that has sent a request, or has been run this often. */
     private static final int RUNS_PER_COMMAND = 3;
 
@@ -123,7 +123,9 @@ crm_attribute -N node2 -n systole-reboot -v failed
         step.command().ifPresent(command -> {
             String name = name(command.arguments());
             generated.add(name);
-            String example = command.user().equals("root") ? name : "restricted";
+            // With this option, the command sends another request.
+            String variant = command.arguments().contains("--no-cib") ? name + " --no-cib" : name;
+            String example = command.user().equals("root") ? variant : "restricted";
             int requests = cluster.requests.size();
             if (!step.text().matches(".*--(dry-run|safe|wait).*")
                     && runs.merge(example, 1, Integer::sum)
