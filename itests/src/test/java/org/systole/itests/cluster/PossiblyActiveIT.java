@@ -108,7 +108,7 @@ class PossiblyActiveIT {
         systole("maintenance on");
         cluster.stopSoftware("node2");
         cluster.startSoftware("node2");
-        cluster.status().awaitAllOnline();
+        cluster.awaitSettled();
         cluster.run("node1", "systole maintenance off");
         cluster.awaitSettled();
         assertOnlyOn("node2");
