@@ -62,6 +62,18 @@ final class MountStop {
                 && resource.all(table).stream().anyMatch(mount -> call.records().hasOtherOwner(mount, settings));
     }
 
+    /** The private view of a validation holds every disk. The node cannot interrupt one of {@code systole agent}. */
+    private void endValidations() {
+        ProcessTable processes = call.machine().processes();
+        for (long pid : processes.pids()) {
+            processes
+                    .stat(pid)
+                    .filter(stat -> stat.name().equals("unshare")
+                            && processes.commandLine(pid).contains("private-view"))
+                    .ifPresent(stat -> processes.kill(stat.id()));
+        }
+    }
+
     /** A mount that waits in the kernel survives the timeout of its start. */
     private Optional<Long> mountCommand(String point) {
         ProcessTable processes = call.machine().processes();
@@ -119,9 +131,13 @@ final class MountStop {
                             + ", which is a system mount point; unmount it there, or correct device");
         }
         Source source = resource.source().value();
-        // The namespace may be about to end, like that of a script's validation that this stop has interrupted.
-        endBy.within(NAMESPACE_GRACE)
-                .await(POLL, () -> call.machine().others().apply(source).isEmpty());
+        endBy.within(NAMESPACE_GRACE).await(POLL, () -> {
+            boolean isFree = call.machine().others().apply(source).isEmpty();
+            if (!isFree) {
+                endValidations();
+            }
+            return isFree;
+        });
         Optional<String> container = call.machine().others().apply(source);
         if (container.isPresent()) {
             return Optional.of(settings.device() + " is unmounted here, but still mounted in the mount namespace of "

@@ -199,6 +199,25 @@ class UnmountTest {
     }
 
     @Test
+    void endsTheValidationOfAScriptThatStillUsesTheDisk() throws Exception {
+        AgentCalls real = new AgentCalls(new FilesystemAgent(), calls.parameters(), Duration.ofSeconds(20));
+        Process validation = disk.hold(
+                "unshare",
+                "-m",
+                "--pid",
+                "--fork",
+                "--kill-child",
+                "sh",
+                "-c",
+                "echo ready; sleep 300",
+                "private-view");
+
+        assertThat(real.stop().reason()).isEmpty();
+
+        assertThat(validation.waitFor(20, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
     void isNotHeldByADiskThatDoesNotAnswer() throws Exception {
         disk.must("fsfreeze", "-f", disk.point.toString());
         try {

@@ -81,7 +81,7 @@ record PrivateView(SortedMap<String, Mount> mounts, List<String> sockets) {
                 && mount.point().matches("[^,:\"\\\\\\p{Cntrl}]*");
     }
 
-    /** Runs one action of a script in this view. */
+    /** Runs one action of a script in this view. The Filesystem agent recognizes it by the word private-view. */
     Command command(Path script, String action) {
         Stream<String> overlaid =
                 mounts.values().stream().filter(PrivateView::getsOverlay).map(Mount::point);
