@@ -3,6 +3,8 @@ package org.systole.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.RemovedResources;
 import org.systole.core.state.StateCodec;
@@ -51,6 +53,33 @@ class DeletedResourcesTest {
         cluster.members.end(Members.NODE1, 0);
         assertThat(cluster.settle().operations).endsWith("start db on node1");
         assertThat(cluster.state().removed()).isEqualTo(RemovedResources.NONE);
+    }
+
+    private static String withParameter(String id, String name) {
+        return "<primitive id='" + id + "' class='ocf' provider='x' type='Y'><instance_attributes id='" + id
+                + "-i'><nvpair id='" + id + "-p' name='" + name + "' value='/x'/></instance_attributes></primitive>";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"device", "link"})
+    void aRenamedPrerequisiteStopsBeforeItsNewNameStarts(String parameter) {
+        replaceMembers(withParameter("old", parameter) + DB);
+
+        replaceMembers(withParameter("new", parameter) + DB);
+
+        assertThat(cluster.operations)
+                .containsExactly("stop db on node1", "stop old on node1", "start new on node1", "start db on node1");
+    }
+
+    @Test
+    void aNewNameDoesNotStartWhileTheOldOneIsBlocked() {
+        String blocking = "<operations><op id='b' name='stop' interval='0' on-fail='block'/></operations></primitive>";
+        replaceMembers(withParameter("old", "link").replace("</primitive>", blocking));
+        cluster.failing.add("stop old");
+
+        replaceMembers(withParameter("new", "link"));
+
+        assertThat(cluster.runFor(30).operations).containsExactly("stop old on node1");
     }
 
     private static String db(boolean managed) {

@@ -4,12 +4,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.cib.view.RemovedResources;
+import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
+import org.systole.policy.state.Prerequisites;
 
 /**
  * Keeps the place of a deleted resource in the order of stops: its former dependents stop first, and start again after
@@ -110,6 +114,39 @@ final class OrphanOrder {
                         .map(byWork::get)
                         .forEach(steps -> enclose(draft, steps.demotes, own, steps.promotes));
             }
+        }
+    }
+
+    /**
+     * Lets an orphan stop before the probes of a resource that may be its new name, which would otherwise take the old
+     * instance for its own. A node may also hold such a probe until the stop, so the stop must not wait for it.
+     */
+    void stopBeforeProbes(Draft draft, Map<ResourceActions, Steps> byWork, Probes probes) {
+        List<ResourceActions> stopping = orphans.stream()
+                .map(Orphan::work)
+                .filter(work -> work.unstoppable.none())
+                .toList();
+        if (stopping.isEmpty()) {
+            return;
+        }
+        Set<Integer> awaited = new TreeSet<>();
+        List<Instance> inactive = byWork.keySet().stream()
+                .filter(work -> !work.active())
+                .map(work -> work.instance)
+                .toList();
+        inactive.forEach(instance -> awaited.addAll(probes.of(instance)));
+        List<Integer> stops = stopping.stream()
+                .flatMap(work -> down(byWork.get(work)).stream())
+                .toList();
+        Prerequisites.closure(stops, draft::awaited).forEach(step -> draft.dropOptional(step, awaited::contains));
+        for (ResourceActions orphan : stopping) {
+            inactive.stream()
+                    .filter(instance -> instance.primitive()
+                            .agent()
+                            .equals(orphan.instance.primitive().agent()))
+                    .flatMap(instance -> probes.of(instance).stream())
+                    .filter(probe -> !draft.underWay(probe))
+                    .forEach(probe -> down(byWork.get(orphan)).forEach(stop -> draft.orderOptional(stop, probe)));
         }
     }
 

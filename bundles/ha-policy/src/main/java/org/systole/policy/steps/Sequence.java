@@ -76,6 +76,7 @@ public final class Sequence {
             DependentProbes dependents = new DependentProbes(snapshot, draft, probes, decisions.works(), byWork);
             decisions.relations().wholes().forEach(dependents::add);
         }
+        decisions.orphans().stopBeforeProbes(draft, byWork, probes);
         return DeferredStops.apply(draft.steps(), byWork, decisions.relations().all(), health);
     }
 

@@ -40,6 +40,7 @@ public final class Admission {
     public static Optional<String> refusal(ClusterState state, Intent intent) {
         return refusalByActivity(state, intent).or(() -> MissingSecrets.refusal(state, intent)
                 .or(() -> lostInstance(state, intent))
+                .or(() -> Orphans.refusal(state, intent))
                 .flatMap(why -> because(intent, why)));
     }
 

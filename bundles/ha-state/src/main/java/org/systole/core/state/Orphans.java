@@ -19,6 +19,26 @@ final class Orphans {
     private Orphans() {}
 
     /**
+     * Why a start must wait: the resource may be active under its former name, which a probe of the new name can
+     * miss. An orphan that runs and is never stopped does not count, or the resource could never move.
+     */
+    static Optional<String> refusal(ClusterState state, Intent intent) {
+        Optional<Definition> starting = intent.definition()
+                .filter(definition -> intent.operation().equals("start")
+                        && !definition.parameters().isEmpty()
+                        && state.facts().exclusive(intent.resource()));
+        return starting.flatMap(definition -> state.nodes().values().stream()
+                .flatMap(node -> node.resources(Unusual.UNCONFIGURED, state.facts()).entrySet().stream()
+                        .filter(old -> !old.getValue().certainlyInactive())
+                        .filter(old ->
+                                state.options().stopOrphans() || !old.getValue().runs())
+                        .filter(old -> old.getValue().definition().equals(starting))
+                        .map(old ->
+                                "it may still be active on " + node.node() + " under its former name " + old.getKey()))
+                .findFirst());
+    }
+
+    /**
      * The state in which it stands written what everything was started with, before the configuration changes: nodes of
      * the first level of the log did not write it down.
      */

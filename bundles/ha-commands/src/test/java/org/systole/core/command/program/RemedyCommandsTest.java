@@ -36,9 +36,9 @@ class RemedyCommandsTest {
     /cli/Main.java; .*crm_shadow --create.*; only for a user of crm_shadow
     .*; .*/opt/systole/bin/(crm_resource --force-|cibadmin -Q|crm_attribute).*; has its path; there is no equivalent, or none in that version
     /(FenceDeviceChecks.java|fencing.md); .*corosync-cmapctl.*; fence_scsi calls it
-    /automation.md; cibadmin --replace|crm_shadow --commit; compares them with apply
+    /automation.md; cibadmin --(replace|erase)|crm_shadow --commit; compares them with apply
     /sites.md; crm_ticket; booth calls it
-    /upgrade.md; cibsecret|corosync-quorumtool|crm_resource --move --force; describes earlier versions
+    /upgrade.md; cibadmin --replace|cibsecret|corosync-quorumtool|crm_resource --move --force; describes earlier versions
     """;
 
     private static final Pattern PACEMAKER_COMMAND =
