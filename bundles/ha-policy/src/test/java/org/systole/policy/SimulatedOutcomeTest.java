@@ -27,8 +27,8 @@ class SimulatedOutcomeTest {
 
     @Test
     void aCancelledMonitorDoesNotLeaveTheResourceRunning() {
-        String text =
-                simulate(cib("online n1 n2; primitive web; location web n2 100; running web n1; failed 10s web n1"));
+        String text = simulate(cib(
+                "of-pacemaker; online n1 n2; primitive web; location web n2 100; running web n1; failed 10s web n1"));
 
         assertThat(text).contains("web cancel=10000 on n1");
         assertThat(finalState(text)).contains("Started n2");

@@ -50,7 +50,7 @@ class HeldFencingsTest {
         cluster.replace(resources(disabled));
         trip();
 
-        cluster.replace(resources(CoordinatedCluster.service("db")));
+        cluster.replace(resources(disabled.replace("Stopped", "Started")));
 
         assertThat(cluster.running()).containsExactly("db on node3", "web on node2");
     }

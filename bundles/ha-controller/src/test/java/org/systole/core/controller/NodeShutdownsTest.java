@@ -27,6 +27,7 @@ import org.systole.core.state.NodeRecord;
 class NodeShutdownsTest {
     private static final ResourceId DB = new ResourceId("db");
     private static final String UNMANAGED = primitive("db", meta("m", "is-managed", "false"));
+    private static final String MANAGED = primitive("db", meta("m", "is-managed", "true"));
 
     private final CoordinatedCluster cluster = new CoordinatedCluster(resources(service("web") + service("db"))
                     + "<constraints><rsc_location id='l' rsc='web' node='node1' score='9'/>"
@@ -124,7 +125,7 @@ class NodeShutdownsTest {
     @Test
     void aResourceThatIsManagedAgainIsRecoveredAfterAFencing() {
         leaveUnmanaged();
-        cluster.replace(resources(service("web") + service("db")));
+        cluster.replace(resources(service("web") + MANAGED));
         assertThat(cluster.runFor(29).fencings()).isEmpty();
         assertThat(cluster.operations).noneMatch(done -> done.matches("start db on node[23]"));
 
@@ -143,7 +144,7 @@ class NodeShutdownsTest {
                 .isTrue();
         assertThat(cluster.cutOff(NODE1).runFor(60).fencings()).isEmpty();
 
-        cluster.replace(resources(service("web") + service("db")));
+        cluster.replace(resources(service("web") + MANAGED));
 
         assertThat(cluster.runFor(31).fencings()).hasSize(1);
         assertThat(cluster.confirmFencings().operations).anyMatch(done -> done.matches("start db on node[23]"));
@@ -160,7 +161,7 @@ class NodeShutdownsTest {
         clones.attribute(NODE1, NodeRecord.SHUTDOWN, "100").settle().runFor(3);
         assertThat(clones.state().node(NODE1).hasLeftResources()).isTrue();
 
-        clones.cutOff(NODE1).replace(resources(clone.formatted(service("db"))));
+        clones.cutOff(NODE1).replace(resources(clone.formatted(MANAGED)));
 
         assertThat(clones.runFor(29).running()).hasSize(max).contains("db on node1");
         assertThat(clones.runFor(2).fencings()).hasSize(1);
@@ -173,7 +174,7 @@ class NodeShutdownsTest {
     void withoutFencingItWaitsForAConfirmation() {
         cluster.replace(options("stonith-enabled=false"));
         leaveUnmanaged();
-        cluster.replace(resources(service("web") + service("db")));
+        cluster.replace(resources(service("web") + MANAGED));
         assertThat(cluster.runFor(60).operations).noneMatch(done -> done.matches("start db on node[23]"));
 
         cluster.members.apply(new Entry.ConfirmDown(NODE1, "root", 200));
@@ -184,7 +185,7 @@ class NodeShutdownsTest {
     @Test
     void aRestartedNodeAdoptsTheResource() {
         leaveUnmanaged();
-        cluster.replace(resources(service("web") + service("db")));
+        cluster.replace(resources(service("web") + MANAGED));
         Incarnation restarted = new Incarnation("uuid-node1", "boot", 2);
         cluster.members.see(List.of(NODE2, SELF));
         cluster.members.see(NODE1, restarted);

@@ -34,7 +34,8 @@ class TakeoverInMaintenanceTest {
                         .after(20)
                         .steps)
                 .isEmpty();
-        assertThat(node.tell(setOptions(ON)).after(20).stepNames()).containsExactly("PowerOff");
+        assertThat(node.tell(setOptions(ON, "maintenance-mode=false")).after(20).stepNames())
+                .containsExactly("PowerOff");
     }
 
     @Test

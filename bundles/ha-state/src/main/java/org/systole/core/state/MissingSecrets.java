@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -158,7 +159,7 @@ public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> k
 
     /** What active instances lack. The configuration may no longer have the parameter, or the resource. */
     private static SortedSet<KeptSecrets.Key> ofActiveInstances(ClusterState state) {
-        SortedSet<KeptSecrets.Key> keys = new TreeSet<>();
+        NavigableSet<KeptSecrets.Key> keys = new TreeSet<>();
         state.nodes().forEach((node, known) -> known.resources(Unusual.USES_SECRET, state.facts())
                 .forEach((id, record) -> references(
                                 record.definition().orElseThrow().parameters())
