@@ -133,6 +133,11 @@ public record Origin(boolean systole, List<Rule> adopted) {
         return systole;
     }
 
+    /** Without quorum no failure asks for a fencing, so the node's other resources follow {@code no-quorum-policy}. */
+    public boolean awaitsNoFencingWithoutQuorum() {
+        return systole;
+    }
+
     /** {@code no-quorum-policy=ignore} does not give a majority; fencing needs one. */
     public boolean needsMajority() {
         return follows(Rule.NEEDS_MAJORITY);

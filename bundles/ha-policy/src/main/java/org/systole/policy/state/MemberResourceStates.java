@@ -376,7 +376,7 @@ final class MemberResourceStates {
         // A node without a majority that waited for its own fencing would not follow no-quorum-policy.
         boolean demandsFencing = unclean
                 ? state.unstoppable()
-                : state.answer() == OnFail.FENCE && snapshot.origin().needsMajority();
+                : state.answer() == OnFail.FENCE && snapshot.origin().awaitsNoFencingWithoutQuorum();
         if (demandsFencing && !snapshot.haveQuorum()) {
             return state.withoutFencing();
         }
