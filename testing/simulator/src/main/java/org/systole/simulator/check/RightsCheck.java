@@ -12,7 +12,6 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.simulator.cluster.CommandRecords;
 import org.systole.simulator.cluster.Shell;
-import org.systole.simulator.story.CommandLine;
 import org.systole.simulator.story.Step;
 
 /** No caller gains a right: whatever the cluster does for a restricted caller is within the role or the ACLs. */
@@ -47,11 +46,19 @@ public final class RightsCheck implements Check, CommandRecords.Listener {
 
     @Override
     public void beforeStep(Step step) {
-        step.command()
-                .map(CommandLine::user)
-                .filter(user -> !user.equals("root"))
-                .ifPresent(user -> rights.computeIfAbsent(user, any -> new ArrayList<>())
-                        .add(of(user, facts.cluster.log.committed())));
+        step.command().filter(command -> !command.user().equals("root")).ifPresent(command -> {
+            ClusterState committed = facts.cluster.log.committed();
+            // A name is that of a local user until its node has applied the addition of a cluster user.
+            ClusterState local = facts.cluster
+                    .process(command.node())
+                    .map(process -> process.controller().state())
+                    .filter(state -> state.users().user(command.user()).isEmpty())
+                    .orElse(committed);
+            List<CallerRights> own = rights.computeIfAbsent(command.user(), any -> new ArrayList<>());
+            own.add(new CallerRights(
+                    Shell.caller(command.user(), local.users()), new Configured(committed.configuration())));
+            own.add(of(command.user(), committed));
+        });
     }
 
     @Override
