@@ -99,8 +99,8 @@ class PossiblyActiveIT {
         systole("resource update app op monitor interval=1s");
         cluster.require("node2", "touch /var/tmp/packaged.half-stop");
         cluster.run("node1", "systole standby node2");
-        await().atMost(TestCluster.LIMIT).until(() -> cluster.require("node1", "cibadmin -Q -o status")
-                .contains("fail-count-app#stop_0"));
+        await().atMost(TestCluster.LIMIT)
+                .until(() -> cluster.require("node1", "cibadmin -Q -o status").contains("fail-count-app#stop_0"));
         cluster.awaitSettled();
         assertThat(cluster.run("node1", "systole resource refresh app").text())
                 .contains("systole resource cleanup app");
