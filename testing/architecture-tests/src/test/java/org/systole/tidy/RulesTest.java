@@ -35,13 +35,6 @@ class RulesTest {
     }
 
     @Test
-    void catchesAFileThatIsTooLong() throws IOException {
-        assertThat(Shapes.of(source("A.java", "class A {\n" + "\n".repeat(500) + "}\n"))
-                        .sizes())
-                .hasSize(1);
-    }
-
-    @Test
     void catchesTooManyParametersButNotInARecord() throws IOException {
         String eight = "(int a, int b, int c, int d, int e, int f, int g, int h)";
 

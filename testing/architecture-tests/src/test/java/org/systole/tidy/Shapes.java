@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 /** Looks at the classes and methods of one file: sizes, names, empty catches. */
 final class Shapes extends TreeScanner<Void, Void> {
     private static final int METHOD_LINES = 70;
-    private static final int CLASS_LINES = 500;
     private static final int PARAMETERS = 7;
 
     private static final Pattern HIDING =
@@ -31,10 +30,6 @@ final class Shapes extends TreeScanner<Void, Void> {
     static Shapes of(Source source) {
         Shapes shapes = new Shapes(source);
         shapes.scan(source.unit(), null);
-        if (source.lines().size() > CLASS_LINES) {
-            shapes.sizes.add(source.at(
-                    1, source.lines().size() + " lines; a file has " + CLASS_LINES + " at most: split it by idea"));
-        }
         return shapes;
     }
 

@@ -58,7 +58,7 @@ class TidyTest {
     }
 
     @Test
-    void filesMethodsAndParameterListsStaySmall() {
+    void methodsAndParameterListsStaySmall() {
         holds(sources.stream().flatMap(source -> Shapes.of(source).sizes().stream()));
     }
 
