@@ -52,6 +52,9 @@ final class Capacity {
     /** By node, the healthy instances that need capacity there. Empty if a start may displace them. */
     private final Map<NodeId, List<Instance>> running = new TreeMap<>();
 
+    /** By node name, the instances that are migrating there. No step could free their capacity before they arrive. */
+    private final Map<String, List<Instance>> arriving = new TreeMap<>();
+
     private final List<SortedMap<String, Integer>> left = new ArrayList<>();
     private final Map<ResourceId, SortedMap<String, Integer>> needs = new LinkedHashMap<>();
 
@@ -75,6 +78,10 @@ final class Capacity {
                     .filter(one -> !need(one).isEmpty())
                     .forEach(one -> running.computeIfAbsent(one.active().get(0).node(), node -> new ArrayList<>())
                             .add(one));
+            instances.all().forEach(one -> one.active().stream()
+                    .flatMap(state -> state.migrationTarget().stream())
+                    .forEach(target -> arriving.computeIfAbsent(target, node -> new ArrayList<>())
+                            .add(one)));
         }
     }
 
@@ -139,6 +146,7 @@ final class Capacity {
             SortedMap<String, Integer> need, Set<Instance> claimants, NodeStatus node, Assignments table) {
         Set<Instance> keepers = new LinkedHashSet<>();
         pins.all().stream().filter(pinned -> pins.holds(pinned, node)).forEach(keepers::add);
+        keepers.addAll(arriving.getOrDefault(node.id().value(), List.of()));
         // What needs a new place can choose early, and must not stop another service of its priority.
         List<Instance> here = running.getOrDefault(node.id(), new ArrayList<>());
         if (!here.isEmpty() && claimants.stream().anyMatch(this::hasNoPlace)) {

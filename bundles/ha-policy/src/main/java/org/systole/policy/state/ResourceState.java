@@ -2,6 +2,7 @@ package org.systole.policy.state;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.OnFail;
@@ -108,6 +109,13 @@ public record ResourceState(
         return pending != null
                 && !pending.operation().equals("monitor")
                 && !pending.operation().equals("notify");
+    }
+
+    /** The name of the node to which a live migration from here is in progress. */
+    public Optional<String> migrationTarget() {
+        return pending != null && pending.operation().equals("migrate_to")
+                ? Optional.of(pending.element().attribute("migrate_target", ""))
+                : Optional.ofNullable(movingTo).map(NodeId::value);
     }
 
     /** Whether a stop or demotion was begun last, even of what does not run. */
