@@ -1,6 +1,5 @@
 /*
- * The two-node protocol of docs/internals/decisions/0039, on top of Raft. TwoNodeModelTest checks it, and checks that
- * each
+ * The two-node protocol of docs/internals/pairs.md, on top of Raft. TwoNodeModelTest checks it, and checks that each
  * planted error gives a counterexample. The search is exhaustive within the bounds below.
  *
  * Any enabled step can be delayed indefinitely, which covers broken links, lost messages and late fencing results.

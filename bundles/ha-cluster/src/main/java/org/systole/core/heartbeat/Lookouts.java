@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * The members of a large view that speak to all and hear all, so that the others need not hear each other as long as
- * all is well: decision 0029.
+ * all is well: docs/internals/membership.md#large-views.
  */
 public final class Lookouts {
     private static final int LARGE = 8;

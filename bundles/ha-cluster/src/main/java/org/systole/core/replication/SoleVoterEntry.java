@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Makes this node the only voter by appending that list to its own log, without a leader. Two voters commit only what
- * both have stored, so nothing is lost. The caller must know that the other voter is off; see decision 0039.
+ * both have stored, so nothing is lost. The caller must know that the other voter is off; see docs/internals/pairs.md.
  */
 final class SoleVoterEntry {
     private final GuardedRaft engine;

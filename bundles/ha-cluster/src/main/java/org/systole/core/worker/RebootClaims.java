@@ -26,7 +26,7 @@ import org.systole.core.state.NodeRecord;
 
 /**
  * Distinguishes on one voter a worker's reboot from a copy with the same identifiers. A reboot releases all resources,
- * so a new boot is refused once the recorded boot is known to have run beside it. See decision 0053. Thread-safe.
+ * so a new boot is refused if it is known to have run beside the recorded one (docs/internals/workers.md). Thread-safe.
  */
 final class RebootClaims {
     private static final Logger LOG = LoggerFactory.getLogger(RebootClaims.class);

@@ -13,7 +13,7 @@ import org.systole.core.state.TwoNodeMode;
 
 /**
  * Pauses the startup fencing of a last voter that loses power soon after the previous one. After a confirmation, both
- * nodes can be last voters. With a broken link, each would then fence the other after every boot; see decision 0039.
+ * nodes can be last voters. With a broken link, they would fence each other at every boot (docs/internals/pairs.md).
  */
 final class FenceLoopGuard {
     /** Longer than two slow boots. It ends, because an unreliable power supply causes the same history. */

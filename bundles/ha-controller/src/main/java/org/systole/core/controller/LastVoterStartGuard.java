@@ -7,7 +7,7 @@ import org.systole.core.state.TwoNodeMode;
 /**
  * Keeps a restarted last voter of two from starting resources before its peer has joined or is down. If it failed
  * before it had recorded the peer's fencing, its log still shows the peer as idle, although an operator may have let
- * the peer continue since then; see decision 0039.
+ * the peer continue since then; see docs/internals/pairs.md.
  */
 final class LastVoterStartGuard {
     private final Knowledge known;

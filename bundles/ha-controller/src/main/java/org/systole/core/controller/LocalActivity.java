@@ -25,7 +25,7 @@ import org.systole.core.state.ResourceRecord;
 
 /**
  * This node's own records of what may be active on it. A record is stored before its resource starts, and only an
- * operation on this node removes it, so it outlives both the process and the Raft log. See decision 0046.
+ * operation on this node removes it, so it outlives both the process and the Raft log. See docs/internals/workers.md.
  */
 final class LocalActivity {
     private static final int NOT_RUNNING = 7;

@@ -25,7 +25,7 @@ import org.systole.policy.Plan;
 
 /**
  * When a node has finished its shutdown, and what becomes of the unmanaged resources that it leaves running. See
- * decision 0019.
+ * docs/internals/membership.md#shutdown.
  */
 final class NodeShutdowns {
     /** An operator who ends a maintenance may be starting the node at the same time. */

@@ -12,7 +12,7 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeMode;
 
-/** Lets one of two nodes continue alone, and says why it does not; see decision 0039. */
+/** Lets one of two nodes continue alone, and says why it does not; see docs/internals/pairs.md. */
 final class TwoNodeQuorum {
     /** After a longer pause, an operator or a hypervisor may have taken this node for switched off. */
     static final long LONGEST_PAUSE_MILLIS = 20_000;

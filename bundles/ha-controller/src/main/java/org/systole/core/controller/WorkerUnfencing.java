@@ -24,7 +24,7 @@ import org.systole.core.state.ResourceRecord;
 
 /**
  * A worker with the workers' key gets no secret of a fence device, with which it could fence other nodes. A voter
- * operates such a device for it, unless the driver must run on the node that it unfences. See decision 0053.
+ * operates such a device for it, unless the driver must run on the node that it unfences (docs/internals/workers.md).
  */
 final class WorkerUnfencing {
     private final Knowledge known;

@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import org.systole.api.fencing.MailboxDriver.Reading;
 
 /**
- * Decides whether a node that has published fencing mailboxes may feed its watchdog; see decision 0040. It needs
- * recent evidence that no sender has begun to wait: empty mailboxes, or a commit that shows it online. Times are
- * monotonic milliseconds. Not thread-safe.
+ * Decides whether a node that has published fencing mailboxes may feed its watchdog. It needs recent evidence that no
+ * sender has begun to wait: empty mailboxes, or a commit that shows it online; see docs/internals/fencing.md#sbd. Times
+ * are monotonic milliseconds. Not thread-safe.
  */
 final class MailboxLeases {
     /** For the precision of the watchdog, and for the time between the decision and the feeding. */

@@ -36,7 +36,7 @@ import org.systole.core.worker.RequestFilter;
 
 /**
  * All that a worker with the workers' key may request. Any kind of message, entry or verb that is not listed here is
- * refused. See decision 0053. Thread-safe.
+ * refused. See docs/internals/workers.md. Thread-safe.
  */
 public final class WorkerRights implements RequestFilter {
     /** Each change of a permanent attribute validates the configuration and reaches all nodes. */

@@ -9,7 +9,7 @@ import org.systole.cib.view.Definition;
 
 /**
  * A node's own record of a resource that may be active on it. It has all that a probe or a stop needs without a Raft
- * log. See decision 0046.
+ * log. See docs/internals/workers.md.
  *
  * @param order resources with a higher number stop first
  * @param managed whether the cluster was last allowed to stop it

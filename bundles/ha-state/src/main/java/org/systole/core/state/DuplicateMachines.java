@@ -14,7 +14,7 @@ import org.systole.core.model.ProblemCode;
 
 /**
  * The rules for machines that have run at the same time under one node name. A fence device acts on the name, and the
- * cluster cannot know which machine it reaches. See decision 0047.
+ * cluster cannot know which machine it reaches. See docs/internals/membership.md.
  */
 public final class DuplicateMachines {
     private static final int MAX_PER_NAME = 16;

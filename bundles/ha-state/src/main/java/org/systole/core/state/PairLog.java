@@ -8,7 +8,7 @@ import org.systole.core.model.Position;
 
 /**
  * What a node publishes about its Raft log, so that two nodes whose logs have diverged agree on the one that continues;
- * see decision 0039.
+ * see docs/internals/pairs.md.
  *
  * @param id the ID of the log
  * @param claims the logs that this one has continued without on an operator's confirmation, each with this log's last

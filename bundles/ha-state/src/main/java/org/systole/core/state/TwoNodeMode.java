@@ -6,7 +6,7 @@ import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 
-/** What the replicated state says about the votes in a cluster of two nodes; see decision 0039. */
+/** What the replicated state says about the votes in a cluster of two nodes; see docs/internals/pairs.md. */
 public final class TwoNodeMode {
     /** A transient attribute that only the node itself writes: {@link #held} or {@link #released}. */
     public static final String VOTE = "#two-node-vote";

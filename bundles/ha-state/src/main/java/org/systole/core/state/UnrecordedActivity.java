@@ -12,7 +12,7 @@ import org.systole.core.model.ProblemCode;
 
 /**
  * What may be active on a node although this Raft log has no record of it, because the node has outlived another log.
- * Discovery scopes do not limit it. See decision 0046.
+ * Discovery scopes do not limit it. See docs/internals/workers.md.
  */
 public final class UnrecordedActivity {
 

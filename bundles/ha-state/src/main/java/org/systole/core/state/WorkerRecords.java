@@ -12,7 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange.AddWorkers;
 
-/** How workers enter the replicated state. See decision 0044. */
+/** How workers enter the replicated state. See docs/internals/workers.md. */
 public final class WorkerRecords {
     public static final int MAX_WORKERS = 512;
 

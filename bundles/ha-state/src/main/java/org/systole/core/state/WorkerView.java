@@ -16,7 +16,7 @@ import org.systole.cib.verify.Secrets;
 
 /**
  * Decides which secrets of a state a worker with the workers' key may read. {@link WorkerViewCodec} sends it nothing
- * else. See decision 0053.
+ * else. See docs/internals/workers.md.
  */
 public final class WorkerView {
     /** Only the scheduler causes these, and only within the scope. A worker can cause a probe of any resource. */
