@@ -34,6 +34,7 @@ import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
 import org.systole.policy.SnapshotInput;
+import org.systole.support.Booleans;
 import org.systole.support.CommandLines;
 
 /**
@@ -85,7 +86,7 @@ final class FileCluster implements ClusterAccess {
                 self,
                 cib,
                 Leadership.NONE,
-                cib.attribute("have-quorum", "0").equals("1"),
+                Booleans.isTrue(cib.attribute("have-quorum", "")),
                 nodes,
                 Optional.of(plan()),
                 new TreeMap<>(),
@@ -95,7 +96,7 @@ final class FileCluster implements ClusterAccess {
 
     /** What a cluster with this document would do. */
     private Plan plan() {
-        boolean quorum = cib.attribute("have-quorum", "0").equals("1");
+        boolean quorum = Booleans.isTrue(cib.attribute("have-quorum", ""));
         return new Scheduler()
                 .plan(ClusterSnapshot.of(
                         new SnapshotInput(cib, quorum, Instant.now(), RuleZone.of(ZoneId.systemDefault()))));

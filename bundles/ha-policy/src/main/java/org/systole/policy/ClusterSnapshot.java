@@ -24,11 +24,11 @@ import org.systole.cib.view.Primitive;
 import org.systole.cib.view.RemovedResources;
 import org.systole.cib.view.Resource;
 import org.systole.cib.view.RuleContext;
-import org.systole.cib.view.Text;
 import org.systole.cib.view.TimedConfiguration;
 import org.systole.policy.state.NaturalOrder;
 import org.systole.policy.state.NodeReport;
 import org.systole.policy.state.Tickets;
+import org.systole.support.Booleans;
 
 /** {@link SnapshotInput}, read: the configuration resolved and the status of each node taken apart. Immutable. */
 public final class ClusterSnapshot {
@@ -212,7 +212,7 @@ public final class ClusterSnapshot {
 
     /** Whether the document says that this part of the cluster had quorum once, so that losing it means something. */
     public boolean hadQuorum() {
-        return Text.truth(input.cib().attribute("no-quorum-panic", "false"), false);
+        return Booleans.isTrue(input.cib().attribute("no-quorum-panic", "false"));
     }
 
     /** Whose cluster it is. */
@@ -222,7 +222,7 @@ public final class ClusterSnapshot {
 
     /** Whether some nodes are of an earlier version, which sends no copies of clones; a cluster of ours says so. */
     public boolean copiesStay() {
-        return Text.truth(input.cib().childOrEmpty("status").attribute("copies-stay", ""), false);
+        return Booleans.isTrue(input.cib().childOrEmpty("status").attribute("copies-stay", ""));
     }
 
     /**

@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.settings.Literals;
 import org.systole.cib.view.Digest;
 import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Text;
 
 /**
  * Reads the text form of scenarios: one statement a line, {@code #} starts a comment. Primitives not said to be
@@ -256,7 +256,9 @@ final class Scenario {
             case "failcount" -> {
                 cluster.node(w[2]).transientAttributes.put("fail-count-" + w[1] + "#monitor_10000", w[3]);
                 long last = w.length > 4
-                        ? cluster.now.minus(Text.span(w[4]).orElseThrow()).getEpochSecond()
+                        ? cluster.now
+                                .minus(Literals.duration(w[4]).orElseThrow())
+                                .getEpochSecond()
                         : cluster.now.getEpochSecond();
                 cluster.node(w[2])
                         .transientAttributes
@@ -308,11 +310,11 @@ final class Scenario {
     /** {@code failed start web n1 [rc=1] [status=0] [ago=1h]}; a recurring monitor is {@code failed 10s web n1}. */
     private void failed(String[] w) {
         int rc = Integer.parseInt(pairs(w, 4).getOrDefault("rc", "1"));
-        Duration interval = Text.span(w[1]).orElse(Duration.ZERO);
+        Duration interval = Literals.duration(w[1]).orElse(Duration.ZERO);
         String operation = interval.isZero() ? w[1] : "monitor";
         int status = Integer.parseInt(pairs(w, 4).getOrDefault("status", "0"));
         cluster.record(w[3], w[2], operation, interval, rc, 0, status);
-        Text.span(pairs(w, 4).getOrDefault("ago", "")).ifPresent(ago -> {
+        Literals.duration(pairs(w, 4).getOrDefault("ago", "")).ifPresent(ago -> {
             String then = Long.toString(cluster.now.minus(ago).getEpochSecond());
             cluster.node(w[3]).history.get(w[2]).replaceAll(o -> o.with("last-rc-change", then));
         });

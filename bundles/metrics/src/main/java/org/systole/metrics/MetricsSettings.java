@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.systole.management.login.Listener;
 import org.systole.management.login.ManagementConfig;
+import org.systole.support.Booleans;
 
 /**
  * Settings of the bundle, from {@code BASE/management.conf}; the file may be missing. What does not begin with
@@ -33,7 +34,7 @@ record MetricsSettings(int port, Listener listener, boolean guests, boolean asks
         int port = config.port("metrics.port", PORT);
         Listener listener = config.listener("metrics");
         boolean guests = config.admitsGuests("metrics", listener.address().isLoopbackAddress());
-        boolean asksForLogin = !config.text("metrics.guests", "yes").equals("yes");
+        boolean asksForLogin = !Booleans.isTrue(config.text("metrics.guests", "yes"));
         return new MetricsSettings(port, listener, guests, asksForLogin, config.problems());
     }
 

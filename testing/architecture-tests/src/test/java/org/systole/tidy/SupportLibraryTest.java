@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The bundles use {@code ha-support} for daemon threads and for replacing files, instead of their own code. */
+/** The bundles use {@code ha-support} for threads, parsers and the replacement of files, instead of their own code. */
 class SupportLibraryTest {
     private static final Pattern DAEMON = Pattern.compile("\\bsetDaemon\\b");
     private static final Pattern PERIODIC = Pattern.compile("\\bschedule(WithFixedDelay|AtFixedRate)\\b");
@@ -49,6 +49,27 @@ class SupportLibraryTest {
         assertThat(uses(parser))
                 .as("use XmlParsers; the default limits of a parser differ between versions of Java")
                 .containsExactly("XmlParsers.java");
+    }
+
+    @Test
+    void booleansHaveOneParser() throws IOException {
+        String word = "(?:true|false|yes|no|on)";
+        // Two words in a list or among the alternatives of a pattern, or one word and its digit.
+        Pattern wordList = Pattern.compile(
+                "\"(true|yes)\", (\"\\w\", )?\"(true|yes|on|1|no)\"|\"(false|no)\", (\"\\w\", )?\"(false|no|off|0)\""
+                        + "|\"[01]\", \"" + word + "\"|[\"()|](true|false|yes|no)\\|(" + word + "|off|[yn01])[\"|)]");
+        assertThat(uses(wordList).stream().distinct())
+                .as("use Booleans.parse; list a foreign syntax here")
+                .containsExactlyInAnyOrder(
+                        "Booleans.java",
+                        // The type boolean of XML Schema.
+                        "Values.java",
+                        // The literals of JSON.
+                        "JsonText.java",
+                        // The syntax of PVFS2's files.
+                        "Pvfs2FileCheck.java",
+                        // Values of other programs' options that are not passwords.
+                        "SecretScanner.java");
     }
 
     @Test

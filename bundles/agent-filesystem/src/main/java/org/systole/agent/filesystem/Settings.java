@@ -11,11 +11,10 @@ import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.support.Booleans;
 
 /** The parameters of one resource. */
 record Settings(Request request) {
-    private static final List<String> YES = List.of("yes", "y", "true", "on", "1");
-    private static final List<String> NO = List.of("no", "n", "false", "off", "0");
     private static final List<String> FSCK = List.of("", "auto", "force", "no");
     private static final List<String> PATHS = List.of("", "off", "auto", "powerpath", "multipath", "sysfs");
     private static final List<String> DISKS = List.of(
@@ -134,7 +133,7 @@ record Settings(Request request) {
         }
         for (String name : List.of("fast_stop", "force_unmount", "force_clones", "check_read_only")) {
             boolean safe = name.equals("force_unmount") && lower(name).matches("safe|move");
-            if (!lower(name).isEmpty() && !YES.contains(lower(name)) && !NO.contains(lower(name)) && !safe) {
+            if (Booleans.isInvalid(lower(name)) && !safe) {
                 return wrong(name, "is neither true nor false");
             }
         }
@@ -194,16 +193,16 @@ record Settings(Request request) {
     }
 
     boolean checksReadOnly() {
-        return !NO.contains(lower("check_read_only"));
+        return Booleans.parse(request.parameter("check_read_only"), true);
     }
 
     boolean mayKill() {
-        return !NO.contains(lower("force_unmount"));
+        return Booleans.parse(request.parameter("force_unmount"), true);
     }
 
     /** How long processes have between the request to leave and being killed. */
     Duration patience() {
-        return signalDelay().orElse(Duration.ofSeconds(YES.contains(lower("fast_stop")) ? 1 : 5));
+        return signalDelay().orElse(Duration.ofSeconds(Booleans.isTrue(request.parameter("fast_stop")) ? 1 : 5));
     }
 
     private Optional<Duration> signalDelay() {
@@ -225,7 +224,7 @@ record Settings(Request request) {
     }
 
     boolean forcesClones() {
-        return YES.contains(lower("force_clones"));
+        return Booleans.isTrue(request.parameter("force_clones"));
     }
 
     /** False for the types that take any name as their device. */

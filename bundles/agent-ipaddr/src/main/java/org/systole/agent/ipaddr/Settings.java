@@ -2,7 +2,6 @@ package org.systole.agent.ipaddr;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -11,11 +10,10 @@ import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.support.Booleans;
 
 /** The parameters of one resource. */
 record Settings(Request request) {
-    private static final List<String> YES = List.of("yes", "y", "true", "on", "1");
-    private static final List<String> NO = List.of("no", "n", "false", "off", "0");
     private static final List<String> SWITCHES = List.of(
             "arp_bg",
             "nodad",
@@ -167,7 +165,7 @@ record Settings(Request request) {
 
     private Optional<Wrong> switchProblem() {
         for (String name : SWITCHES) {
-            if (!value(name).isEmpty() && !is(YES, name) && !is(NO, name)) {
+            if (Booleans.isInvalid(value(name))) {
                 return wrong(name, "is neither true nor false");
             }
         }
@@ -320,15 +318,15 @@ record Settings(Request request) {
 
     /** A process that ends after the call would take the background with it. */
     boolean inBackground() {
-        return !is(NO, "arp_bg") && !request.meta().containsKey(Request.ONCE);
+        return Booleans.parse(value("arp_bg"), true) && !request.meta().containsKey(Request.ONCE);
     }
 
     boolean asksNetwork() {
-        return !is(YES, "nodad") && !request.meta().containsKey(Request.MOVED_FROM);
+        return !isOn("nodad") && !request.meta().containsKey(Request.MOVED_FROM);
     }
 
     boolean isOn(String name) {
-        return is(YES, name);
+        return Booleans.isTrue(value(name));
     }
 
     String value(String name) {
@@ -337,10 +335,6 @@ record Settings(Request request) {
 
     private int number(String name, int otherwise) {
         return value(name).isEmpty() ? otherwise : Integer.parseInt(value(name));
-    }
-
-    private boolean is(List<String> words, String name) {
-        return words.contains(value(name).toLowerCase(Locale.ROOT));
     }
 
     private Optional<Wrong> wrong(String name, String why) {

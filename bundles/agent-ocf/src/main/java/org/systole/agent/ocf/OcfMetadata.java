@@ -14,6 +14,7 @@ import javax.xml.stream.XMLStreamReader;
 import org.systole.api.agent.ResourceAgent.Metadata;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Parameter;
+import org.systole.support.Booleans;
 import org.systole.support.SecretNames;
 import org.systole.support.XmlParsers;
 
@@ -147,7 +148,7 @@ record OcfMetadata(String xml, Metadata metadata, boolean oldReload) {
         }
 
         private static boolean truth(XMLStreamReader reader, String name) {
-            return List.of("1", "true", "yes").contains(attribute(reader, name));
+            return Booleans.isTrue(attribute(reader, name));
         }
 
         private static String attribute(XMLStreamReader reader, String name) {

@@ -3,7 +3,6 @@ package org.systole.agent.podman;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,6 +14,7 @@ import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.process.Command;
+import org.systole.support.Booleans;
 import org.systole.support.Redaction;
 import org.systole.support.SecretRule;
 
@@ -33,8 +33,6 @@ record ContainerSettings(Request request) {
             Parameter.optional(
                     "drop_in_dependency", "false", "Whether systemd leaves the container to the node at shutdown."));
 
-    private static final List<String> TRUE = List.of("true", "yes", "1", "on", "ja");
-    private static final List<String> FALSE = List.of("false", "no", "0", "off", "");
     private static final List<String> COMMAND_LINES = List.of("run_opts", "run_cmd", "monitor_cmd");
     private static final Pattern VARIABLE = Pattern.compile("(--env=|-e=?|)(\\w+)=(.*)");
     private static final Pattern NAMED_VALUE = Pattern.compile("([\\w.-]+)[= ](?=(\\S+))");
@@ -57,7 +55,7 @@ record ContainerSettings(Request request) {
     }
 
     boolean isSet(String flag) {
-        return TRUE.contains(request.parameter(flag).toLowerCase(Locale.ROOT));
+        return Booleans.isTrue(request.parameter(flag));
     }
 
     List<String> words(String parameter) {
@@ -115,8 +113,7 @@ record ContainerSettings(Request request) {
     /** A flag that is neither true nor false. It counts as false. */
     Optional<Result> invalidFlag() {
         return Stream.of("allow_pull", "force_kill", "reuse", "drop_in_dependency")
-                .filter(flag ->
-                        !isSet(flag) && !FALSE.contains(request.parameter(flag).toLowerCase(Locale.ROOT)))
+                .filter(flag -> Booleans.isInvalid(request.parameter(flag)))
                 .findFirst()
                 .flatMap(flag -> invalid(flag + "=" + request.parameter(flag) + " is invalid; use true or false"));
     }

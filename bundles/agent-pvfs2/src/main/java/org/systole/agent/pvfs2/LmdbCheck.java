@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.process.Bounded;
+import org.systole.support.Booleans;
 
 /** Recognizes metadata in LMDB, which OrangeFS 2.10 does not flush even with {@code TroveSyncMeta yes}. */
 final class LmdbCheck {
@@ -19,7 +20,7 @@ final class LmdbCheck {
 
     static Optional<String> warning(ServerConfig server, Request request, Duration timeout)
             throws InterruptedException {
-        if (Settings.isYes(request.meta().getOrDefault(ACCEPTED.replace('-', '_'), ""))
+        if (Booleans.isTrue(request.meta().getOrDefault(ACCEPTED.replace('-', '_'), ""))
                 || !Bounded.run(timeout, () -> usesLmdb(Path.of(server.metadata())))
                         .orElse(false)) {
             return Optional.empty();

@@ -1,7 +1,6 @@
 package org.systole.agent.pvfs2;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -9,6 +8,7 @@ import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
+import org.systole.support.Booleans;
 
 /** The parameters of one resource; empty where the configuration is silent. */
 record Settings(
@@ -96,7 +96,7 @@ record Settings(
                 request.parameter("fsname"),
                 request.parameter("server_path"),
                 request.parameter("check_path"),
-                isYes(request.meta().getOrDefault("pvfs2_initialize", ""))
+                Booleans.isTrue(request.meta().getOrDefault("pvfs2_initialize", ""))
                         ? "yes"
                         : request.parameter("create_storage"),
                 normal(request.parameter("storage_mount")),
@@ -194,9 +194,9 @@ record Settings(
     }
 
     private Optional<Wrong> wrongSwitch() {
-        return createStorage.isEmpty() || mayCreateStorage() || isNo(createStorage)
-                ? Optional.empty()
-                : Optional.of(wrong("create_storage", createStorage, "", "is invalid; use yes or no"));
+        return Booleans.isInvalid(createStorage)
+                ? Optional.of(wrong("create_storage", createStorage, "", "is invalid; use yes or no"))
+                : Optional.empty();
     }
 
     private Optional<Wrong> wrongPercentage() {
@@ -218,15 +218,7 @@ record Settings(
     }
 
     boolean mayCreateStorage() {
-        return isYes(createStorage);
-    }
-
-    static boolean isYes(String value) {
-        return List.of("yes", "y", "true", "on", "1").contains(value.toLowerCase(Locale.ROOT));
-    }
-
-    private static boolean isNo(String value) {
-        return List.of("no", "false", "off", "0").contains(value.toLowerCase(Locale.ROOT));
+        return Booleans.isTrue(createStorage);
     }
 
     /** The pid file that was asked for, or one below /run that no other server has. */

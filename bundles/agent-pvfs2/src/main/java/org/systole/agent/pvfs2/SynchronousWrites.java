@@ -12,6 +12,7 @@ import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.linux.Mount;
 import org.systole.api.process.Bounded;
 import org.systole.api.process.Command;
+import org.systole.support.Booleans;
 import org.systole.support.CommandLines;
 
 /**
@@ -78,7 +79,7 @@ record SynchronousWrites(Machine machine, ServerConfig server, FsConfig file, Re
     }
 
     private boolean isAccepted() {
-        return Settings.isYes(request.meta().getOrDefault(ACCEPTED.replace('-', '_'), ""));
+        return Booleans.isTrue(request.meta().getOrDefault(ACCEPTED.replace('-', '_'), ""));
     }
 
     /** The directories of file data, unless their file system is mounted synchronously. */

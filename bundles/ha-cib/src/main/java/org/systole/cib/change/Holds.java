@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Renames;
-import org.systole.cib.view.Text;
+import org.systole.support.Booleans;
 
 /**
  * The pairs by which an operator keeps the cluster away from a resource or a node, such as {@code target-role=Stopped},
@@ -57,7 +57,7 @@ final class Holds {
             return value.equalsIgnoreCase(holding ? "Stopped" : "Started");
         }
         boolean truth = holding != name(pair).equals(MANAGED);
-        return Text.truth(value, !truth) == truth;
+        return Booleans.parse(value, !truth) == truth;
     }
 
     /** Each resource's id with each of these names for which it would otherwise inherit more than the default. */

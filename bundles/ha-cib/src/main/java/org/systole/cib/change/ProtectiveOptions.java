@@ -5,7 +5,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.cib.Element;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.Text;
+import org.systole.support.Booleans;
 
 /** The cluster options that switch on ACLs and fencing. Only a statement that names one switches it off. */
 final class ProtectiveOptions {
@@ -35,8 +35,8 @@ final class ProtectiveOptions {
         for (List<String> option : FENCING) {
             List<String> now = values(current, option);
             List<String> next = values(wanted, option);
-            if ((now.isEmpty() || now.stream().anyMatch(value -> Text.truth(value, true)))
-                    && next.stream().anyMatch(value -> !Text.truth(value, true))
+            if ((now.isEmpty() || now.stream().anyMatch(value -> Booleans.parse(value, true)))
+                    && next.stream().anyMatch(value -> !Booleans.parse(value, true))
                     && !now.equals(next)) {
                 names.addAll(option);
             }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.systole.cib.Element;
+import org.systole.support.Booleans;
 
 /** Constraints: from and to, before and after, rules; what mirrors another or names something gone is dropped. */
 final class ConstraintImport {
@@ -151,7 +152,7 @@ final class ConstraintImport {
                 old,
                 Words.text(old) + ": from/to is converted to rsc=" + colocation.attribute("rsc", "") + " with-rsc="
                         + colocation.attribute("with-rsc", "") + " score=" + colocation.attribute("score", ""));
-        if (!Words.bool(old, "symmetrical").attribute("symmetrical", "false").equals("true")) {
+        if (!Booleans.isTrue(old.attribute("symmetrical", ""))) {
             return List.of(colocation);
         }
         notes.changed(old, Words.text(old) + " was symmetrical: it is now two constraints, one for each direction");

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.systole.cib.Element;
+import org.systole.support.Booleans;
 
 /** Operations: names of attributes, values, and what became an option of the resource. */
 final class OperationImport {
@@ -111,8 +112,7 @@ final class OperationImport {
         if (disabled.isEmpty()) {
             return op;
         }
-        boolean off =
-                Set.of("true", "yes", "1", "on", "y").contains(disabled.get().toLowerCase(java.util.Locale.ROOT));
+        boolean off = Booleans.isTrue(disabled.get());
         notes.changed(old, Words.text(old) + ": disabled=" + disabled.get() + " is converted to enabled=" + !off);
         return op.without("disabled").with("enabled", String.valueOf(!off));
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.systole.cib.Element;
+import org.systole.support.Booleans;
 
 /** Resources: their kinds, classes, options and operations; notification resources become alerts. */
 final class ResourceImport {
@@ -118,9 +119,8 @@ final class ResourceImport {
     }
 
     private void both(Element old, MetaImport meta) {
-        boolean unmanaged = meta.value("is-managed")
-                .filter(v -> v.equalsIgnoreCase("false"))
-                .isPresent();
+        boolean unmanaged =
+                meta.value("is-managed").filter(v -> !Booleans.parse(v, true)).isPresent();
         Optional<String> role = meta.value("target-role");
         if (heartbeat && unmanaged && role.isPresent()) {
             notes.warning(

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.systole.cib.Element;
+import org.systole.support.Booleans;
 
 /** Old words and their modern form, and small changes to elements that many parts of the import need. */
 final class Words {
@@ -96,12 +97,7 @@ final class Words {
     /** An attribute that must be true or false, in lower case. */
     static Element bool(Element element, String attribute) {
         String old = element.attribute(attribute, "");
-        String now =
-                switch (old.toLowerCase(Locale.ROOT)) {
-                    case "true", "yes", "on", "y", "1" -> "true";
-                    case "false", "no", "off", "n", "0" -> "false";
-                    default -> old;
-                };
+        String now = Booleans.parse(old).map(String::valueOf).orElse(old);
         return now.equals(old) ? element : element.with(attribute, now);
     }
 

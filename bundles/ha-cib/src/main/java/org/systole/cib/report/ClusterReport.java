@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.systole.support.Booleans;
 
 /**
  * The cluster as one document tells it: nodes, resources where they are, failures, fencing. Every list is in the

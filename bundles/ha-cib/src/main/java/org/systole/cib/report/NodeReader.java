@@ -17,6 +17,7 @@ import org.systole.cib.verify.Secrets;
 import org.systole.cib.view.AttributeLookup;
 import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.WorkerDeclarations;
+import org.systole.support.Booleans;
 
 /** Reads nodes, their states and their histories. */
 final class NodeReader {

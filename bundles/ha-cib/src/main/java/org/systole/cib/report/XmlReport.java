@@ -13,7 +13,8 @@ import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.ClusterReport.Summary;
-import org.systole.cib.view.Text;
+import org.systole.cib.settings.Literals;
+import org.systole.support.Booleans;
 
 /**
  * The report as the {@code <pacemaker-result>} that programs read: the element and attribute names of Pacemaker 2.1's
@@ -117,8 +118,10 @@ public final class XmlReport {
 
     private static String millis(Summary s, String option, String otherwise) {
         String value = s.options().getOrDefault(option, otherwise);
-        return String.valueOf(
-                Text.span(value).or(() -> Text.span(otherwise)).orElseThrow().toMillis());
+        return String.valueOf(Literals.duration(value)
+                .or(() -> Literals.duration(otherwise))
+                .orElseThrow()
+                .toMillis());
     }
 
     private static Element coordinator(Summary s) {

@@ -4,14 +4,11 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The only parser of the booleans and durations in a configuration. */
+/** The only parser of the durations in a configuration. */
 public final class Literals {
-    private static final Set<String> TRUE = Set.of("true", "on", "yes", "y", "1");
-    private static final Set<String> FALSE = Set.of("false", "off", "no", "n", "0");
     private static final Pattern WITH_UNIT = Pattern.compile("\\+?(\\d{1,19}(?:\\.\\d{0,19})?)\\s*([a-z]*)");
     private static final Pattern ISO = Pattern.compile("p(?=t?\\d)(?:(\\d{1,9})y)?(?:(\\d{1,9})m)?(?:(\\d{1,9})w)?"
             + "(?:(\\d{1,9})d)?t?(?:(\\d{1,9})h)?(?:(\\d{1,9})m)?(?:(\\d{1,9}(?:\\.\\d{1,9})?)s)?");
@@ -26,18 +23,12 @@ public final class Literals {
 
     private Literals() {}
 
-    /** Parses true, on, yes, y, 1 and their opposites, in any case. */
-    public static Optional<Boolean> bool(String text) {
-        String word = normalized(text);
-        return TRUE.contains(word) ? Optional.of(true) : FALSE.contains(word) ? Optional.of(false) : Optional.empty();
-    }
-
     /**
      * Parses a number with an optional unit (seconds by default), or an ISO 8601 duration, in any case. The {@code T}
      * may be missing ({@code P10S}). The result is never negative and is rounded down to milliseconds.
      */
     public static Optional<Duration> duration(String text) {
-        String word = normalized(text);
+        String word = text.strip().toLowerCase(Locale.ROOT);
         Matcher simple = WITH_UNIT.matcher(word);
         if (simple.matches()) {
             return millisPer(simple.group(2)).map(unit -> limited(new BigDecimal(simple.group(1)).multiply(unit)));
@@ -69,9 +60,5 @@ public final class Literals {
 
     private static Duration limited(BigDecimal millis) {
         return Duration.ofMillis(millis.min(MAX_MILLIS).longValue());
-    }
-
-    private static String normalized(String text) {
-        return text.strip().toLowerCase(Locale.ROOT);
     }
 }

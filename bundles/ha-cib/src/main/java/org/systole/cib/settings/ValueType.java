@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.systole.support.Booleans;
 import org.systole.support.Nearest;
 
 /** The values that a setting accepts. */
@@ -87,7 +88,7 @@ public final class ValueType {
     }
 
     private static boolean isBoolean(String text) {
-        return Literals.bool(text).isPresent();
+        return Booleans.parse(text).isPresent();
     }
 
     private static boolean isDuration(String text) {
@@ -129,7 +130,7 @@ public final class ValueType {
 
     private String meaning(String value) {
         return switch (name) {
-            case "boolean" -> Literals.bool(value).map(String::valueOf).orElse(value);
+            case "boolean" -> Booleans.parse(value).map(String::valueOf).orElse(value);
             case "duration", "signed duration" -> Literals.duration(value)
                     .map(String::valueOf)
                     .orElse(value.strip().startsWith("-") ? "-1" : value);

@@ -8,7 +8,7 @@ import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.Setting;
 import org.systole.cib.settings.SettingsTable;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.Text;
+import org.systole.support.Booleans;
 import org.systole.support.CommandLines;
 
 /**
@@ -60,7 +60,7 @@ final class AliasRule implements Rule {
                 + ": both names refer to the same option";
         // Following the advice must not switch fencing off.
         boolean currentDisablesFencing =
-                current.name().equals(ClusterOptions.FENCING_ENABLED) && !Text.truth(current.value(), true);
+                current.name().equals(ClusterOptions.FENCING_ENABLED) && !Booleans.parse(current.value(), true);
         Assignment kept = currentDisablesFencing ? old : current;
         String remedy = "keep one value: systole property set " + CommandLines.quote(kept.name() + "=" + kept.value());
         if (SAFETY_OPTIONS.contains(old.setting().name())) {

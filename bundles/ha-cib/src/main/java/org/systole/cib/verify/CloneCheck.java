@@ -3,7 +3,7 @@ package org.systole.cib.verify;
 import java.util.List;
 import org.systole.cib.verify.BuiltInAgentRule.Use;
 import org.systole.cib.view.CloneSet;
-import org.systole.cib.view.Text;
+import org.systole.support.Booleans;
 
 /** Finds clones of a file system or an address that only one node may have. The agents refuse the same at the start. */
 final class CloneCheck {
@@ -43,7 +43,7 @@ final class CloneCheck {
         String sentence =
                 use.at().text() + " is in a clone and mounts " + (untyped ? "a disk without specifying fstype" : type)
                         + "; mounting such a disk on several nodes corrupts it";
-        if (Text.truth(use.value("force_clones"), false)) {
+        if (Booleans.isTrue(use.value("force_clones"))) {
             report.warning("cloned-mount", use.at(), sentence, "keep force_clones only if each node has its own disk");
         } else {
             report.error(
@@ -56,7 +56,7 @@ final class CloneCheck {
     }
 
     private static void address(Use use, Report report) {
-        if (Text.truth(use.value("unique_clone_address"), false)) {
+        if (Booleans.isTrue(use.value("unique_clone_address"))) {
             if (!use.primitive().unique()) {
                 report.error(
                         "cloned-address",

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import org.systole.cib.settings.Literals;
 import org.systole.cib.view.IsoTime;
-import org.systole.cib.view.Text;
 
 /** Dates and patterns can be evaluated. Otherwise a ban or a fencing level would silently not apply, or never end. */
 final class ExpressionRule implements Rule {
@@ -38,7 +38,8 @@ final class ExpressionRule implements Rule {
                         report);
                 case "date_spec" -> require(
                         at, RANGES, RANGE.asMatchPredicate(), "use a number or one range, such as 9-16", report);
-                case "duration" -> require(at, UNITS, text -> Text.span(text).isPresent(), "use a number", report);
+                case "duration" -> require(
+                        at, UNITS, text -> Literals.duration(text).isPresent(), "use a number", report);
                 case "rsc_location", "fencing-level" -> require(
                         at,
                         List.of("rsc-pattern", "target-pattern"),

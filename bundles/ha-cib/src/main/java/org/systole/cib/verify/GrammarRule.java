@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.systole.cib.settings.Literals;
+import org.systole.support.Booleans;
 import org.systole.support.Nearest;
 
 /** Elements and attributes: known, in their place, complete, with values of the right type. */
@@ -122,8 +124,8 @@ final class GrammarRule implements Rule {
                     case "count" -> value.matches("\\d+");
                     case "score" -> Values.isScore(value);
                     case "bool" -> Values.isXmlBoolean(value);
-                    case "anybool" -> Values.bool(value).isPresent();
-                    case "time" -> Values.time(value).isPresent();
+                    case "anybool" -> Booleans.parse(value).isPresent();
+                    case "time" -> Literals.duration(value).isPresent();
                     default -> List.of(type.split("\\|")).contains(value);
                 };
         if (!good) {

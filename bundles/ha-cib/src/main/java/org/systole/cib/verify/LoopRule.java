@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.cib.Element;
+import org.systole.support.Booleans;
 
 /** Orders that wait for each other, and colocations that follow each other or contradict. */
 final class LoopRule implements Rule {
@@ -46,7 +47,7 @@ final class LoopRule implements Rule {
         Loops loops = new Loops();
         document.all("group").forEach(g -> members(document, g, loops));
         document.all("rsc_order").filter(LoopRule::mandatory).forEach(o -> {
-            boolean symmetrical = o.element().attribute("symmetrical", "true").matches("true|1");
+            boolean symmetrical = Booleans.parse(o.element().attribute("symmetrical", ""), true);
             List<Side> chain = chain(o);
             for (int i = 0; i + 1 < chain.size(); i++) {
                 ordered(document, loops, chain.get(i), chain.get(i + 1), o.id());
@@ -68,7 +69,7 @@ final class LoopRule implements Rule {
                 .children("meta_attributes")
                 .flatMap(m -> m.children("nvpair"))
                 .filter(n -> n.attribute("name", "").equals("ordered"))
-                .allMatch(n -> Values.bool(n.attribute("value", "true")).orElse(true));
+                .allMatch(n -> Booleans.parse(n.attribute("value", "true")).orElse(true));
         List<Occurrence> members = group.children("primitive").toList();
         for (int i = 0; ordered && i + 1 < members.size(); i++) {
             loops.edge(
@@ -92,7 +93,7 @@ final class LoopRule implements Rule {
         order.children("resource_set").forEach(set -> {
             String action = set.element().attribute("action", "start");
             List<String> ids = set.children("resource_ref").map(Occurrence::id).toList();
-            if (set.element().attribute("sequential", "true").matches("true|1")) {
+            if (Booleans.parse(set.element().attribute("sequential", ""), true)) {
                 ids.forEach(id -> out.add(new Side(List.of(id), action)));
             } else {
                 out.add(new Side(ids, action));

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.systole.cib.Element;
+import org.systole.cib.settings.Literals;
+import org.systole.support.Booleans;
 
 /** Operations: one of each name and interval, intervals that can be read, a recurring monitor for each resource. */
 final class OperationRule implements Rule {
@@ -28,19 +30,18 @@ final class OperationRule implements Rule {
     private static boolean hasOnlyDisabledMonitors(Document document, Occurrence primitive) {
         List<Element> monitors = document.operations(primitive).stream()
                 .filter(o -> o.attribute("name", "").equals("monitor"))
-                .filter(o -> Values.time(o.attribute("interval", "0"))
+                .filter(o -> Literals.duration(o.attribute("interval", "0"))
                         .filter(i -> !i.isZero())
                         .isPresent())
                 .toList();
         return !monitors.isEmpty()
-                && monitors.stream()
-                        .allMatch(o -> o.attribute("enabled", "true").matches("false|0"));
+                && monitors.stream().noneMatch(o -> Booleans.parse(o.attribute("enabled", ""), true));
     }
 
     private static void distinct(Occurrence operations, Report report) {
         Map<String, Occurrence> seen = new TreeMap<>();
         operations.children("op").forEach(op -> {
-            Optional<Duration> interval = Values.time(op.element().attribute("interval", ""));
+            Optional<Duration> interval = Literals.duration(op.element().attribute("interval", ""));
             String name = op.element().attribute("name", "");
             Occurrence first =
                     interval.map(i -> seen.putIfAbsent(name + " " + i, op)).orElse(null);
@@ -58,7 +59,7 @@ final class OperationRule implements Rule {
     private static void interval(Occurrence op, Report report) {
         String interval = op.element().attribute("interval", "0");
         String name = op.element().attribute("name", "");
-        Optional<Duration> time = Values.time(interval);
+        Optional<Duration> time = Literals.duration(interval);
         if (time.isEmpty()) {
             report.error(
                     "bad-time",

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import org.systole.cib.Element;
+import org.systole.cib.settings.Literals;
+import org.systole.support.Booleans;
 
 /** Reads the {@code <alerts>} section. */
 final class AlertReader {
@@ -62,7 +64,7 @@ final class AlertReader {
     }
 
     private static Duration span(Map<String, String> meta, String name) {
-        Duration span = Text.span(meta.getOrDefault(name, ""), Duration.ZERO);
+        Duration span = Literals.duration(meta.getOrDefault(name, "")).orElse(Duration.ZERO);
         return span.compareTo(LONGEST) > 0 ? LONGEST : span;
     }
 
@@ -70,7 +72,7 @@ final class AlertReader {
         SortedMap<String, String> meta = sets.of(owner, META, context);
         Element select = owner.childOrEmpty("select");
         return new Alert.Filter(
-                Text.truth(meta.getOrDefault("enabled", ""), true),
+                Booleans.parse(meta.getOrDefault("enabled", ""), true),
                 select.children().stream()
                         .map(c -> c.name().replaceFirst("^select_", ""))
                         .toList(),

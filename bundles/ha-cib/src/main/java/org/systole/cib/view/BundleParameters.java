@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.systole.cib.Element;
+import org.systole.support.Booleans;
 
 /**
  * The parameters of a bundle's implicit resources, as Pacemaker's transition graphs show them. The operation history
@@ -63,7 +64,7 @@ record BundleParameters(Element bundle, Element runtime, List<String> addresses)
     }
 
     private String hostEntries() {
-        boolean addHost = Text.truth(network().attribute("add-host", ""), true);
+        boolean addHost = Booleans.parse(network().attribute("add-host", ""), true);
         StringBuilder options = new StringBuilder();
         for (int replica = 0; replica < addresses.size(); replica++) {
             String ip = addresses.get(replica);

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.support.Booleans;
 
 /** Makes the resources a bundle stands for (Pacemaker Explained, Advanced Resource Types, Bundles). */
 final class BundleReader {
@@ -60,7 +61,7 @@ final class BundleReader {
 
     private Bundle bundle(SortedMap<String, String> meta, Inside inside) {
         int promoted = number("promoted-max", number("masters", 0));
-        boolean roles = promoted > 0 || Text.truth(meta.getOrDefault("promotable", "false"), false);
+        boolean roles = promoted > 0 || Booleans.isTrue(meta.getOrDefault("promotable", "false"));
         int most =
                 promoted > 0 ? promoted : roles ? Math.max(1, Score.of(meta.getOrDefault("promoted-max", "1"), 1)) : 0;
         int replicas = Math.min(CloneSet.MOST_COPIES, Math.max(1, number("replicas", Math.max(1, promoted))));

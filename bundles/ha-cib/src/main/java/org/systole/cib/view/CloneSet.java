@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
+import org.systole.support.Booleans;
 
 /** A primitive or group that runs in several instances (Pacemaker Explained, Clones). */
 public record CloneSet(ResourceId id, SortedMap<String, String> meta, Resource child) implements Resource {
@@ -33,7 +34,7 @@ public record CloneSet(ResourceId id, SortedMap<String, String> meta, Resource c
     }
 
     public boolean promotable() {
-        return Text.truth(meta("promotable", "false"), false);
+        return Booleans.isTrue(meta("promotable", "false"));
     }
 
     /** Whether each instance is a thing of its own with a name of its own. */
@@ -44,7 +45,7 @@ public record CloneSet(ResourceId id, SortedMap<String, String> meta, Resource c
     /** The same from a lookup of the clone's options, by name and default, and the classes of its agents. */
     public static boolean isUnique(BinaryOperator<String> meta, Stream<String> agentClasses) {
         boolean several = Score.of(meta.apply("clone-node-max", ""), 1) > 1;
-        return agentClasses.noneMatch(NAMELESS::contains) && Text.truth(meta.apply("globally-unique", ""), several);
+        return agentClasses.noneMatch(NAMELESS::contains) && Booleans.parse(meta.apply("globally-unique", ""), several);
     }
 
     /** Instances in all, at most {@value #MOST_COPIES}; by default one on each node. */
@@ -72,16 +73,16 @@ public record CloneSet(ResourceId id, SortedMap<String, String> meta, Resource c
 
     /** Whether instances depend on their peer on the same node only. */
     public boolean interleave() {
-        return Text.truth(meta("interleave", "false"), false);
+        return Booleans.isTrue(meta("interleave", "false"));
     }
 
     /** Whether instances start one after the other. */
     public boolean ordered() {
-        return Text.truth(meta("ordered", "false"), false);
+        return Booleans.isTrue(meta("ordered", "false"));
     }
 
     public boolean notifies() {
-        return Text.truth(meta("notify", "false"), false);
+        return Booleans.isTrue(meta("notify", "false"));
     }
 
     /** Whether the start or stop of an instance concerns the others by configuration, whatever their state is. */

@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.cib.Element;
+import org.systole.cib.settings.Literals;
 import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.Setting;
 import org.systole.cib.settings.SettingsTable;
+import org.systole.support.Booleans;
 
 /**
  * Options of the whole cluster ({@code crm_config}), with rules, scores and references resolved. An option has the same
@@ -58,7 +60,7 @@ public final class ClusterOptions {
     }
 
     public boolean truth(String name, boolean otherwise) {
-        return Text.truth(get(name, ""), otherwise);
+        return Booleans.parse(get(name, ""), otherwise);
     }
 
     /**
@@ -74,7 +76,7 @@ public final class ClusterOptions {
 
     /** The value of an option of type duration, or its default. */
     public Duration duration(String name) {
-        return Text.span(value(name), Duration.ZERO);
+        return Literals.duration(value(name)).orElse(Duration.ZERO);
     }
 
     /** The longest time between two plans; 0 for no limit. The coordinator asks for it at each tick. */
@@ -101,7 +103,7 @@ public final class ClusterOptions {
 
     /** That time; empty where the option is negative, and each node reports the time that it needs. */
     public Optional<Duration> watchdogTimeout() {
-        return Text.span(value(WATCHDOG_TIMEOUT));
+        return Literals.duration(value(WATCHDOG_TIMEOUT));
     }
 
     public boolean fencingEnabled() {

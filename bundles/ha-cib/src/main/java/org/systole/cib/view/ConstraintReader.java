@@ -11,6 +11,7 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.support.Booleans;
 
 /**
  * Reads the constraints and takes apart what stands for several: sets, tags, templates, patterns (Pacemaker
@@ -156,8 +157,8 @@ final class ConstraintReader {
                 .map(s -> new Set(
                         s.id(),
                         references(s, constraint.id()),
-                        Text.truth(s.attribute("sequential", "true"), true),
-                        Text.truth(s.attribute("require-all", "true"), true),
+                        Booleans.parse(s.attribute("sequential", "true"), true),
+                        Booleans.parse(s.attribute("require-all", "true"), true),
                         s.attribute("role", ""),
                         s.attribute("action", "start")))
                 .filter(filled)
@@ -263,13 +264,13 @@ final class ConstraintReader {
     }
 
     private static boolean symmetrical(Element c) {
-        return kind(c) != Order.Kind.SERIALIZE && Text.truth(c.attribute("symmetrical", "true"), true);
+        return kind(c) != Order.Kind.SERIALIZE && Booleans.parse(c.attribute("symmetrical", "true"), true);
     }
 
     private void orderPair(Element c, List<Order> all) {
         String firstAction = c.attribute("first-action", "start");
         String thenAction = c.attribute("then-action", firstAction);
-        boolean requireAll = Text.truth(c.attribute("require-all", "true"), true);
+        boolean requireAll = Booleans.parse(c.attribute("require-all", "true"), true);
         for (ResourceId first : expand(c.attribute("first", "?"), c.id())) {
             for (ResourceId then : expand(c.attribute("then", "?"), c.id())) {
                 all.add(order(c, List.of(first), firstAction, then, thenAction, requireAll));

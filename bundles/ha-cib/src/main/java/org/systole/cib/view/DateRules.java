@@ -7,6 +7,7 @@ import java.time.ZonedDateTime;
 import java.time.temporal.IsoFields;
 import java.util.Optional;
 import org.systole.cib.Element;
+import org.systole.cib.settings.Literals;
 
 /** Whether a {@code date_expression} holds (Pacemaker Explained, Rules, Date/Time Expressions). */
 final class DateRules {
@@ -61,7 +62,9 @@ final class DateRules {
     }
 
     private static long number(Element duration, String unit) {
-        return Text.span(duration.attribute(unit, "0"), java.time.Duration.ZERO).toSeconds();
+        return Literals.duration(duration.attribute(unit, "0"))
+                .orElse(java.time.Duration.ZERO)
+                .toSeconds();
     }
 
     /** Every field given must contain the current value; {@code 9-16}, {@code 5-} and {@code 5} are ranges. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.systole.support.Booleans;
 
 /**
  * What the success of a fence agent means, as far as the configuration shows. Its metadata can only weaken that.
@@ -52,7 +53,7 @@ public enum FenceAgentClass {
     private static boolean isEnabled(Map<String, String> parameters, String name) {
         return Stream.of(name, name.replace('_', '-'))
                 .map(key -> parameters.getOrDefault(key, "").strip())
-                .anyMatch(value -> !value.isEmpty() && Text.truth(value, true));
+                .anyMatch(value -> !value.isEmpty() && Booleans.parse(value, true));
     }
 
     /** Whether the program is known to have no action that reads the power state. */
@@ -73,7 +74,7 @@ public enum FenceAgentClass {
                 && !parameters.getOrDefault("pcmk_off_action", "").equals("reboot")) {
             return Optional.of("fence_rcd_serial can only reset; set pcmk_off_action=reboot and accept-exit-code=true");
         }
-        boolean accepted = parameters.getOrDefault(ACCEPT_EXIT_CODE, "").strip().matches("(?i)true|yes|on|1");
+        boolean accepted = Booleans.isTrue(parameters.getOrDefault(ACCEPT_EXIT_CODE, ""));
         boolean needsStatus = type.startsWith("external/")
                 || (type.startsWith("fence_")
                         && of(type, parameters) != EVIDENCE

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.ResourceId;
+import org.systole.support.Booleans;
 
 /** Primitives that run on one node, start in order and stop in reverse. */
 public record Group(ResourceId id, Optional<ResourceId> parent, SortedMap<String, String> meta, List<Resource> members)
@@ -17,11 +18,11 @@ public record Group(ResourceId id, Optional<ResourceId> parent, SortedMap<String
 
     /** Whether members start one after the other; old configurations may switch it off. */
     public boolean ordered() {
-        return Text.truth(meta("ordered", "true"), true);
+        return Booleans.parse(meta("ordered", "true"), true);
     }
 
     /** Whether members stay together; old configurations may switch it off. */
     public boolean colocated() {
-        return Text.truth(meta("collocated", "true"), true);
+        return Booleans.parse(meta("collocated", "true"), true);
     }
 }

@@ -8,6 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
+import org.systole.cib.settings.Literals;
+import org.systole.support.Booleans;
 
 /** Resolves the operations of one primitive (Pacemaker Explained, Resource Operations). */
 final class OperationReader {
@@ -31,7 +33,7 @@ final class OperationReader {
     }
 
     private static Duration interval(Element op) {
-        return Text.span(op.attribute("interval", "0"), Duration.ZERO);
+        return Literals.duration(op.attribute("interval", "0")).orElse(Duration.ZERO);
     }
 
     List<Operation> recurring() {
@@ -78,7 +80,7 @@ final class OperationReader {
 
     private Operation resolve(Optional<Element> op, String name, Duration interval) {
         SortedMap<String, String> values = settings(op, name, interval);
-        Optional<Duration> timeout = Optional.ofNullable(values.get("timeout")).flatMap(Text::span);
+        Optional<Duration> timeout = Optional.ofNullable(values.get("timeout")).flatMap(Literals::duration);
         SortedMap<String, String> parameters = op.map(o -> primitive
                         .surroundings()
                         .sets()
@@ -93,14 +95,15 @@ final class OperationReader {
                 onFail(values, name, interval),
                 values.getOrDefault("role", ""),
                 startDelay(values),
-                Text.truth(values.getOrDefault("enabled", "true"), true),
+                Booleans.parse(values.getOrDefault("enabled", "true"), true),
                 values.getOrDefault("requires", ""),
                 parameters,
                 values);
     }
 
     private static Duration startDelay(SortedMap<String, String> values) {
-        Duration delay = Text.span(values.getOrDefault("start-delay", "0"), Duration.ZERO);
+        Duration delay =
+                Literals.duration(values.getOrDefault("start-delay", "0")).orElse(Duration.ZERO);
         return delay.compareTo(MAX_START_DELAY) < 0 ? delay : MAX_START_DELAY;
     }
 
@@ -149,7 +152,7 @@ final class OperationReader {
                 .filter(op -> op.attribute("name", "").equals("monitor")
                         && !interval(op).isZero())
                 .filter(op -> TargetRole.of(op.attribute("role", "")) == TargetRole.PROMOTED)
-                .filter(op -> Text.truth(op.attribute("enabled", "true"), true))
+                .filter(op -> Booleans.parse(op.attribute("enabled", "true"), true))
                 .sorted(Comparator.comparing(OperationReader::interval))
                 .flatMap(op -> op.attribute("on-fail").flatMap(OnFail::of).stream())
                 // An ignored failure would let a second instance be promoted.

@@ -9,9 +9,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.cib.Element;
+import org.systole.cib.settings.Literals;
 import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.Setting;
 import org.systole.cib.settings.SettingsTable;
+import org.systole.support.Booleans;
 
 /**
  * Gives each cluster option one value under all its names. The current name wins over older ones, and an invalid value
@@ -44,7 +46,7 @@ final class OptionResolver {
     /** No user gains rights by the passing of time or by a typing error: rules and scores are ignored. */
     static boolean aclEnabled(Element configuration, AttributeSets sets) {
         return sets.candidates(configuration.childOrEmpty("crm_config"), ENABLE_ACL).stream()
-                .anyMatch(value -> !value.equals(AttributeSets.UNSET) && Text.truth(value, true));
+                .anyMatch(value -> !value.equals(AttributeSets.UNSET) && Booleans.parse(value, true));
     }
 
     private static Optional<String> value(Setting setting, Map<String, String> written) {
@@ -54,7 +56,7 @@ final class OptionResolver {
                 .toList();
         return switch (setting.name()) {
             case ClusterOptions.FENCING_ENABLED -> Optional.of(
-                    String.valueOf(values.stream().anyMatch(value -> Text.truth(value, true))));
+                    String.valueOf(values.stream().anyMatch(value -> Booleans.parse(value, true))));
             case ClusterOptions.WATCHDOG_TIMEOUT -> watchdogTimeout(setting, values);
             default -> values.stream().filter(setting.type()::accepts).findFirst();
         };
@@ -64,9 +66,10 @@ final class OptionResolver {
     private static Optional<String> watchdogTimeout(Setting setting, List<String> values) {
         boolean off = values.stream()
                 .anyMatch(value -> !setting.type().accepts(value)
-                        || Text.span(value).filter(Duration::isZero).isPresent());
+                        || Literals.duration(value).filter(Duration::isZero).isPresent());
         return off
                 ? Optional.of("0")
-                : values.stream().max(Comparator.comparing(value -> Text.span(value, Duration.ZERO)));
+                : values.stream().max(Comparator.comparing(value -> Literals.duration(value)
+                        .orElse(Duration.ZERO)));
     }
 }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.support.Booleans;
 
 /**
  * One resource an agent operates, with its template, parents and defaults worked in. Get one from
@@ -84,7 +85,7 @@ public final class Primitive implements Resource {
         this.managed = Resource.super.managed();
         this.maintenance = Resource.super.maintenance();
         this.targetRole = Resource.super.targetRole();
-        this.critical = Text.truth(meta("critical", "true"), true);
+        this.critical = Booleans.parse(meta("critical", "true"), true);
         this.stickiness = Score.of(meta("resource-stickiness", surroundings.insideClone ? "1" : "0"), 0);
         String outer = meta("container", "");
         boolean inside = !implied && !connection && !outer.isBlank() && !outer.equals(id.value());
@@ -213,12 +214,12 @@ public final class Primitive implements Resource {
 
     /** Whether the health of nodes does not matter to it; inside a clone, the clone's word counts. */
     public boolean allowsUnhealthyNodes() {
-        return Text.truth(meta("allow-unhealthy-nodes", "false"), false);
+        return Booleans.isTrue(meta("allow-unhealthy-nodes", "false"));
     }
 
     /** Whether the nodes that may take it over validate it in advance. */
     public boolean checksFailover() {
-        return Text.truth(meta("failover-check", "true"), true);
+        return Booleans.parse(meta("failover-check", "true"), true);
     }
 
     public boolean promotable() {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.systole.support.Booleans;
 
 /** A configured server of a PVFS2 file system. */
 public record Pvfs2Server(Primitive primitive) {
@@ -66,10 +67,10 @@ public record Pvfs2Server(Primitive primitive) {
     }
 
     public boolean mayInitializeByAttribute() {
-        return Text.truth(primitive.meta().getOrDefault(INITIALIZE, ""), false);
+        return Booleans.isTrue(primitive.meta().getOrDefault(INITIALIZE, ""));
     }
 
     public boolean mayInitializeByParameter() {
-        return Text.truth(parameter("create_storage"), false);
+        return Booleans.isTrue(parameter("create_storage"));
     }
 }

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.systole.support.Booleans;
 
 /**
  * The turn of a node in {@code systole reboot}. It is stored as a permanent attribute of that node, and keeps the node
@@ -60,7 +61,7 @@ public record RebootTurn(
     public static boolean isStandby(Map<String, String> attributes) {
         return attributes.containsKey(ATTRIBUTE)
                 || attributes.containsKey(WorkerDeclarations.UNFENCING_BLOCKED)
-                || Text.truth(attributes.getOrDefault("standby", ""), false);
+                || Booleans.isTrue(attributes.getOrDefault("standby", ""));
     }
 
     /** The value of the attribute. */

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.support.Booleans;
 
 /** What the last configuration of each deleted primitive specified about its stop, kept until it has stopped. */
 public record RemovedResources(SortedMap<String, Removed> byId) {
@@ -136,7 +137,7 @@ public record RemovedResources(SortedMap<String, Removed> byId) {
         List<Link> links = new ArrayList<>();
         configuration.resources().stream()
                 .flatMap(Resource::all)
-                .filter(resource -> resource instanceof Group && Text.truth(resource.meta("ordered", "true"), true))
+                .filter(resource -> resource instanceof Group && Booleans.parse(resource.meta("ordered", "true"), true))
                 .forEach(group -> {
                     List<String> members = ids(Stream.of(group));
                     for (int i = 1; i < members.size(); i++) {

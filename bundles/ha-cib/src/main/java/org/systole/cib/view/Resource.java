@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
+import org.systole.support.Booleans;
 
 /** A resource of the configuration: a primitive, or one made of others. */
 public sealed interface Resource permits Primitive, Group, CloneSet, Bundle {
@@ -38,11 +39,11 @@ public sealed interface Resource permits Primitive, Group, CloneSet, Bundle {
     }
 
     default boolean managed() {
-        return Text.truth(meta("is-managed", "true"), true);
+        return Booleans.parse(meta("is-managed", "true"), true);
     }
 
     default boolean maintenance() {
-        return Text.truth(meta("maintenance", "false"), false);
+        return Booleans.isTrue(meta("maintenance", "false"));
     }
 
     /** The wish {@code target-role}: Started, Stopped, Promoted or Unpromoted. */

@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.systole.cib.Element;
+import org.systole.cib.settings.Literals;
 
 /** Whether a rule holds (Pacemaker Explained, Rules). */
 public final class Rules {
@@ -48,7 +49,7 @@ public final class Rules {
     private static boolean operation(Element condition, RuleContext context) {
         boolean interval = condition
                 .attribute("interval")
-                .map(text -> Text.span(text).equals(Optional.of(context.interval())))
+                .map(text -> Literals.duration(text).equals(Optional.of(context.interval())))
                 .orElse(true);
         return !context.operation().isEmpty() && matches(condition, "name", context.operation()) && interval;
     }

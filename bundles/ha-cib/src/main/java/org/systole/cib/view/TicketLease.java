@@ -2,6 +2,7 @@ package org.systole.cib.view;
 
 import java.util.Optional;
 import org.systole.cib.Element;
+import org.systole.support.Booleans;
 
 /**
  * The time for which booth has granted a ticket, as its {@code <ticket_state>} shows it.
@@ -21,7 +22,7 @@ public record TicketLease(String ticket, long granted, long end) {
         long granted = seconds(state, "last-granted").orElse(Long.MAX_VALUE);
         long offset = seconds(state, CLOCK_OFFSET).orElse(0L);
         return seconds(state, EXPIRES)
-                .filter(expires -> Text.truth(state.attribute("granted", "false"), false))
+                .filter(expires -> Booleans.isTrue(state.attribute("granted", "false")))
                 .map(expires -> new TicketLease(state.id(), granted, expires + offset));
     }
 

@@ -28,17 +28,6 @@ class LiteralsTest {
     }
 
     @Test
-    void booleans() {
-        for (String text : new String[] {"true", "ON", "Yes", "y", "1", " true "}) {
-            assertThat(Literals.bool(text)).as(text).contains(true);
-        }
-        for (String text : new String[] {"false", "OFF", "No", "n", "0"}) {
-            assertThat(Literals.bool(text)).as(text).contains(false);
-        }
-        assertThat(Literals.bool("ture")).isEmpty();
-    }
-
-    @Test
     void readsWhatTheJdkWrites() {
         Random random = new Random(1);
         for (int i = 0; i < 2000; i++) {

@@ -7,13 +7,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
-import org.systole.cib.view.Text;
 import org.systole.cli.comparison.DeliberateDifference;
 import org.systole.cli.comparison.PlanComparison;
 import org.systole.cli.comparison.PlanComparison.Level;
 import org.systole.cli.comparison.Schedulers;
 import org.systole.cli.comparison.SimulationOutput;
 import org.systole.policy.Plan;
+import org.systole.support.Booleans;
 
 /** Plans an input as a Systole cluster would, and finds the causes of a difference by planning again without them. */
 record DifferenceAnalysis(Schedulers schedulers) {
@@ -54,7 +54,7 @@ record DifferenceAnalysis(Schedulers schedulers) {
 
     /** The controller, not the scheduler, refuses a fencing without quorum. Only the policy "fence" resets a node. */
     private static SimulationOutput executable(SimulationOutput planned, Element cib) {
-        boolean quorum = Text.truth(cib.attribute("have-quorum", "false"), false);
+        boolean quorum = Booleans.isTrue(cib.attribute("have-quorum", "false"));
         return new SimulationOutput(
                 planned.summary().stream()
                         .filter(line -> quorum || !line.startsWith("Fence ") || line.endsWith(" quorum'"))

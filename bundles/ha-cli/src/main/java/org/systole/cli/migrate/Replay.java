@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.legacy.LegacyImport;
 import org.systole.cib.view.RuleZone;
-import org.systole.cib.view.Text;
 import org.systole.cli.comparison.NoPlanException;
 import org.systole.cli.comparison.PacemakerSimulator;
 import org.systole.cli.comparison.Schedulers;
 import org.systole.cli.comparison.SimulationOutput;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.SnapshotInput;
+import org.systole.support.Booleans;
 
 /** Gives saved inputs to both schedulers, one at a time, and collects the results. */
 final class Replay {
@@ -67,7 +67,7 @@ final class Replay {
     }
 
     private Optional<ClusterRule> quorumRule(SavedInput input, SimulationOutput theirs) {
-        boolean hadQuorum = Text.truth(input.cib().attribute("have-quorum", "false"), false);
+        boolean hadQuorum = Booleans.isTrue(input.cib().attribute("have-quorum", "false"));
         ClusterSnapshot snapshot;
         try {
             snapshot = ClusterSnapshot.of(new SnapshotInput(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.text.FileText;
@@ -21,6 +22,7 @@ import org.systole.cib.Xml;
 import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.model.Times;
 import org.systole.core.settings.HaCf.Medium;
+import org.systole.support.Booleans;
 import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
@@ -302,13 +304,13 @@ public final class Configure {
             return Optional.empty();
         }
         String haCf = String.join("\n", SettingsFiles.lines(old.resolve("ha.cf")));
-        if (haCf.matches("(?ims).*^\\h*(crm|pacemaker)\\h+(on|y|yes|true|1|respawn)\\b.*")
+        if (values(haCf, "crm|pacemaker").anyMatch(value -> Booleans.isTrue(value) || value.equalsIgnoreCase("respawn"))
                 || Files.exists(directory.resolve("cib.xml"))) {
             note(file + " was not imported, because ha.cf enables the CRM or " + directory + " has a cib.xml");
             return Optional.empty();
         }
-        boolean failback = !haCf.matches(
-                "(?ims).*^\\h*(auto_failback\\h+(off|n|no|false|0)|nice_failback\\h+(on|y|yes|true|1))\\b.*");
+        boolean failback = values(haCf, "auto_failback").allMatch(value -> Booleans.parse(value, true))
+                && values(haCf, "nice_failback").noneMatch(Booleans::isTrue);
         HaResourcesImport resources = new HaResourcesImport(
                 names, name -> Files.exists(old.resolve("resource.d").resolve(name)));
         Optional<Element> cib = resources.convert(file.toString(), SettingsFiles.lines(file), failback);
@@ -419,5 +421,13 @@ public final class Configure {
                 + (usedByUnit
                         ? "systemctl enable --now systole"
                         : "systole node --base " + CommandLines.quote(directory)));
+    }
+
+    /** The first word after each of these directives in the text of a Heartbeat {@code ha.cf}. */
+    private static Stream<String> values(String haCf, String directives) {
+        return Pattern.compile("(?im)^\\h*(?:" + directives + ")\\h+(\\w+)")
+                .matcher(haCf)
+                .results()
+                .map(match -> match.group(1));
     }
 }

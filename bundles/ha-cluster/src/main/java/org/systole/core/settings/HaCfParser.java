@@ -12,6 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.text.FileText;
 import org.systole.core.model.Times;
 import org.systole.core.settings.HaCf.Medium;
+import org.systole.support.Booleans;
 
 /** Takes {@code ha.cf} line by line. Collects every problem before it refuses. One thread, one file. */
 final class HaCfParser {
@@ -195,7 +196,7 @@ final class HaCfParser {
     }
 
     private void crm(String name, List<String> values) {
-        if (values.stream().anyMatch(v -> v.matches("(?i)off|no|false|n|0"))) {
+        if (values.stream().anyMatch(v -> !Booleans.parse(v, true))) {
             notes.add(where + name + " " + values.get(0)
                     + " is ignored: Systole always works from the CIB and never reads" + " haresources");
         }

@@ -15,13 +15,13 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.TargetRole;
-import org.systole.cib.view.Text;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Known;
 import org.systole.core.state.ResourceRecord;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 import org.systole.policy.state.ConstrainedTogether;
+import org.systole.support.Booleans;
 
 /**
  * Resources that constraints tie together, of which some are wanted but have no node, while failures ban some.
@@ -91,7 +91,7 @@ record BannedService(
         boolean cluster = asIfEnabled || state.options().truth(OPTION, true);
         return state.view()
                 .primitive(resource)
-                .filter(primitive -> Text.truth(primitive.meta(OPTION, ""), cluster))
+                .filter(primitive -> Booleans.parse(primitive.meta(OPTION, ""), cluster))
                 .isPresent();
     }
 

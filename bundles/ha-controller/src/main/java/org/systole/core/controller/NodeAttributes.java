@@ -1,9 +1,9 @@
 package org.systole.core.controller;
 
 import org.systole.api.model.NodeId;
-import org.systole.cib.view.Text;
 import org.systole.cib.view.Turns;
 import org.systole.core.state.ClusterState;
+import org.systole.support.Booleans;
 
 /** Reads a node attribute as the scheduler does: a transient value overrides a permanent one. */
 final class NodeAttributes {
@@ -20,6 +20,6 @@ final class NodeAttributes {
                 .findFirst()
                 .map(configured -> configured.attributes().get(name))
                 .orElse("");
-        return Text.truth(state.node(node).attributes().getOrDefault(name, permanent), false);
+        return Booleans.isTrue(state.node(node).attributes().getOrDefault(name, permanent));
     }
 }

@@ -13,11 +13,11 @@ import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.Operation;
 import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Text;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
 import org.systole.policy.SnapshotInput;
+import org.systole.support.Booleans;
 
 /** The product's policy, document rules and digests. */
 public final class PolicyBrain implements Brain {
@@ -52,7 +52,7 @@ public final class PolicyBrain implements Brain {
             return List.of(); // asked for all that is stopped on a node, which may be thousands
         }
         return all.primitive(resource).stream()
-                .filter(p -> !p.cloned() && !p.fencing() && !Text.truth(p.meta("maintenance", ""), false))
+                .filter(p -> !p.cloned() && !p.fencing() && !Booleans.isTrue(p.meta("maintenance", "")))
                 .flatMap(p -> p.recurring().stream()
                         .filter(Operation::whileStopped)
                         .map(o -> Recurring.of(o, digest(p, o, Optional.empty()))))

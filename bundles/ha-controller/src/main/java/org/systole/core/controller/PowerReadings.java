@@ -14,6 +14,7 @@ import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.state.Demand;
+import org.systole.support.Booleans;
 
 /**
  * Asks the fence devices whether lost workers are switched off. A reading only ends the suspension of a fencing. It
@@ -142,9 +143,8 @@ final class PowerReadings {
 
     /** With {@code missing_as_off}, an agent reports a machine that it cannot find as off. */
     private boolean isReadable(Device device) {
-        return Executors.drives(known.me(), device)
-                && List.of("", "0", "false", "no", "off")
-                        .contains(device.parameters().getOrDefault("missing_as_off", ""));
+        String missingAsOff = device.parameters().getOrDefault("missing_as_off", "");
+        return Executors.drives(known.me(), device) && !Booleans.parse(missingAsOff, !missingAsOff.isEmpty());
     }
 
     private boolean wasAttempted(NodeId worker) {

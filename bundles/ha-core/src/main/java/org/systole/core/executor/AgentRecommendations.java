@@ -12,7 +12,7 @@ import javax.xml.stream.XMLStreamReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent;
-import org.systole.cib.view.Text;
+import org.systole.cib.settings.Literals;
 import org.systole.core.registry.AgentDocument;
 import org.systole.core.state.Capabilities;
 import org.systole.support.XmlParsers;
@@ -87,7 +87,7 @@ public final class AgentRecommendations {
                 && attribute(reader, "depth").orElse("0").equals("0");
         return attribute(reader, "interval")
                 .filter(any -> isMonitor)
-                .flatMap(Text::span)
+                .flatMap(Literals::duration)
                 .filter(interval -> interval.toSeconds() > 0);
     }
 

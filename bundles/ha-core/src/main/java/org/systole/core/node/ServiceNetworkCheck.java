@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,6 +24,7 @@ import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
 import org.systole.api.process.Deadline;
 import org.systole.api.process.Ticker;
+import org.systole.support.Booleans;
 
 /**
  * Finds out whether this node could serve clients at the configured addresses. The cluster's own network says nothing
@@ -102,7 +102,7 @@ final class ServiceNetworkCheck {
     }
 
     private static boolean isChecked(Map<String, String> parameters) {
-        return !value(parameters, "check_link_status").toLowerCase(Locale.ROOT).matches("no|n|false|off|0")
+        return Booleans.parse(value(parameters, "check_link_status"), true)
                 && value(parameters, "network_namespace").isEmpty();
     }
 

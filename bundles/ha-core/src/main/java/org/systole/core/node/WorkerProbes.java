@@ -7,10 +7,10 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.Operation;
 import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Text;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
+import org.systole.support.Booleans;
 
 /**
  * The only operations that a worker with the workers' key may schedule: probes of what it runs although the Raft log
@@ -50,7 +50,7 @@ final class WorkerProbes {
      * configured ones.
      */
     private static Intent rebuild(Intent intent, Primitive primitive, long at) {
-        Definition definition = Text.truth(primitive.meta("allow-migrate", ""), false)
+        Definition definition = Booleans.isTrue(primitive.meta("allow-migrate", ""))
                 ? primitive.definition()
                 : intent.definition().orElseThrow();
         Operation probe = primitive.operation("monitor", Duration.ZERO);

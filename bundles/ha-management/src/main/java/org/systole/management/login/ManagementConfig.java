@@ -12,6 +12,7 @@ import java.util.Properties;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.systole.api.text.FileText;
+import org.systole.support.Booleans;
 import org.systole.support.InputLimit;
 import org.systole.support.SettingLine;
 
@@ -93,10 +94,10 @@ public final class ManagementConfig {
     public boolean admitsGuests(String prefix, boolean loopback) {
         String name = prefix + ".guests";
         String value = text(name, loopback && !unreadable ? "yes" : "no");
-        if (!value.matches("yes|no")) {
+        if (Booleans.parse(value).isEmpty()) {
             addProblem(name + "=" + value + " is invalid (expected yes or no); using no");
         }
-        return value.equals("yes");
+        return Booleans.isTrue(value);
     }
 
     /** Returns the address, certificate and key that are set under this prefix. */

@@ -43,7 +43,7 @@ class ManagementConfigTest {
     @Test
     void recordsProblemsInOrderAndFallsBack() throws IOException {
         ManagementConfig config =
-                ManagementConfig.read(Files.writeString(file, "a.z=1\na.y=1\nb.x=1\na.port=65536\na.guests=true"));
+                ManagementConfig.read(Files.writeString(file, "a.z=1\na.y=1\nb.x=1\na.port=65536\na.guests=maybe"));
 
         config.checkNames(name -> name.startsWith("a."), List.of("a.port", "a.guests"));
 
@@ -54,7 +54,7 @@ class ManagementConfigTest {
                         file + ": unknown setting a.y; valid settings: a.port, a.guests",
                         file + ": unknown setting a.z; valid settings: a.port, a.guests",
                         file + ": a.port=65536 is not a port from 0 to 65535; using 80",
-                        file + ": a.guests=true is invalid (expected yes or no); using no");
+                        file + ": a.guests=maybe is invalid (expected yes or no); using no");
     }
 
     @Test

@@ -16,7 +16,6 @@ import org.systole.cib.view.Primitive;
 import org.systole.cib.view.RemoteNode;
 import org.systole.cib.view.Resource;
 import org.systole.cib.view.Score;
-import org.systole.cib.view.Text;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Origin;
 import org.systole.policy.state.Instance;
@@ -24,6 +23,7 @@ import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.Role;
 import org.systole.policy.state.RuntimeResource;
+import org.systole.support.Booleans;
 
 /**
  * All colocations between instances. A group as dependent is bound by its first member, as primary by its last: in
@@ -313,7 +313,7 @@ final class ResolvedColocations {
 
     /** Unless the constraint says otherwise, what is not critical draws nothing (Pacemaker Explained, critical). */
     private static boolean influences(String influence, Instance dependent) {
-        return influence.isEmpty() ? dependent.primitive().critical() : Text.truth(influence, true);
+        return influence.isEmpty() ? dependent.primitive().critical() : Booleans.parse(influence, true);
     }
 
     private boolean promotable(ResourceId id) {

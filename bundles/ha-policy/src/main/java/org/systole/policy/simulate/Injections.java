@@ -10,7 +10,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Text;
+import org.systole.support.Booleans;
 
 /** A document with pretended changes worked in, and lines that say which. */
 final class Injections {
@@ -41,7 +41,7 @@ final class Injections {
     static Optional<String> problem(Element cib, Modification change, Instant now) {
         Configuration configuration = Configuration.of(cib, now);
         return switch (change.kind()) {
-            case QUORUM, WATCHDOG -> change.value().matches("(?i)true|false|yes|no|on|off|1|0")
+            case QUORUM, WATCHDOG -> Booleans.parse(change.value()).isPresent()
                     ? Optional.empty()
                     : Optional.of("'" + change.value() + "' is neither true nor false");
             case NODE_UP, NODE_DOWN, NODE_FAIL, NODE_STANDBY -> node(configuration, change.value());
@@ -90,8 +90,8 @@ final class Injections {
         lines.add(change.kind().sentence(change.value()));
         String value = change.value();
         switch (change.kind()) {
-            case QUORUM -> cib = cib.with("have-quorum", Text.truth(value, false) ? "1" : "0");
-            case WATCHDOG -> option("have-watchdog", String.valueOf(Text.truth(value, false)));
+            case QUORUM -> cib = cib.with("have-quorum", Booleans.isTrue(value) ? "1" : "0");
+            case WATCHDOG -> option("have-watchdog", String.valueOf(Booleans.isTrue(value)));
             case NODE_UP -> write(w -> member(w, new NodeId(value), "true", "online", "member", "member"));
             case NODE_DOWN -> write(w -> {
                 member(w, new NodeId(value), "false", "offline", "down", "down");

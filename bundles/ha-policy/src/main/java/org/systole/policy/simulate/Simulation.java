@@ -2,10 +2,10 @@ package org.systole.policy.simulate;
 
 import java.util.List;
 import org.systole.cib.Element;
-import org.systole.cib.view.Text;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Scheduler;
 import org.systole.policy.SnapshotInput;
+import org.systole.support.Booleans;
 
 /**
  * One run: the present, the present with what is pretended, the plan made for that, and the state when that is done.
@@ -44,7 +44,7 @@ final class Simulation {
 
     private Scheduler.Outcome decide(Element document) {
         Moment moment = request.moment();
-        boolean quorum = Text.truth(document.attribute("have-quorum", "false"), false);
+        boolean quorum = Booleans.isTrue(document.attribute("have-quorum", "false"));
         return scheduler.decide(ClusterSnapshot.of(new SnapshotInput(document, quorum, moment.now(), moment.zone())));
     }
 

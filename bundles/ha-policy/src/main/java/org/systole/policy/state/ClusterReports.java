@@ -17,10 +17,10 @@ import org.systole.cib.report.ClusterReport.Surroundings;
 import org.systole.cib.report.ReportReader;
 import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Text;
 import org.systole.cib.view.WorkerDeclarations;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.SnapshotInput;
+import org.systole.support.Booleans;
 
 /**
  * Builds the report that every status display renders. The states of its resources are those that the scheduler reads.
@@ -42,7 +42,7 @@ public final class ClusterReports {
         this.cib = cib;
         this.surroundings = surroundings;
         this.reader = new ReportReader(cib, surroundings, time);
-        boolean quorum = Text.truth(cib.attribute("have-quorum", "false"), false);
+        boolean quorum = Booleans.isTrue(cib.attribute("have-quorum", "false"));
         this.snapshot = ClusterSnapshot.of(new SnapshotInput(cib, quorum, time.instant(), time.zone()), before);
         Set<String> unclean = snapshot.origin().systole() ? reader.uncleanNodes() : Set.of();
         Set<NodeId> absent = snapshot.reports().stream()

@@ -3,8 +3,8 @@ package org.systole.policy.state;
 import java.time.Duration;
 import java.util.Set;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.settings.Literals;
 import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Text;
 import org.systole.policy.ClusterSnapshot;
 
 /** What the future of its connection means for a remote node (Pacemaker Remote, Remote Nodes and Guest Nodes). */
@@ -14,7 +14,8 @@ final class Connections {
     /** How long a connection that broke is not made anew (parameter {@code reconnect_interval}); zero for at once. */
     static Duration interval(Primitive primitive) {
         return primitive.connection()
-                ? Text.span(primitive.parameters().getOrDefault("reconnect_interval", "0"), Duration.ZERO)
+                ? Literals.duration(primitive.parameters().getOrDefault("reconnect_interval", "0"))
+                        .orElse(Duration.ZERO)
                 : Duration.ZERO;
     }
 

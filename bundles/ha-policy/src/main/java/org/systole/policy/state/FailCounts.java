@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.settings.Literals;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Score;
-import org.systole.cib.view.Text;
 
 /**
  * Failures of a resource on a node, from the node's transient attributes {@code fail-count-RES#OP_INTERVAL} and
@@ -141,7 +141,7 @@ public record FailCounts(String name, int count, long last) {
 
     /** The span after which failures are forgotten; zero for never. */
     static Duration timeout(Primitive primitive) {
-        return Text.span(primitive.meta("failure-timeout", "0"), Duration.ZERO);
+        return Literals.duration(primitive.meta("failure-timeout", "0")).orElse(Duration.ZERO);
     }
 
     /** Whether the last failure is so long ago that none counts; those of a connection do until it is made anew. */

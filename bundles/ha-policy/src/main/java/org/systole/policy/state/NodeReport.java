@@ -13,10 +13,11 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Derived;
 import org.systole.cib.Element;
+import org.systole.cib.settings.Literals;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Node;
 import org.systole.cib.view.RebootTurn;
-import org.systole.cib.view.Text;
+import org.systole.support.Booleans;
 
 /**
  * What the status says about one node, as it stands there.
@@ -157,7 +158,8 @@ public record NodeReport(
 
     /** Cluster option node-pending-timeout; only newer documents tell the time at which a node became a member. */
     private static boolean overdue(Element state, ClusterOptions options, Instant now) {
-        Duration limit = Text.span(options.get("node-pending-timeout", "0"), Duration.ZERO);
+        Duration limit =
+                Literals.duration(options.get("node-pending-timeout", "0")).orElse(Duration.ZERO);
         String since = state.attribute("in_ccm", "");
         boolean timed = since.matches("\\d{2,15}") && !limit.isZero();
         return timed && now.getEpochSecond() >= Long.parseLong(since) + limit.toSeconds();
@@ -166,7 +168,7 @@ public record NodeReport(
     /** A word, or in newer documents the time since which it holds, 0 for not. */
     private static boolean flag(Element state, String attribute, String word) {
         String text = state.attribute(attribute, "");
-        return text.matches("\\d+") ? !text.matches("0+") : text.equals(word) || Text.truth(text, false);
+        return text.matches("\\d+") ? !text.matches("0+") : text.equals(word) || Booleans.isTrue(text);
     }
 
     private static SortedMap<String, String> temporary(Element state, String set) {
@@ -286,7 +288,7 @@ public record NodeReport(
     /** Whether the attribute holds a time, as {@code shutdown} and {@code terminate} do, or a true word. */
     boolean requested(String attribute) {
         String text = transientAttributes.getOrDefault(attribute, "");
-        return text.matches("\\d+") ? !text.matches("0+") : Text.truth(text, false);
+        return text.matches("\\d+") ? !text.matches("0+") : Booleans.isTrue(text);
     }
 
     /** Whether the operator keeps the node from running anything, for good or until it restarts. */
@@ -296,6 +298,6 @@ public record NodeReport(
 
     /** Whether the operator keeps the node to himself; of one that there is no state of nothing is to be said. */
     boolean maintenance() {
-        return (known || node.remote()) && Text.truth(attributes.getOrDefault("maintenance", ""), false);
+        return (known || node.remote()) && Booleans.isTrue(attributes.getOrDefault("maintenance", ""));
     }
 }

@@ -9,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.cib.settings.Literals;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.Text;
 import org.systole.policy.ClusterSnapshot;
 
 /**
@@ -31,7 +31,7 @@ public final class ShutdownLocks {
     private ShutdownLocks(ClusterSnapshot snapshot) {
         ClusterOptions options = snapshot.configuration().options();
         this.enabled = options.truth("shutdown-lock", false);
-        this.limit = Text.span(options.get("shutdown-lock-limit", "0"), Duration.ZERO);
+        this.limit = Literals.duration(options.get("shutdown-lock-limit", "0")).orElse(Duration.ZERO);
         this.now = snapshot.now();
         for (NodeReport report : enabled ? snapshot.reports() : List.<NodeReport>of()) {
             NodeId node = report.node().id();

@@ -10,9 +10,9 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.TargetRole;
-import org.systole.cib.view.Text;
 import org.systole.cib.view.TicketConstraint;
 import org.systole.cib.view.TicketLease;
+import org.systole.support.Booleans;
 
 /**
  * Which tickets the site holds, and what their absence means for a resource (Pacemaker Explained, Multi-Site Clusters
@@ -66,10 +66,10 @@ public final class Tickets {
         TicketLease.of(state)
                 .filter(lease -> lease.hasExpired(now.getEpochSecond()))
                 .ifPresent(lease -> expired.add(lease.ticket()));
-        if (Text.truth(state.attribute("granted", "false"), false)) {
+        if (Booleans.isTrue(state.attribute("granted", "false"))) {
             granted.add(state.id());
         }
-        if (Text.truth(state.attribute("standby", "false"), false)) {
+        if (Booleans.isTrue(state.attribute("standby", "false"))) {
             standby.add(state.id());
         }
     }

@@ -1,11 +1,11 @@
 package org.systole.policy.steps;
 
 import java.util.Optional;
-import org.systole.cib.view.Text;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.Role;
+import org.systole.support.Booleans;
 
 /**
  * Whether an instance moves by live migration instead of a stop and a start (Pacemaker Explained, Migrating Resources).
@@ -60,7 +60,7 @@ record Migration(NodeStatus source, boolean leaving, boolean begun, boolean arri
 
     private static boolean able(ResourceActions work, ClusterSnapshot snapshot) {
         return (snapshot.origin().sendsEverything() || carriedOut(work, snapshot))
-                && Text.truth(work.instance.primitive().meta("allow-migrate", ""), connection(work))
+                && Booleans.parse(work.instance.primitive().meta("allow-migrate", ""), connection(work))
                 && !work.instance.orphan();
     }
 

@@ -25,6 +25,7 @@ import org.systole.cib.view.RemovedResources;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.model.Incarnation;
 import org.systole.core.plugin.ClusterPlugins;
+import org.systole.support.Booleans;
 
 /**
  * All that the log has decided so far. Immutable; {@link Applier} makes the next one from an entry.
@@ -284,12 +285,9 @@ public record ClusterState(
         return AppliedOption.FENCING_ENABLED.in(this);
     }
 
-    /** Whether a text means yes in the field's terms. */
+    /** A boolean as stored entries are applied: with surrounding white space, it is false. */
     public static boolean isTrue(String text) {
-        return switch (text.toLowerCase(java.util.Locale.ROOT)) {
-            case "true", "yes", "on", "1", "y" -> true;
-            default -> false;
-        };
+        return Booleans.isTrue(text) && text.equals(text.strip());
     }
 
     /** The same where these nodes were not asked to leave. */

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.settings.Literals;
 import org.systole.cib.view.OnFail;
 import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Text;
 
 /**
  * The last failed operation of each resource on one node. It outlives the operation history, which loses a failure when
@@ -93,7 +93,8 @@ public record LastFailures(SortedMap<ResourceId, OperationRecord> byResource) {
     }
 
     private static boolean isOlderThanTimeout(Primitive primitive, OperationRecord failure, long now) {
-        Duration timeout = Text.span(primitive.meta("failure-timeout", "0"), Duration.ZERO);
+        Duration timeout =
+                Literals.duration(primitive.meta("failure-timeout", "0")).orElse(Duration.ZERO);
         return !timeout.isZero() && now - failure.at() >= timeout.toSeconds();
     }
 

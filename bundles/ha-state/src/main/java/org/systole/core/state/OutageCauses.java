@@ -3,10 +3,10 @@ package org.systole.core.state;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Derived;
-import org.systole.cib.view.Text;
 import org.systole.cib.view.Turns;
 import org.systole.core.state.OutageRecord.Cause;
 import org.systole.core.state.OutageRules.Change;
+import org.systole.support.Booleans;
 
 /**
  * Explains why one entry has ended the service of a resource.
@@ -108,6 +108,6 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
                 .findFirst()
                 .map(configured -> configured.attributes().get("standby"))
                 .orElse("");
-        return Text.truth(node.attributes().getOrDefault("standby", permanent), false);
+        return Booleans.isTrue(node.attributes().getOrDefault("standby", permanent));
     }
 }

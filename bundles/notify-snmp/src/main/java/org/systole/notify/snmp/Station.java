@@ -18,6 +18,7 @@ import org.snmp4j.smi.OID;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.Notifier.Request;
 import org.systole.api.process.SecretFile;
+import org.systole.support.Booleans;
 
 /**
  * Who is told, and how to show who tells. Its text form holds no secret.
@@ -82,7 +83,11 @@ record Station(String host, int port, boolean confirmed, String community, Optio
                             + "' is not a valid address, such as nms.example.org or 192.0.2.7:162");
         }
         String community = secret(request, "community");
-        boolean confirmed = word(request, "confirmed", "yes", Map.of("yes", true, "no", false));
+        String informs = request.parameter("confirmed").strip();
+        if (Booleans.isInvalid(informs)) {
+            throw new IllegalArgumentException("parameter confirmed=" + informs + " is invalid; use yes or no");
+        }
+        boolean confirmed = Booleans.parse(informs, true);
         boolean three = word(request, "snmp_version", "2c", Map.of("2c", false, "3", true));
         if (three && !confirmed) {
             throw new IllegalArgumentException(

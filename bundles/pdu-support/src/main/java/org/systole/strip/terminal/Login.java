@@ -3,6 +3,7 @@ package org.systole.strip.terminal;
 import java.util.List;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.strip.Given;
+import org.systole.support.Booleans;
 
 /**
  * Where to log in, and as whom. Its text form holds no secret.
@@ -66,7 +67,7 @@ public record Login(
         }
         String key = HostKey.wanted(given.first("ssh_host_key"));
         String old = given.first("ssh_old_algorithms");
-        if (!old.matches("|0|1|no|yes|false|true|off|on")) {
+        if (Booleans.isInvalid(old)) {
             throw new IllegalArgumentException("parameter ssh_old_algorithms=" + old + " is neither true nor false");
         }
         return new Login(
@@ -75,7 +76,7 @@ public record Login(
                 user,
                 given.secret("password_file", "password", "passwd"),
                 key,
-                old.matches("1|yes|true|on"),
+                Booleans.isTrue(old),
                 given.first("identity_file"));
     }
 

@@ -10,6 +10,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.fencing.FencingDriver.Trait;
+import org.systole.support.Booleans;
 import org.systole.support.SecretNames;
 import org.systole.support.XmlParsers;
 
@@ -90,11 +91,11 @@ record AgentMetadata(
             value = "";
             text = "";
             // One that has an older name may be given by that: the agent itself tells what is missing.
-            required = isTrue(attribute(reader, "required"))
+            required = Booleans.isTrue(attribute(reader, "required"))
                     && attribute(reader, "obsoletes").isEmpty()
                     && attribute(reader, "deprecated").isEmpty()
                     && !TOLD_BY_US.contains(name);
-            needsPlug |= name.matches("plug|port") && isTrue(attribute(reader, "required"));
+            needsPlug |= name.matches("plug|port") && Booleans.isTrue(attribute(reader, "required"));
         }
 
         void endParameter() {
@@ -119,16 +120,12 @@ record AgentMetadata(
         private void action(XMLStreamReader reader) {
             actions.add(attribute(reader, "name"));
             boolean on = attribute(reader, "name").equals("on");
-            if (on && isTrue(attribute(reader, "automatic"))) {
+            if (on && Booleans.isTrue(attribute(reader, "automatic"))) {
                 traits.add(Trait.UNFENCES);
             }
-            if (on && isTrue(attribute(reader, "on_target"))) {
+            if (on && Booleans.isTrue(attribute(reader, "on_target"))) {
                 traits.add(Trait.ON_TARGET);
             }
-        }
-
-        private static boolean isTrue(String value) {
-            return value.matches("1|true|yes");
         }
 
         private static String attribute(XMLStreamReader reader, String attribute) {

@@ -12,6 +12,7 @@ import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
 import org.systole.api.process.Ticker;
 import org.systole.stonith.external.Call.Answer;
+import org.systole.support.Booleans;
 
 /**
  * Fences by an external plug-in of cluster-glue: {@code PROGRAM OPERATION [HOST]}, parameters in its environment. The
@@ -173,7 +174,7 @@ final class PlugInDriver implements RebootingDriver {
     }
 
     private static boolean byReset(Call call) {
-        return call.parameters().getOrDefault("off-by-reset", "").strip().matches("(?i)true|yes|on|1");
+        return Booleans.isTrue(call.parameters().getOrDefault("off-by-reset", ""));
     }
 
     private Outcome list(Call call, Request request) throws InterruptedException {

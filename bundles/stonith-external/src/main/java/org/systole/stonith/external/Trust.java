@@ -3,6 +3,7 @@ package org.systole.stonith.external;
 import java.util.SortedMap;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
+import org.systole.support.Booleans;
 
 /** What an exit code is worth where nothing can be read back: nothing, unless the device's configuration says so. */
 final class Trust {
@@ -11,7 +12,7 @@ final class Trust {
     private Trust() {}
 
     static boolean isAccepted(Call call) {
-        return call.parameters().getOrDefault(ACCEPT, "").strip().matches("(?i)true|yes|on|1");
+        return Booleans.isTrue(call.parameters().getOrDefault(ACCEPT, ""));
     }
 
     /** @param claimed what a program that ended with 0 claims to have done */

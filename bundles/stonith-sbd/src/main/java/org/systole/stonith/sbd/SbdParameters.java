@@ -15,6 +15,7 @@ import org.systole.api.fencing.FencingDriver.Request;
 import org.systole.api.fencing.MailboxDriver;
 import org.systole.api.fencing.MailboxDriver.Message;
 import org.systole.api.text.FileText;
+import org.systole.support.Booleans;
 import org.systole.support.InputLimit;
 
 /** The parameters of {@code fence_sbd} and {@code external/sbd}. */
@@ -105,7 +106,7 @@ final class SbdParameters {
     }
 
     static Message message(Request request) {
-        if (request.parameter("crashdump").strip().matches("(?i)true|yes|y|on|1")) {
+        if (Booleans.isTrue(request.parameter("crashdump"))) {
             return Message.CRASH_DUMP;
         }
         return Boolean.parseBoolean(request.parameter(MailboxDriver.REBOOT)) ? Message.RESET : Message.POWER_OFF;

@@ -8,7 +8,7 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.systole.cib.Element;
-import org.systole.cib.settings.Literals;
+import org.systole.support.Booleans;
 import org.systole.support.XmlParsers;
 
 /**
@@ -51,7 +51,7 @@ public record AgentDescription(SortedSet<String> parameters, SortedSet<String> r
             actions.add(element);
         } else if (element.name().equals("parameter")) {
             parameters.add(parameter);
-            if (Literals.bool(element.attribute("required", "")).orElse(false)) {
+            if (Booleans.parse(element.attribute("required", "")).orElse(false)) {
                 required.add(parameter);
             }
         } else if (element.name().equals("deprecated")

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
-import org.systole.cib.view.Text;
+import org.systole.cib.settings.Literals;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Pairs;
 import org.systole.core.command.session.Refusal;
@@ -92,7 +92,7 @@ final class AcknowledgeCommand {
         String text = String.join(" ", rest);
         return Optional.of(text)
                 .filter(given -> rest.size() == 1 && given.startsWith("for="))
-                .flatMap(given -> Text.span(given.substring("for=".length())))
+                .flatMap(given -> Literals.duration(given.substring("for=".length())))
                 .filter(time -> time.toSeconds() > 0 && time.compareTo(LONGEST) <= 0)
                 .map(time -> session.clock().instant().plus(time).truncatedTo(ChronoUnit.SECONDS))
                 .orElseThrow(

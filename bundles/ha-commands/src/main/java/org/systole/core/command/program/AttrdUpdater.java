@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.Increment;
-import org.systole.cib.view.Text;
+import org.systole.cib.settings.Literals;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.ChangeSubmitter;
 import org.systole.core.command.session.Command;
@@ -106,7 +106,7 @@ final class AttrdUpdater implements Command {
             return Optional.empty();
         }
         String given = words.need("delay");
-        return Optional.of(Text.span(given)
+        return Optional.of(Literals.duration(given)
                 .orElseThrow(() -> new UsageError("--delay " + given + " is not a duration such as 5s")));
     }
 

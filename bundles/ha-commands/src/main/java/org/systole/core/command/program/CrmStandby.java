@@ -1,7 +1,6 @@
 package org.systole.core.command.program;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
@@ -11,12 +10,10 @@ import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.support.Booleans;
 
 /** {@code crm_standby}: a node in standby stays a member but runs no resources. */
 final class CrmStandby implements Command {
-    private static final List<String> ON = List.of("true", "on", "yes", "y", "1");
-    private static final List<String> OFF = List.of("false", "off", "no", "n", "0");
-
     @Override
     public Syntax syntax() {
         return new Syntax(
@@ -66,8 +63,7 @@ final class CrmStandby implements Command {
     }
 
     private static String checked(String value) throws UsageError {
-        String lower = value.toLowerCase(Locale.ROOT);
-        if (ON.contains(lower) || OFF.contains(lower)) {
+        if (Booleans.parse(value).isPresent()) {
             return value;
         }
         throw new UsageError("'" + value + "' is neither on (true) nor off (false)");

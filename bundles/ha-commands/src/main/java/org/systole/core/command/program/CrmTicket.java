@@ -19,6 +19,7 @@ import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
+import org.systole.support.Booleans;
 
 /** {@code crm_ticket}: the tickets by which one of several sites may run something. */
 final class CrmTicket implements Command {
@@ -116,7 +117,7 @@ final class CrmTicket implements Command {
     private static ExitCode change(Session session, String ticket) throws Refusal, UsageError {
         SortedMap<String, String> set = wanted(session.words());
         TreeSet<String> removed = new TreeSet<>(session.words().values("delete-attr"));
-        if (set.getOrDefault(TicketList.GRANTED, "").equals("true")) {
+        if (Booleans.isTrue(set.getOrDefault(TicketList.GRANTED, ""))) {
             force(session, "This cluster cannot verify whether another site holds ticket " + ticket);
         } else if (set.containsKey(TicketList.GRANTED) || removed.contains(TicketList.GRANTED)) {
             force(
@@ -125,12 +126,13 @@ final class CrmTicket implements Command {
                             + " will be handled according to their loss-policy; systole ticket standby stops them cleanly");
         }
         Element before = TicketList.state(session, ticket).orElse(Element.of("ticket_state", "id", ticket));
-        if (set.getOrDefault(TicketList.GRANTED, "").equals("true") && !TicketList.isTrue(before, TicketList.GRANTED)) {
+        if (Booleans.isTrue(set.getOrDefault(TicketList.GRANTED, ""))
+                && !TicketList.isTrue(before, TicketList.GRANTED)) {
             set.put(
                     TicketList.LAST_GRANTED,
                     String.valueOf(session.clock().instant().getEpochSecond()));
         }
-        if (set.getOrDefault(TicketList.GRANTED, "").equals("true") && !set.containsKey(TicketLease.EXPIRES)) {
+        if (Booleans.isTrue(set.getOrDefault(TicketList.GRANTED, "")) && !set.containsKey(TicketLease.EXPIRES)) {
             removed.add(TicketLease.EXPIRES); // a grant that bypasses booth is not limited by its lease
         }
         // booth has computed the expiry time from this machine's clock.

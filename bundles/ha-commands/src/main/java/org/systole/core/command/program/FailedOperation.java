@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
-import org.systole.cib.view.Text;
+import org.systole.cib.settings.Literals;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
@@ -19,7 +19,7 @@ final class FailedOperation {
             return "";
         }
         String interval = words.value("interval").orElse("0");
-        Duration span = Text.span(interval)
+        Duration span = Literals.duration(interval)
                 .orElseThrow(() -> new UsageError("--interval " + interval + " is not a duration such as 10s"));
         return "#" + words.need("operation") + "_" + span.toMillis();
     }

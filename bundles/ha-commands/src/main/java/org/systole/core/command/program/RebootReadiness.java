@@ -13,7 +13,6 @@ import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.view.RebootTurn;
-import org.systole.cib.view.Text;
 import org.systole.cib.view.Turns;
 import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.command.ClusterAccess.Snapshot;
@@ -24,6 +23,7 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.state.TargetChecks;
 import org.systole.core.status.RebootDomains;
 import org.systole.core.status.StatusModel;
+import org.systole.support.Booleans;
 
 /** Decides from one snapshot whether this node may take its turn, and whether it may go down. */
 final class RebootReadiness {
@@ -104,8 +104,8 @@ final class RebootReadiness {
         }
         Set<String> workers = WorkerDeclarations.registered(now.cib());
         long voters = now.report().nodes().size() - (long) workers.size();
-        boolean twoNode =
-                workers.isEmpty() && Text.truth(now.report().summary().options().getOrDefault("two-node", ""), false);
+        boolean twoNode = workers.isEmpty()
+                && Booleans.isTrue(now.report().summary().options().getOrDefault("two-node", ""));
         if (isSingleNode() || workers.contains(self) || voters > 2 || twoNode) {
             return Optional.empty();
         }

@@ -21,6 +21,7 @@ import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
+import org.systole.support.Booleans;
 
 /**
  * Parameters of resources. An option for the cluster is recognised by its name even without {@code --meta}, and with
@@ -194,9 +195,7 @@ final class ResourceParameters {
         return switch (value.toLowerCase(Locale.ROOT)) {
             case "master" -> "Promoted";
             case "slave" -> "Unpromoted";
-            case "yes", "on", "y", "1" -> "true";
-            case "no", "off", "n", "0" -> "false";
-            default -> value;
+            default -> Booleans.parse(value).map(String::valueOf).orElse(value);
         };
     }
 

@@ -15,7 +15,7 @@ import org.systole.cib.view.TicketLease;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
-import org.systole.core.state.ClusterState;
+import org.systole.support.Booleans;
 
 /** What {@code crm_ticket} shows of tickets. */
 final class TicketList {
@@ -126,7 +126,7 @@ final class TicketList {
     }
 
     static boolean isTrue(Element ticket, String attribute) {
-        return ClusterState.isTrue(ticket.attribute(attribute, ""));
+        return Booleans.isTrue(ticket.attribute(attribute, ""));
     }
 
     private String time(String seconds) {

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.model.NodeId;
+import org.systole.support.Booleans;
 
 /**
  * How the cluster uses a device: its parameters {@code pcmk_*}, by the names and with the meaning that Pacemaker
@@ -124,8 +125,7 @@ public final class DeviceOptions {
 
     /** Whether a cluster-glue plug-in gets {@code reset} in place of {@code off} in a reboot. */
     boolean switchesOffByReset() {
-        return text("off-by-reset").matches("(?i)true|yes|on|1")
-                || text("pcmk_off_action").equals("reset");
+        return Booleans.isTrue(text("off-by-reset")) || text("pcmk_off_action").equals("reset");
     }
 
     /** Whether a reboot is replaced by another action, which no {@code on} follows. */

@@ -1,7 +1,7 @@
 package org.systole.core.fencing.config;
 
 import java.time.Duration;
-import org.systole.cib.view.Text;
+import org.systole.cib.settings.Literals;
 
 /** Fencing times, in every spelling of {@link Text#span} and in any case. */
 public final class FencingTimes {
@@ -12,7 +12,7 @@ public final class FencingTimes {
 
     /** The time, or the given one where the text is none or is zero. */
     public static Duration parse(String text, Duration otherwise) {
-        return Text.span(text)
+        return Literals.duration(text)
                 .filter(time -> !time.isZero())
                 .map(FencingTimes::limited)
                 .orElse(otherwise);

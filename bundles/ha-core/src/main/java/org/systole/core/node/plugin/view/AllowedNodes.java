@@ -19,8 +19,8 @@ import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.Rules;
 import org.systole.cib.view.Score;
 import org.systole.cib.view.TargetRole;
-import org.systole.cib.view.Text;
 import org.systole.core.state.NodeRecord;
+import org.systole.support.Booleans;
 
 /**
  * Whether the configuration lets a resource run on a node at all. It considers the target role, location constraints,
@@ -48,7 +48,7 @@ public final class AllowedNodes {
     /** Whether the node is neither in standby nor in maintenance. */
     public boolean takesResources(NodeRecord node) {
         SortedMap<String, String> attributes = attributes(node);
-        return !RebootTurn.isStandby(attributes) && !Text.truth(attributes.getOrDefault("maintenance", ""), false);
+        return !RebootTurn.isStandby(attributes) && !Booleans.isTrue(attributes.getOrDefault("maintenance", ""));
     }
 
     /** Whether the configuration lets the resource run on the node. */
