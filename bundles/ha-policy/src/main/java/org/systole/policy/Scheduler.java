@@ -19,12 +19,12 @@ import org.systole.policy.placement.Placement;
 import org.systole.policy.state.ConstrainedTogether;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatuses;
-import org.systole.policy.steps.Change;
 import org.systole.policy.steps.Circles;
 import org.systole.policy.steps.Decisions;
 import org.systole.policy.steps.Leading;
 import org.systole.policy.steps.Sequence;
 import org.systole.policy.steps.UpToDate;
+import org.systole.policy.steps.actions.Change;
 
 /** Decides. Same snapshot in, same plan out. */
 public final class Scheduler {

@@ -15,7 +15,7 @@ import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.ReportedInstances;
 import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.Role;
-import org.systole.policy.steps.Change;
+import org.systole.policy.steps.actions.Change;
 
 /** The transition summary: one line for each node and instance to which something happens. */
 final class TransitionText {

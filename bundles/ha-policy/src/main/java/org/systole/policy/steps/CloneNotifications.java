@@ -10,6 +10,8 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.policy.Action;
 import org.systole.policy.state.NodeStatus;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /**
  * Lets the copies of a clone know what the others are about to do and have done (Pacemaker Explained, Clones, Clone

@@ -21,6 +21,17 @@ import org.systole.policy.state.Management;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RuntimeResource;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.BlockReason;
+import org.systole.policy.steps.actions.Change;
+import org.systole.policy.steps.actions.Event;
+import org.systole.policy.steps.actions.MandatoryDependents;
+import org.systole.policy.steps.actions.OrderingUpdates;
+import org.systole.policy.steps.actions.Orderings;
+import org.systole.policy.steps.actions.PossiblyActive;
+import org.systole.policy.steps.actions.RequiredActions;
+import org.systole.policy.steps.actions.ResourceActions;
+import org.systole.policy.steps.actions.Unfencing;
 
 /**
  * What is done with each instance: first what its own place, failures and definition ask for, then what that means

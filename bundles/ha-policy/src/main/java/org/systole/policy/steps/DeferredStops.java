@@ -17,6 +17,8 @@ import org.systole.policy.Action;
 import org.systole.policy.Plan;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
+import org.systole.policy.steps.actions.Ordering;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /**
  * Keeps a healthy resource running until the fencing for which its stop is only a preparation: that which a later

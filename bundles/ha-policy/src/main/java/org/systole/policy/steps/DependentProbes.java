@@ -7,6 +7,8 @@ import org.systole.api.model.ResourceId;
 import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.RuntimeResource;
+import org.systole.policy.steps.actions.ResourceActions;
+import org.systole.policy.steps.actions.WholeOrder;
 
 /**
  * Delays a stop or a demotion until the resources that are ordered after it have been probed on its node. After a

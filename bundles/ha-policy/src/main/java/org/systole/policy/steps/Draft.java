@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
+import org.systole.policy.steps.actions.BlockReason;
 
 /** A plan's steps while they are put in order. */
 final class Draft {

@@ -16,6 +16,11 @@ import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RuntimeResource;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.BlockReason;
+import org.systole.policy.steps.actions.PossiblyActive;
+import org.systole.policy.steps.actions.RequiredActions;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /** Who is fenced, in which order (Pacemaker Explained, Cluster Options, concurrent-fencing), and what waits for it. */
 final class Fences {

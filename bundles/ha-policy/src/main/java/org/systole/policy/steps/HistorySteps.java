@@ -19,6 +19,7 @@ import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.ResourceState;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /**
  * What is forgotten: failures that have expired or were those of another definition (Pacemaker

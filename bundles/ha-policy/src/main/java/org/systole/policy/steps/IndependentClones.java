@@ -18,6 +18,10 @@ import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.Role;
 import org.systole.policy.state.RuntimeResource;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.Ordering;
+import org.systole.policy.steps.actions.ResourceActions;
+import org.systole.policy.steps.actions.WholeOrder;
 
 /**
  * Keeps a clone on workers from passing the wait for a fencing on to other nodes. An independent clone's instances do

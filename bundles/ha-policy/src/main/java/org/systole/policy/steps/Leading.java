@@ -17,6 +17,7 @@ import org.systole.policy.placement.Cause;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.RuntimeResource;
+import org.systole.policy.steps.actions.Change;
 
 /**
  * Puts the causes in order: of each instance that stops or moves, those first that decide it. What forbids it

@@ -16,6 +16,8 @@ import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.Role;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /** Recurring monitors that should run and are not in the history yet (Pacemaker Explained, Resource Operations). */
 final class Monitors {

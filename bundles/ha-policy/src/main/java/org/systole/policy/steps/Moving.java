@@ -1,6 +1,8 @@
 package org.systole.policy.steps;
 
 import java.util.List;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.Ordering;
 
 /** What relations mean for the steps of a live migration (Pacemaker Explained, Migrating Resources). */
 final class Moving {

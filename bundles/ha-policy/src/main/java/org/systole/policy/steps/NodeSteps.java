@@ -12,6 +12,10 @@ import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.BlockReason;
+import org.systole.policy.steps.actions.Event;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /**
  * Steps of a node as a whole: where capacities count, nothing that needs some comes to a node before what leaves it has

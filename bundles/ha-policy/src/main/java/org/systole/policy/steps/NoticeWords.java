@@ -9,6 +9,8 @@ import org.systole.api.model.ResourceId;
 import org.systole.policy.Action;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.Role;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /**
  * What the copies of a clone are told beside the act: which run, in which role, and which are to start, stop and so on,

@@ -14,6 +14,10 @@ import org.systole.cib.view.RemovedResources;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.Prerequisites;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.BlockReason;
+import org.systole.policy.steps.actions.Event;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /**
  * Keeps the place of a deleted resource in the order of stops: its former dependents stop first, and start again after

@@ -16,6 +16,10 @@ import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.Role;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.BlockReason;
+import org.systole.policy.steps.actions.RequiredActions;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /** What is done with one instance, whatever the others do, and in which order. */
 final class OwnSteps {

@@ -21,6 +21,9 @@ import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.ResourceState;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.BlockReason;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /**
  * Asks every node once whether a resource already runs there, before it is first started (Pacemaker Explained,

@@ -3,6 +3,7 @@ package org.systole.policy.steps;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import org.systole.policy.steps.actions.Act;
 
 /**
  * The steps between which a unit does something: for a group or clone its brackets, for a single instance what it does

@@ -16,6 +16,11 @@ import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.RuntimeResource;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.BlockReason;
+import org.systole.policy.steps.actions.Event;
+import org.systole.policy.steps.actions.ResourceActions;
+import org.systole.policy.steps.actions.WholeOrder;
 
 /**
  * The steps that open and close what a group, clone or bundle does as a whole: {@code G_start} before the first member

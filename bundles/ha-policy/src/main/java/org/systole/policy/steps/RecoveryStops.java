@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.systole.policy.Action;
 import org.systole.policy.state.Prerequisites;
 import org.systole.policy.state.ResourceState;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /**
  * Lets the stop of a failed resource, and the steps before it, begin without the probes on other nodes. A probe is

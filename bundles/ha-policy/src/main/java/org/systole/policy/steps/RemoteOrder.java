@@ -10,6 +10,8 @@ import org.systole.policy.Action;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RemoteNodeState;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /**
  * Orders what happens on remote nodes with what happens to their connections: nothing is done there before the node is

@@ -16,6 +16,9 @@ import org.systole.policy.Plan;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RuntimeResource;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.Ordering;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /** The steps of a plan and what each waits for. */
 public final class Sequence {

@@ -2,6 +2,7 @@ package org.systole.policy.steps;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.systole.policy.steps.actions.Act;
 
 /** The steps of one instance, by their ids in the draft. */
 final class Steps {

@@ -9,6 +9,7 @@ import org.systole.policy.state.HistoryEntry;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.ResourceState;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /**
  * Recurring monitors with {@code role=Stopped}: they watch on every node on which a resource should not run that it

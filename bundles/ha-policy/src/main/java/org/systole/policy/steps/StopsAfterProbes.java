@@ -19,6 +19,8 @@ import org.systole.policy.state.Instances;
 import org.systole.policy.state.Prerequisites;
 import org.systole.policy.state.Role;
 import org.systole.policy.state.RuntimeResource;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.ResourceActions;
 
 /**
  * Keeps a healthy resource running while a resource on which it or its placement depends, directly or indirectly, is

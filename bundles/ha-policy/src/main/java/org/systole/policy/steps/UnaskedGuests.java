@@ -11,6 +11,7 @@ import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RuntimeResource;
+import org.systole.policy.steps.actions.Act;
 
 /**
  * A guest that is lost cannot be asked what runs in it. What nobody has asked for there begins to start only once what

@@ -6,6 +6,9 @@ import java.util.Map;
 import org.systole.api.model.NodeId;
 import org.systole.policy.Action;
 import org.systole.policy.state.NodeStatuses;
+import org.systole.policy.steps.actions.BlockReason;
+import org.systole.policy.steps.actions.ResourceActions;
+import org.systole.policy.steps.actions.Unfencing;
 
 /**
  * The steps that switch nodes on: what needs that stops before, and starts and is looked for afterwards (Pacemaker

@@ -10,6 +10,8 @@ import org.systole.api.model.ResourceId;
 import org.systole.policy.Action;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RuntimeResource;
+import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.WholeOrder;
 
 /**
  * Ties what wholes do by the orders between them (Pacemaker Explained, Resource Constraints, "Specifying the Order in

@@ -1,6 +1,5 @@
 /**
- * From where everything is to where it should be: which operations, in which order, and what cannot be done.
- * Pure; uses the state and placement packages.
- * Start reading at {@code Decisions}, then {@code Sequence}.
+ * Turns the actions of the instances into the steps of a plan, with what each step waits for and what cannot be done.
+ * Pure; uses the actions, state and placement packages. Start reading at {@code Decisions}, then {@code Sequence}.
  */
 package org.systole.policy.steps;

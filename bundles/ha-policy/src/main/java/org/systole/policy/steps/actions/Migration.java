@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import java.util.Optional;
 import org.systole.policy.ClusterSnapshot;
@@ -15,7 +15,7 @@ import org.systole.support.Booleans;
  * @param begun whether it was sent off already, so that only its arrival is missing
  * @param arriving whether it is being received right now
  */
-record Migration(NodeStatus source, boolean leaving, boolean begun, boolean arriving) {
+public record Migration(NodeStatus source, boolean leaving, boolean begun, boolean arriving) {
 
     /** The migration the instance is fit for by itself; what it depends on may still be in the way. */
     static Optional<Migration> of(ResourceActions work, ClusterSnapshot snapshot) {

@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +17,7 @@ import org.systole.policy.state.RuntimeResource;
  * What must be where something else is, and so cannot be anywhere once that cannot start (Pacemaker Explained, Resource
  * Constraints, Colocation, score INFINITY).
  */
-final class MandatoryDependents {
+public final class MandatoryDependents {
     private final Map<ResourceId, Primary> primaries = new LinkedHashMap<>();
     private final Map<ResourceActions, List<Primary>> byPrimary = new LinkedHashMap<>();
 
@@ -76,7 +76,7 @@ final class MandatoryDependents {
 
     private MandatoryDependents() {}
 
-    static MandatoryDependents of(
+    public static MandatoryDependents of(
             ClusterSnapshot snapshot, Instances instances, Map<ResourceId, ResourceActions> works) {
         MandatoryDependents followers = new MandatoryDependents();
         for (Colocation c : snapshot.configuration().colocations()) {

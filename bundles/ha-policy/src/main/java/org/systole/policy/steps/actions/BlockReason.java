@@ -1,12 +1,12 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 /**
  * Why something stops, or cannot be done. What else follows depends on the kind and the event; the words are for the
  * transition summary only.
  */
-record BlockReason(Kind kind, Event event) {
+public record BlockReason(Kind kind, Event event) {
     /** How the event is a cause. */
-    enum Kind {
+    public enum Kind {
         /** There is none. */
         NONE(""),
         /** Its own place, failure or definition, or the node it is on. */
@@ -29,13 +29,13 @@ record BlockReason(Kind kind, Event event) {
         }
     }
 
-    static final BlockReason NONE = new BlockReason(Kind.NONE, Event.named(""));
-    static final BlockReason NO_QUORUM = new BlockReason(Kind.QUORUM, Event.named("no quorum"));
+    public static final BlockReason NONE = new BlockReason(Kind.NONE, Event.named(""));
+    public static final BlockReason NO_QUORUM = new BlockReason(Kind.QUORUM, Event.named("no quorum"));
     static final BlockReason FROZEN = new BlockReason(Kind.QUORUM, Event.named("quorum freeze"));
-    static final BlockReason NO_FENCING = new BlockReason(Kind.QUORUM, Event.named("fencing needs quorum"));
+    public static final BlockReason NO_FENCING = new BlockReason(Kind.QUORUM, Event.named("fencing needs quorum"));
 
     /** A cause of its own in so many words; no cause if there are none. */
-    static BlockReason itself(String words) {
+    public static BlockReason itself(String words) {
         return words.isEmpty() ? NONE : new BlockReason(Kind.ITSELF, Event.named(words));
     }
 
@@ -43,11 +43,11 @@ record BlockReason(Kind kind, Event event) {
         return new BlockReason(Kind.COLOCATION, Event.named(with));
     }
 
-    static BlockReason required(Event event) {
+    public static BlockReason required(Event event) {
         return new BlockReason(Kind.REQUIRED, event);
     }
 
-    static BlockReason unrunnable(Event event) {
+    public static BlockReason unrunnable(Event event) {
         return new BlockReason(Kind.UNRUNNABLE, event);
     }
 
@@ -55,16 +55,16 @@ record BlockReason(Kind kind, Event event) {
         return new BlockReason(Kind.UNMIGRATABLE, event);
     }
 
-    boolean none() {
+    public boolean none() {
         return kind == Kind.NONE;
     }
 
-    boolean is(Kind other) {
+    public boolean is(Kind other) {
         return kind == other;
     }
 
     /** Whether something it needs will not be: something else cannot act, and not merely its stop or the answer. */
-    boolean lack() {
+    public boolean lack() {
         boolean waits = event.is(Event.What.STOP) || event.is(Event.What.MONITOR);
         return kind == Kind.COLOCATION || kind == Kind.UNRUNNABLE && !waits;
     }

@@ -1,16 +1,16 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import java.util.Locale;
 
 /** What orderings speak of: the acts that change a resource. */
-enum Act {
+public enum Act {
     START,
     STOP,
     PROMOTE,
     DEMOTE;
 
     /** The act an order's action means; Started and other words mean start. */
-    static Act of(String action) {
+    public static Act of(String action) {
         return switch (action.toLowerCase(Locale.ROOT)) {
             case "stop" -> STOP;
             case "promote" -> PROMOTE;
@@ -20,7 +20,7 @@ enum Act {
     }
 
     /** The act that undoes this one. */
-    Act opposite() {
+    public Act opposite() {
         return switch (this) {
             case START -> STOP;
             case STOP -> START;
@@ -29,12 +29,12 @@ enum Act {
         };
     }
 
-    boolean up() {
+    public boolean up() {
         return this == START || this == PROMOTE;
     }
 
     /** The word for the act's end, as the field's brackets have it. */
-    String done() {
+    public String done() {
         return switch (this) {
             case START -> "running";
             case STOP -> "stopped";
@@ -43,7 +43,7 @@ enum Act {
         };
     }
 
-    String word() {
+    public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

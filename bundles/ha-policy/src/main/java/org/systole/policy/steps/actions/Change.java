@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import java.util.List;
 import org.systole.policy.placement.Assignment;
@@ -48,7 +48,7 @@ public record Change(
         places = List.copyOf(places);
     }
 
-    static Change of(ResourceActions work) {
+    public static Change of(ResourceActions work) {
         boolean stops = work.stop || !work.leaves.isEmpty();
         boolean wantsStart = work.start && work.assignment.assigned();
         return new Change(

@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

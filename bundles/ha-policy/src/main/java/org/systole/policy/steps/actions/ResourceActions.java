@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,56 +15,56 @@ import org.systole.policy.state.Role;
  * What is to be done with one instance, while that is being found out. Wishes only ever grow and abilities only ever
  * shrink, so the order in which rules are applied does not matter for the result.
  */
-final class ResourceActions {
-    final Instance instance;
-    Assignment assignment;
-    final Management management;
-    /** Whether it needs nothing as long as it may stay, see {@link UpToDate}. */
+public final class ResourceActions {
+    public final Instance instance;
+    public Assignment assignment;
+    public final Management management;
+    /** Whether it needs nothing as long as it may stay, see {@code UpToDate}. */
     final boolean calm;
     /** Where it runs and must stop if it stops at all, with the node's health. */
-    final List<NodeStatus> places = new ArrayList<>();
+    public final List<NodeStatus> places = new ArrayList<>();
     /** The places it must leave in any case. */
-    final List<NodeStatus> leaves = new ArrayList<>();
+    public final List<NodeStatus> leaves = new ArrayList<>();
 
     /** How it moves, if it can do so without a stop; null otherwise. */
-    Migration migration;
+    public Migration migration;
     /** Why it cannot. */
     BlockReason unmovable = BlockReason.NONE;
 
-    boolean stop;
-    boolean start;
-    boolean demote;
-    boolean promote;
-    boolean startable = true;
+    public boolean stop;
+    public boolean start;
+    public boolean demote;
+    public boolean promote;
+    public boolean startable = true;
 
-    boolean promotable = true;
-    BlockReason stopReason = BlockReason.NONE;
-    BlockReason unstartable = BlockReason.NONE;
-    BlockReason unstoppable = BlockReason.NONE;
-    boolean recover;
+    public boolean promotable = true;
+    public BlockReason stopReason = BlockReason.NONE;
+    public BlockReason unstartable = BlockReason.NONE;
+    public BlockReason unstoppable = BlockReason.NONE;
+    public boolean recover;
 
     /** Whether a stop cannot wait, because its own state, configuration or node requires it. */
-    boolean mustStop;
+    public boolean mustStop;
     /** The same for a demotion. */
-    boolean mustDemote;
-    /** Whether its dependents assume that its probes will find it running. See {@link StopsAfterProbes}. */
-    boolean assumedRunning;
+    public boolean mustDemote;
+    /** Whether its dependents assume that its probes will find it running. See {@code StopsAfterProbes}. */
+    public boolean assumedRunning;
     /** Whether its stop waits for its probes, because its dependents keep running until then. */
-    boolean stopsAfterProbes;
-    /** Whether only a better node or another resource can make it stop. See {@link DeferredStops}. */
-    boolean mayKeepRunning;
+    public boolean stopsAfterProbes;
+    /** Whether only a better node or another resource can make it stop. See {@code DeferredStops}. */
+    public boolean mayKeepRunning;
     /** Whether it is not promoted because of what it must be near in that role. */
     boolean held;
     /** Whether it would have to begin anew where it runs, had it a place; what it is part of then begins in vain. */
-    boolean outdated;
+    public boolean outdated;
     /** Whether it had a place and lost it, because what it needs there is not. */
-    boolean unseated;
+    public boolean unseated;
     /** Whether its agent is to take over changed parameters while it runs. */
     boolean reload;
     /** What others' fate means for it, in the order found out. */
-    final List<Cause> causes = new ArrayList<>();
+    public final List<Cause> causes = new ArrayList<>();
 
-    ResourceActions(Instance instance, Assignment assignment, Management management, boolean calm) {
+    public ResourceActions(Instance instance, Assignment assignment, Management management, boolean calm) {
         this.instance = instance;
         this.assignment = assignment;
         this.management = management;
@@ -72,20 +72,20 @@ final class ResourceActions {
     }
 
     /** Notes a cause that concerns it everywhere. */
-    void note(String rule, String object, String sentence) {
+    public void note(String rule, String object, String sentence) {
         causes.add(new Cause(instance.id(), null, rule, object, "", sentence));
     }
 
-    boolean managed() {
+    public boolean managed() {
         return management.managed();
     }
 
-    boolean active() {
+    public boolean active() {
         return !places.isEmpty();
     }
 
     /** Whether it runs where it should and may stay there. */
-    boolean atHome() {
+    public boolean atHome() {
         if (assignment.assigned()) {
             for (NodeStatus place : places) {
                 if (place.index() == assignment.node().index()) {
@@ -97,26 +97,26 @@ final class ResourceActions {
     }
 
     /** Whether there is nothing to be done about it where it is. */
-    boolean rests() {
+    public boolean rests() {
         return calm && managed() && !stop && !start && leaves.isEmpty() && atHome();
     }
 
     /** Whether it stays where it should be and stops where else it runs: those that need it start anew. */
-    boolean tidied() {
+    public boolean tidied() {
         return atHome() && !stop && !leaves.isEmpty();
     }
 
-    Role roleAtHome() {
+    public Role roleAtHome() {
         return assignment.assigned() ? instance.role(assignment.node().id()) : Role.STOPPED;
     }
 
     /** Whether nothing may rely on it though nobody may touch it: it is gone with its nodes. */
-    boolean lost() {
+    public boolean lost() {
         return !managed() && places.stream().allMatch(NodeStatus::unclean);
     }
 
     /** Whether it will run once everything is done. */
-    boolean willRun() {
+    public boolean willRun() {
         if (!managed()) {
             boolean broken = instance.active().stream().anyMatch(t -> t.answer() == OnFail.BLOCK);
             return !lost() && !broken && startable;
@@ -124,7 +124,7 @@ final class ResourceActions {
         return assignment.assigned() && (start ? startable : atHome() && !stop);
     }
 
-    boolean willBePromoted() {
+    public boolean willBePromoted() {
         if (!managed()) {
             return !lost() && instance.active().stream().anyMatch(t -> t.role() == Role.PROMOTED);
         }
@@ -133,7 +133,7 @@ final class ResourceActions {
     }
 
     /** Whether it moves by live migration. */
-    boolean migrates() {
+    public boolean migrates() {
         return migration != null && unmovable.none() && !stop && start && startable && unstoppable.none();
     }
 
@@ -153,21 +153,21 @@ final class ResourceActions {
     }
 
     /** Whether nothing but the missing quorum keeps it from starting. */
-    boolean lacksQuorum() {
+    public boolean lacksQuorum() {
         return assignment.assigned() && !startable && unstartable.is(BlockReason.Kind.QUORUM);
     }
 
     /** Whether it should start again after a stop and cannot. */
-    boolean stuck() {
+    public boolean stuck() {
         return active() && assignment.assigned() && start && !startable;
     }
 
     /** Whether it is reloaded, as it need not be restarted anyway. */
-    boolean reloads() {
+    public boolean reloads() {
         return reload && !stop && !start && leaves.isEmpty() && !demote;
     }
 
-    boolean wants(Act act) {
+    public boolean wants(Act act) {
         return switch (act) {
             case START -> start && startable;
             case STOP -> stop || !leaves.isEmpty();
@@ -177,7 +177,7 @@ final class ResourceActions {
     }
 
     /** Asks for a stop; returns whether that is news. */
-    boolean requireStop(BlockReason reason) {
+    public boolean requireStop(BlockReason reason) {
         if (stop || !active() || !managed()) {
             return false;
         }
@@ -206,7 +206,7 @@ final class ResourceActions {
         return true;
     }
 
-    boolean askDemote(BlockReason reason) {
+    public boolean askDemote(BlockReason reason) {
         if (demote || !managed() || roleAtHome() != Role.PROMOTED) {
             return false;
         }
@@ -216,7 +216,7 @@ final class ResourceActions {
         return true;
     }
 
-    boolean makeStartUnrunnable(BlockReason reason) {
+    public boolean makeStartUnrunnable(BlockReason reason) {
         if (!startable || !managed()) {
             return false;
         }
@@ -242,7 +242,7 @@ final class ResourceActions {
     }
 
     /** The operation under way on the node; null for none. */
-    ResourceState busyOn(NodeStatus node) {
+    public ResourceState busyOn(NodeStatus node) {
         return instance.on(node.id()).filter(ResourceState::busy).orElse(null);
     }
 

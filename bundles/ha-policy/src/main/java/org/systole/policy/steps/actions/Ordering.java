@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import java.util.List;
 import org.systole.cib.view.Order;
@@ -14,7 +14,7 @@ import org.systole.cib.view.Order;
  * @param inGroup whether both are members of one group, in which nothing passes a member that cannot move
  * @param symmetrical whether the opposite acts are bound the other way round, which makes this more than an order
  */
-record Ordering(
+public record Ordering(
         String object,
         Event event,
         List<ResourceActions> first,
@@ -26,12 +26,12 @@ record Ordering(
         Renewal renewal,
         boolean inGroup,
         boolean symmetrical) {
-    Ordering {
+    public Ordering {
         first = List.copyOf(first);
     }
 
     /** When something that needs another has to start again with it. */
-    enum Renewal {
+    public enum Renewal {
         /** Whenever the first acts. */
         ALWAYS,
         /** When the first acts, or undoes its act, on the node of the second. */
@@ -46,7 +46,7 @@ record Ordering(
     }
 
     /** Whether the second must start again with this one of the first, which has no act to undo. */
-    boolean renewsWith(ResourceActions work) {
+    public boolean renewsWith(ResourceActions work) {
         if (!mandatory() || !symmetrical || !firstAct.up() || !thenAct.up() || !work.renews(firstAct)) {
             return false;
         }
@@ -59,7 +59,7 @@ record Ordering(
                 && (renewal == Renewal.ALWAYS || (renewal == Renewal.NEARBY && near));
     }
 
-    boolean mandatory() {
+    public boolean mandatory() {
         return kind == Order.Kind.MANDATORY;
     }
 }

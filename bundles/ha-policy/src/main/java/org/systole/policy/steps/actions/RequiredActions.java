@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions;
@@ -14,13 +14,13 @@ import org.systole.policy.state.Role;
 import org.systole.policy.state.WithoutQuorum;
 
 /** What an instance's own place, failures and definition ask for, whatever becomes of the others. */
-final class RequiredActions {
+public final class RequiredActions {
     private RequiredActions() {}
 
     /** As the transition summary words it. */
-    static final BlockReason MULTIPLE = BlockReason.itself("being multiply active");
+    public static final BlockReason MULTIPLE = BlockReason.itself("being multiply active");
 
-    static void begin(ResourceActions work, ClusterSnapshot snapshot, NodeStatuses health) {
+    public static void begin(ResourceActions work, ClusterSnapshot snapshot, NodeStatuses health) {
         boolean frozen = !health.quorate(); // then nobody ends what a lost node may still run
         for (ResourceState state : frozen ? health.places(work.instance) : work.instance.active()) {
             work.places.add(health.node(state.node()));
@@ -84,7 +84,7 @@ final class RequiredActions {
      * Fencing needs a majority, so that two halves never fence each other. A partition without one may end its own
      * nodes.
      */
-    static boolean canFence(NodeStatus node, ClusterSnapshot snapshot, NodeStatuses health) {
+    public static boolean canFence(NodeStatus node, ClusterSnapshot snapshot, NodeStatuses health) {
         boolean may = health.quorate() || node.online() || cut(node, health);
         return may && !health.deviceless();
     }

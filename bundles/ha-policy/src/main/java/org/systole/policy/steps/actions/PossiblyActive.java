@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import java.util.List;
 import java.util.Map;
@@ -12,13 +12,13 @@ import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RuntimeResource;
 
 /** What may run on a node that cannot be asked, and so waits for its fencing. */
-final class PossiblyActive {
+public final class PossiblyActive {
     private static final BlockReason UNFENCED = BlockReason.unrunnable(Event.named("stonith"));
 
     private final ClusterSnapshot snapshot;
     private final Instances instances;
 
-    PossiblyActive(ClusterSnapshot snapshot, Instances instances) {
+    public PossiblyActive(ClusterSnapshot snapshot, Instances instances) {
         this.snapshot = snapshot;
         this.instances = instances;
     }
@@ -27,7 +27,7 @@ final class PossiblyActive {
      * A guest is fenced by stopping what contains it. Where that failed and may not be tried again, what waits for the
      * fencing cannot start, and what could not start does not stay either.
      */
-    void keepFromStarting(Map<ResourceId, ResourceActions> works, NodeStatuses health) {
+    public void keepFromStarting(Map<ResourceId, ResourceActions> works, NodeStatuses health) {
         for (NodeStatus guest : health.uncleanGuests()) {
             ResourceActions container =
                     works.get(guest.remote().remote().container().orElseThrow());
@@ -50,7 +50,7 @@ final class PossiblyActive {
      * Whether it may run there for all that is known; what contains a guest runs in none, and in a bundle's only what
      * the bundle has for it.
      */
-    boolean mayRun(Instance instance, NodeStatus node) {
+    public boolean mayRun(Instance instance, NodeStatus node) {
         boolean reserved =
                 node.guest() && node.remote().remote().bundle() && !node.id().equals(instance.inside());
         if (reserved

@@ -1,13 +1,13 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 /**
  * Something that happens to somebody, as reasons name it: {@code db start}, {@code storage running}.
  *
  * @param who the resource, or what else acts
  */
-record Event(String who, What what) {
+public record Event(String who, What what) {
     /** What happens; the words are those of the transition summary. */
-    enum What {
+    public enum What {
         START("start"),
         STOP("stop"),
         PROMOTE("promote"),
@@ -31,7 +31,7 @@ record Event(String who, What what) {
         }
     }
 
-    static Event of(Object who, Act act) {
+    public static Event of(Object who, Act act) {
         return new Event(who.toString(), begun(act));
     }
 

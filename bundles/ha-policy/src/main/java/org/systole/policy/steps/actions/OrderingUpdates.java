@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ import org.systole.policy.state.Role;
  * what needs something that restarts restarts with it (Pacemaker Explained, Resource Constraints, Mandatory
  * Ordering).
  */
-final class OrderingUpdates {
+public final class OrderingUpdates {
     private final Map<ResourceActions, List<Tracked>> byFirst = new LinkedHashMap<>();
     private final Map<ResourceActions, List<Tracked>> involving = new LinkedHashMap<>();
     private final Map<ResourceActions, List<Ordering>> byThen = new LinkedHashMap<>();
@@ -60,7 +60,7 @@ final class OrderingUpdates {
     }
 
     /** Runs to the end; the works change in place. */
-    static void run(List<ResourceActions> works, List<Ordering> relations, MandatoryDependents followers) {
+    public static void run(List<ResourceActions> works, List<Ordering> relations, MandatoryDependents followers) {
         OrderingUpdates propagation = new OrderingUpdates(relations, followers);
         works.forEach(propagation::touched);
         do {

@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,9 +24,9 @@ import org.systole.policy.state.ResourceState;
  * Explained, Resources, {@code requires=unfencing}; Fencing, Unfencing). Our own documents name
  * them; what runs there goes on, and whatever starts waits.
  */
-final class Unfencing {
+public final class Unfencing {
     /** As the transition summary words it. */
-    static final BlockReason RESTART = BlockReason.required(Event.named("stonith"));
+    public static final BlockReason RESTART = BlockReason.required(Event.named("stonith"));
     /** The time at which a node was switched on; nothing or 0 for never. */
     private static final String DONE = "#node-unfenced";
     /** {@code DEVICE:TYPE:DIGEST,} for each device, with the parameters it had when it switched the node on. */
@@ -46,7 +46,7 @@ final class Unfencing {
         this.named = named;
     }
 
-    static Unfencing of(ClusterSnapshot snapshot, Instances instances, NodeStatuses health) {
+    public static Unfencing of(ClusterSnapshot snapshot, Instances instances, NodeStatuses health) {
         if (snapshot.origin().namesWhomToSwitchOn()) {
             Unfencing unfencing = new Unfencing(!snapshot.beingSwitchedOn().isEmpty(), true);
             snapshot.beingSwitchedOn().forEach(n -> unfencing.want(n, ""));
@@ -132,7 +132,7 @@ final class Unfencing {
     }
 
     /** Whether the resource may only be where the node was switched on; so may devices, whatever they require. */
-    boolean needs(Primitive primitive) {
+    public boolean needs(Primitive primitive) {
         if (!active || primitive.connection()) {
             return false;
         }
@@ -144,21 +144,21 @@ final class Unfencing {
     }
 
     /** Whether it runs there and must start anew once the node was switched on. */
-    boolean renews(Primitive primitive, NodeStatus node) {
+    public boolean renews(Primitive primitive, NodeStatus node) {
         return !named && lacking.containsKey(node.id()) && needs(primitive);
     }
 
     /** Whether that is under way, and only what becomes active waits for it. */
-    boolean underWay() {
+    public boolean underWay() {
         return named;
     }
 
     /** The nodes that must be switched on if something needs it, with the reason, empty if that is not known yet. */
-    SortedMap<NodeId, String> lacking() {
+    public SortedMap<NodeId, String> lacking() {
         return Collections.unmodifiableSortedMap(lacking);
     }
 
-    boolean anyway(NodeId node) {
+    public boolean anyway(NodeId node) {
         return anyway.contains(node);
     }
 }

@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +12,13 @@ import org.systole.cib.view.Resource;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.RuntimeResource;
-import org.systole.policy.steps.Ordering.Renewal;
+import org.systole.policy.steps.actions.Ordering.Renewal;
 
 /**
  * Takes orders between resources apart into relations between instances (Pacemaker Explained, Resource Constraints,
  * "Specifying the Order"; Groups; Clones, interleave).
  */
-final class Orderings {
+public final class Orderings {
     private final Configuration configuration;
     private final List<Order> orders;
     private final Instances instances;
@@ -35,7 +35,7 @@ final class Orderings {
         this.interleaving = new Interleaving(performers, all);
     }
 
-    static Orderings of(ClusterSnapshot snapshot, Instances instances, Map<ResourceId, ResourceActions> works) {
+    public static Orderings of(ClusterSnapshot snapshot, Instances instances, Map<ResourceId, ResourceActions> works) {
         Configuration configuration = snapshot.configuration();
         Performers performers = new Performers(works);
         Orderings relations = new Orderings(snapshot, instances, performers);
@@ -54,12 +54,12 @@ final class Orderings {
         return relations;
     }
 
-    List<Ordering> all() {
+    public List<Ordering> all() {
         return List.copyOf(all);
     }
 
     /** The orders between resources as wholes. */
-    List<WholeOrder> wholes() {
+    public List<WholeOrder> wholes() {
         return List.copyOf(wholes);
     }
 

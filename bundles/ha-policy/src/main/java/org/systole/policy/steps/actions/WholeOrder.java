@@ -1,4 +1,4 @@
-package org.systole.policy.steps;
+package org.systole.policy.steps.actions;
 
 import java.util.List;
 import org.systole.policy.state.RuntimeResource;
@@ -12,7 +12,7 @@ import org.systole.policy.state.RuntimeResource;
  * @param gate name of the step that is done once enough of the first have acted; empty where all must have
  * @param neighbours whether each copy needs only the copy on its own node
  */
-record WholeOrder(
+public record WholeOrder(
         List<RuntimeResource> first,
         Act firstAct,
         RuntimeResource then,
@@ -21,7 +21,7 @@ record WholeOrder(
         boolean symmetrical,
         String gate,
         boolean neighbours) {
-    WholeOrder {
+    public WholeOrder {
         first = List.copyOf(first);
     }
 }
