@@ -10,6 +10,7 @@ import org.jgroups.Address;
 import org.jgroups.View;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
+import org.systole.core.replication.storage.LogStore;
 import org.systole.core.transport.MemberAddress;
 
 /**

@@ -14,6 +14,7 @@ import org.jgroups.protocols.raft.LogEntry;
 import org.jgroups.util.ByteArrayDataInputStream;
 import org.jgroups.util.ByteArrayDataOutputStream;
 import org.jgroups.util.Util;
+import org.systole.core.replication.storage.LogStore;
 
 /**
  * The durable log as jgroups-raft sees it. Snapshots do not go through here: jgroups-raft hands them over without their

@@ -12,6 +12,7 @@ import org.jgroups.util.Table;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.model.Position;
+import org.systole.core.replication.storage.SnapshotFile;
 import org.systole.core.transport.MemberAddress;
 
 /** Sends a single follower what {@link Shipping} has selected for it. */

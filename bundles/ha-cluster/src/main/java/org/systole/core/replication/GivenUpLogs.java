@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
+import org.systole.core.replication.storage.FileOperations;
 import org.systole.support.ReservedFile;
 
 /**

@@ -25,6 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.replication.ElectionNotice.Kind;
 import org.systole.core.replication.ElectionNotice.Standing;
+import org.systole.core.replication.storage.LogStore;
 import org.systole.core.transport.MemberAddress;
 
 /**

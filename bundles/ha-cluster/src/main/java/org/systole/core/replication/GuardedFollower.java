@@ -12,6 +12,8 @@ import org.jgroups.protocols.raft.Follower;
 import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.protocols.raft.LogEntry;
 import org.systole.core.model.Position;
+import org.systole.core.replication.storage.LogStore;
+import org.systole.core.replication.storage.SnapshotFile;
 
 /**
  * A follower that vouches only for what it has compared: {@code verified} is the last entry known to be the same as the

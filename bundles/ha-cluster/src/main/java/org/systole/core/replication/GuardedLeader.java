@@ -19,6 +19,7 @@ import org.jgroups.raft.util.CommitTable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.model.Position;
+import org.systole.core.replication.storage.LogStore;
 import org.systole.core.transport.MemberAddress;
 
 /**

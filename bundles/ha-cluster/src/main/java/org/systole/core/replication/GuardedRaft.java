@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
+import org.systole.core.replication.storage.Electorate;
+import org.systole.core.replication.storage.LogFailed;
+import org.systole.core.replication.storage.LogStore;
 import org.systole.core.transport.MemberAddress;
 
 /**

@@ -17,6 +17,8 @@ import java.util.UUID;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
 import org.systole.core.replication.ReplicatedLog.StateMachine;
+import org.systole.core.replication.storage.Electorate;
+import org.systole.core.replication.storage.SnapshotFile;
 
 /**
  * The state machine as the engine sees it: the user's, wrapped in what the log itself must remember in the same order

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jgroups.protocols.raft.RAFT;
+import org.systole.core.replication.storage.LogFailed;
 import org.systole.core.transport.JGroupsLogs;
 
 /**

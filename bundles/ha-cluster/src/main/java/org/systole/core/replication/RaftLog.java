@@ -17,6 +17,9 @@ import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
+import org.systole.core.replication.storage.Electorate;
+import org.systole.core.replication.storage.LogFailed;
+import org.systole.core.replication.storage.LogStore;
 import org.systole.core.thread.EssentialThread;
 import org.systole.core.transport.TimeLimit;
 

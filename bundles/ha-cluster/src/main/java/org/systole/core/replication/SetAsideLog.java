@@ -10,6 +10,10 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.model.Position;
+import org.systole.core.replication.storage.FileOperations;
+import org.systole.core.replication.storage.LogRecovery;
+import org.systole.core.replication.storage.LogStore;
+import org.systole.core.replication.storage.Newcomer;
 
 /**
  * A log that has lost against the diverged log of its peer, in {@code var/raft.outdated-ID}. Systole never deletes it.

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jgroups.Address;
 import org.jgroups.raft.util.CommitTable;
+import org.systole.core.replication.storage.LogStore;
+import org.systole.core.replication.storage.SnapshotFile;
 
 /**
  * What each follower is sent next: entries it lacks, a snapshot when they are gone, or how far is committed; and none

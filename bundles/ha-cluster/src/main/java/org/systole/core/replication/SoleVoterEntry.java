@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import org.systole.core.replication.storage.LogFailed;
+import org.systole.core.replication.storage.LogStore;
 
 /**
  * Makes this node the only voter by appending that list to its own log, without a leader. Two voters commit only what

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.jgroups.Header;
 import org.jgroups.util.Bits;
 import org.systole.core.model.Position;
+import org.systole.core.replication.storage.Electorate;
 
 /**
  * Goes along with what nodes say around an election, once the log has a list of voters: before that, a node of an

@@ -11,6 +11,7 @@ import org.jgroups.protocols.raft.election.VoteRequest;
 import org.jgroups.protocols.raft.election.VoteResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.core.replication.storage.Electorate;
 import org.systole.core.transport.MemberAddress;
 
 /**

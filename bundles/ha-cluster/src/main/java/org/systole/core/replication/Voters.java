@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.systole.core.model.Position;
+import org.systole.core.replication.storage.Electorate;
+import org.systole.core.replication.storage.LogStore;
 
 /**
  * Whose votes count. A leader goes by the newest list in its log, committed or not, as the Raft thesis has it (Ongaro,

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
+import org.systole.core.replication.storage.LogStore;
 
 /** A leader that hears heartbeats, but no acknowledgements: they wait behind a message that never arrives. */
 @Tag("slow")

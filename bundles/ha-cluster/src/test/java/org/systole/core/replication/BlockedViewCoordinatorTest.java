@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.systole.core.replication.storage.FileOperations;
+import org.systole.core.replication.storage.LogStore;
 
 /** JGroups installs a view on its coordinator before it sends it, so no installation may wait for the disk. */
 @Timeout(180)

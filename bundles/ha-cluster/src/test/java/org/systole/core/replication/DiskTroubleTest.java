@@ -26,6 +26,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.replication.ReplicatedLog.Committed;
 import org.systole.core.replication.TestCluster.Member;
+import org.systole.core.replication.storage.DamagedLogs;
+import org.systole.core.replication.storage.FileOperations;
+import org.systole.core.replication.storage.LogStore;
+import org.systole.core.replication.storage.LogWriter;
+import org.systole.core.replication.storage.Sectors;
 
 /** Three nodes whose disks are damaged, full, or fail. */
 @Timeout(180)

@@ -14,12 +14,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.systole.core.replication.storage.FileOperations;
 
 /**
  * Real files whose disk can be told to fail, and whose power can be cut: what was not forced is then lost, there, or
  * torn, sector by sector, and renames that were not forced may or may not have happened, in order.
  */
-final class FaultyFiles implements FileOperations {
+public final class FaultyFiles implements FileOperations {
     private static final int SECTOR = 512;
 
     private final Random random;
@@ -31,7 +32,7 @@ final class FaultyFiles implements FileOperations {
     private volatile boolean full;
     private volatile CompletableFuture<Void> thawed = CompletableFuture.completedFuture(null);
 
-    FaultyFiles(Random random) {
+    public FaultyFiles(Random random) {
         this.random = random;
     }
 
@@ -41,12 +42,12 @@ final class FaultyFiles implements FileOperations {
     }
 
     /** Cuts the power in the middle of the given step from now; every later one fails. */
-    void cutPowerIn(int steps) {
+    public void cutPowerIn(int steps) {
         stepsLeft.set(steps);
     }
 
     /** Lets the next flush fail that this thread makes, once. */
-    void failForceOf(String thread) {
+    public void failForceOf(String thread) {
         failing.set(thread);
     }
 
@@ -60,12 +61,12 @@ final class FaultyFiles implements FileOperations {
     }
 
     /** While the disk is full, no file can be created or grow, whatever is deleted. */
-    void full(boolean now) {
+    public void full(boolean now) {
         full = now;
     }
 
     /** What a machine finds in this directory when its power is back. */
-    synchronized void restart(Path directory) throws IOException {
+    public synchronized void restart(Path directory) throws IOException {
         stepsLeft.set(Integer.MAX_VALUE);
         int happened = unforcedNames.isEmpty() ? 0 : random.nextInt(unforcedNames.size() + 1);
         unforcedNames.subList(0, happened).forEach(Runnable::run);

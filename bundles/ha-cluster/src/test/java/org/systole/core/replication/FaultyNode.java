@@ -10,6 +10,7 @@ import org.systole.core.membership.IncarnationSource;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.replication.ReplicatedLog.NotAccepted;
+import org.systole.core.replication.storage.LogStore;
 import org.systole.core.settings.NodeSettings;
 
 /** The product's transport, membership, election and log of one node, on a faulty disk and a faulty network. */

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
 import org.systole.core.replication.TestCluster.Member;
+import org.systole.core.replication.storage.FileOperations;
+import org.systole.core.replication.storage.LogStore;
 
 @Timeout(180)
 class GivenUpLogsTest {

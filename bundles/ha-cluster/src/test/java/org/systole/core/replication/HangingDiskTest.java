@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.replication.TestCluster.Member;
+import org.systole.core.replication.storage.LogStore;
 
 /** Three nodes with the real transport, election and log, on disks that can hang. */
 @Timeout(240)

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
+import org.systole.core.replication.storage.LogStore;
 
 class JoinFailureTest implements ReplicatedLog.Listener {
     /** The launcher ends the process for an {@link InternalError}. */

@@ -17,6 +17,8 @@ import org.systole.core.membership.IncarnationSource;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.replication.ReplicatedLog.NotAccepted;
+import org.systole.core.replication.storage.FileOperations;
+import org.systole.core.replication.storage.LogStore;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;

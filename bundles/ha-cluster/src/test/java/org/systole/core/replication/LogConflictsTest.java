@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.membership.LogComparison;
 import org.systole.core.membership.Passport;
 import org.systole.core.model.Position;
+import org.systole.core.replication.storage.FileOperations;
 import org.systole.core.state.PairLog;
 
 class LogConflictsTest {

@@ -30,6 +30,8 @@ import org.jgroups.util.ExtendedUUID;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
+import org.systole.core.replication.storage.FileOperations;
+import org.systole.core.replication.storage.LogStore;
 
 /** Three logs in this process whose view has the order in which they were started: nobody is lost, nothing merges. */
 final class OrderedCluster implements AutoCloseable {

@@ -28,6 +28,9 @@ import org.systole.core.model.Position;
 import org.systole.core.replication.ReplicatedLog.Committed;
 import org.systole.core.replication.ReplicatedLog.NotAccepted;
 import org.systole.core.replication.ReplicatedLog.OutcomeUnknown;
+import org.systole.core.replication.storage.Ballot;
+import org.systole.core.replication.storage.FileOperations;
+import org.systole.core.replication.storage.LogDamaged;
 
 /**
  * Nodes as processes that are really killed and really frozen, on loopback addresses or, where nodes are to be

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
+import org.systole.core.replication.storage.LogStore;
 
 /**
  * Runs the real Raft, election, membership and relay classes under faults while a client writes to every node that

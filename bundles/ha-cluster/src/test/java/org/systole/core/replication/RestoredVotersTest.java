@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.replication.TestCluster.Member;
+import org.systole.core.replication.storage.LogStore;
 
 @Timeout(180)
 class RestoredVotersTest {

@@ -14,6 +14,9 @@ import org.jgroups.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.model.Position;
+import org.systole.core.replication.storage.FileOperations;
+import org.systole.core.replication.storage.LogStore;
+import org.systole.core.replication.storage.SnapshotFile;
 
 class ShippingTest {
     private static final Address FOLLOWER = new UUID(1, 2);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
+import org.systole.core.replication.storage.LogStore;
 import org.systole.core.settings.NodeSettings;
 
 /** A follower that receives nothing, but stays in the view because {@code deadtime} is long. */

@@ -20,6 +20,7 @@ import org.systole.cib.Element;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.replication.TestCluster.Member;
+import org.systole.core.replication.storage.LogStore;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.membership.Passport;
+import org.systole.core.replication.storage.LogStore;
 
 /** A node with the right key and a name of the list, whose log is another cluster's or whose version is too old. */
 @Timeout(120)

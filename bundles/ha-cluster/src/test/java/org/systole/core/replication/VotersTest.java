@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
+import org.systole.core.replication.storage.LogStore;
+import org.systole.core.replication.storage.Newcomer;
 
 /** Nodes that come and go while the log is written. */
 @Timeout(180)

@@ -9,7 +9,7 @@ import java.util.List;
 import org.systole.core.executor.ActivityFiles;
 import org.systole.core.joining.Join.Stop;
 import org.systole.core.membership.IncarnationSource;
-import org.systole.core.replication.Newcomer;
+import org.systole.core.replication.storage.Newcomer;
 import org.systole.core.settings.NodeDirectory;
 import org.systole.core.settings.SettingsFiles;
 import org.systole.support.BootId;

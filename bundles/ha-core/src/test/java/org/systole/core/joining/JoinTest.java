@@ -33,7 +33,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.Invitations;
 import org.systole.core.membership.IncarnationSource;
-import org.systole.core.replication.Newcomer;
+import org.systole.core.replication.storage.Newcomer;
 import org.systole.core.settings.LocalNetwork;
 
 /** The two sides, in one process on the loopback address. */

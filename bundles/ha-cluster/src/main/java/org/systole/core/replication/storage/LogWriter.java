@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.systole.core.model.Position;
-import org.systole.core.replication.SpareSegments.Spare;
+import org.systole.core.replication.storage.SpareSegments.Spare;
 import org.systole.support.DiskSpace;
 import org.systole.support.NoSpaceException;
 
@@ -16,7 +16,7 @@ import org.systole.support.NoSpaceException;
  * Appends batches to the newest segment and moves on to the next, which it takes from the {@link SpareSegments}. All
  * methods that touch a file are called on one thread.
  */
-final class LogWriter {
+public final class LogWriter {
     private final Path directory;
     private final FileOperations files;
     private final UUID disk;
@@ -137,7 +137,7 @@ final class LogWriter {
         }
     }
 
-    static boolean isSegment(Path file) {
+    public static boolean isSegment(Path file) {
         return file.getFileName().toString().matches("log-[0-9a-f]{16}");
     }
 

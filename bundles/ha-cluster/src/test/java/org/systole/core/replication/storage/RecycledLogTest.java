@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,8 +14,9 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.model.Position;
-import org.systole.core.replication.LogStore.Entry;
-import org.systole.core.replication.SnapshotFile.Snapshot;
+import org.systole.core.replication.FaultyFiles;
+import org.systole.core.replication.storage.LogStore.Entry;
+import org.systole.core.replication.storage.SnapshotFile.Snapshot;
 
 /** The log on a disk on which no file can be created or grow. */
 class RecycledLogTest {

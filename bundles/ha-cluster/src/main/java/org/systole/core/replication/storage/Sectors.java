@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
@@ -17,8 +17,8 @@ import java.util.zip.CRC32C;
  * 511 end mark, never zero
  * </pre>
  */
-final class Sectors {
-    static final int SIZE = 512;
+public final class Sectors {
+    public static final int SIZE = 512;
     static final int PAYLOAD = 496;
     static final int FIRST = 1;
     static final int LAST = 2;

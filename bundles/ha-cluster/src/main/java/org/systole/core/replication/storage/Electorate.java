@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.util.List;
 import org.systole.core.model.Position;
@@ -8,22 +8,22 @@ import org.systole.core.model.Position;
  *
  * @param since which entry of the log says so; {@link Position#NONE} where the settings do
  */
-record Electorate(Position since, List<String> names) {
-    Electorate {
+public record Electorate(Position since, List<String> names) {
+    public Electorate {
         names = List.copyOf(names);
     }
 
-    int majority() {
+    public int majority() {
         return names.size() / 2 + 1;
     }
 
     /** Whether an entry of the log says so. */
-    boolean logged() {
+    public boolean logged() {
         return since.index() > 0;
     }
 
     /** Whether this list stands in a newer log than the other: later terms go before longer logs. */
-    boolean isNewerThan(Electorate other) {
+    public boolean isNewerThan(Electorate other) {
         return since.term() != other.since.term()
                 ? since.term() > other.since.term()
                 : since.index() > other.since.index();

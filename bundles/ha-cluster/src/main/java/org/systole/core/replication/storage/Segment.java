@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -12,7 +12,7 @@ import org.systole.core.model.Position;
  * One file of the log: a header sector, then batches, then zeros. Its whole length is written once when it is made, so
  * that appending needs no space and changes no metadata.
  */
-record Segment(Path file, Header header, List<Batch> batches) {
+public record Segment(Path file, Header header, List<Batch> batches) {
     private static final long MAGIC = 0x5359_534C_4F47_3031L; // SYSLOG01
 
     /**
@@ -23,7 +23,7 @@ record Segment(Path file, Header header, List<Batch> batches) {
      * @param sectors the file's length
      * @param disk the disk the log belongs to
      */
-    record Header(long number, boolean complete, Position base, long firstBatch, int sectors, UUID disk) {
+    public record Header(long number, boolean complete, Position base, long firstBatch, int sectors, UUID disk) {
         byte[] encode() {
             return ByteBuffer.allocate(Long.BYTES * 7 + Integer.BYTES + 1)
                     .putLong(MAGIC)
@@ -53,7 +53,7 @@ record Segment(Path file, Header header, List<Batch> batches) {
     }
 
     /** What was made durable in one go. */
-    record Batch(long number, byte[] bytes) {}
+    public record Batch(long number, byte[] bytes) {}
 
     static String name(long number) {
         return String.format(Locale.ROOT, "log-%016x", number);

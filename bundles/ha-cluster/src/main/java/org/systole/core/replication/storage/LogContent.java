@@ -1,13 +1,13 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.systole.core.model.Position;
-import org.systole.core.replication.LogStore.Entry;
+import org.systole.core.replication.storage.LogStore.Entry;
 
 /** The entries in memory: those after the base, and up to where they are known to be committed. */
-final class LogContent {
+public final class LogContent {
     private static final int BATCH_HEADER = Long.BYTES * 2 + Integer.BYTES;
     private static final int ENTRY_HEADER = Long.BYTES + Integer.BYTES;
 
@@ -25,7 +25,7 @@ final class LogContent {
         return base;
     }
 
-    long last() {
+    public long last() {
         return base.index() + entries.size();
     }
 
@@ -37,7 +37,7 @@ final class LogContent {
         committed = Math.max(committed, Math.min(index, last()));
     }
 
-    Entry get(long index) {
+    public Entry get(long index) {
         if (index == base.index()) {
             return index == 0 ? null : new Entry(base.term(), null);
         }

@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,7 +10,7 @@ import java.util.UUID;
  * Term and vote, in two sectors of one file that are written in turn. The file never grows, so a node can still
  * remember what it promised when its disk is full. It also names the disk, and says since when it is admitted.
  */
-final class Ballot {
+public final class Ballot {
     private static final long MAGIC = 0x5359_5342_414C_3031L; // SYSBAL01
     private static final int FIXED = Long.BYTES * 5 + Short.BYTES;
 
@@ -35,7 +35,7 @@ final class Ballot {
     private record State(UUID disk, long sequence, long term, byte[] vote, long admittedAt) {}
 
     /** Opens the ballot of a log, or makes a new one for an empty directory. */
-    static Ballot open(Path directory, FileOperations files, boolean fresh) throws IOException {
+    public static Ballot open(Path directory, FileOperations files, boolean fresh) throws IOException {
         Path file = directory.resolve("ballot");
         if (fresh) {
             create(directory, file, files);
@@ -86,7 +86,7 @@ final class Ballot {
     }
 
     /** Index of the entry that admitted this disk; 0 before this node has applied it. */
-    long admittedAt() {
+    public long admittedAt() {
         return admittedAt;
     }
 
@@ -107,7 +107,7 @@ final class Ballot {
         admittedAt = next.admittedAt;
     }
 
-    void close() throws IOException {
+    public void close() throws IOException {
         output.close();
     }
 

@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,7 +14,7 @@ import org.systole.support.ReservedFile;
  * The newest snapshot and the position it stands for, in a {@link ReservedFile}: a header with the length of the data,
  * the data, zeros, and a checksum of all that at the end of the file.
  */
-final class SnapshotFile {
+public final class SnapshotFile {
     private static final long MAGIC = 0x5359_5353_4E41_3031L; // SYSSNA01
     private static final int HEADER = Long.BYTES * 6;
 
@@ -31,7 +31,7 @@ final class SnapshotFile {
     }
 
     /** A state and the position of the last entry in it. */
-    record Snapshot(Position position, byte[] data) {}
+    public record Snapshot(Position position, byte[] data) {}
 
     boolean exists() {
         return Files.exists(file);

@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.core.model.Position;
-import org.systole.core.replication.LogStore.Entry;
-import org.systole.core.replication.SnapshotFile.Snapshot;
+import org.systole.core.replication.FaultyFiles;
+import org.systole.core.replication.storage.LogStore.Entry;
+import org.systole.core.replication.storage.SnapshotFile.Snapshot;
 
 class LogStoreTest {
     private static final LogStore.Limits SMALL = new LogStore.Limits(8 * 1024, 20, 1 << 20, 5);

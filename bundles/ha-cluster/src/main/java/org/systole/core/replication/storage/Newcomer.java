@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,7 +16,7 @@ public final class Newcomer {
     }
 
     /** @param log the directory of the log */
-    static Newcomer at(Path log) {
+    public static Newcomer at(Path log) {
         return new Newcomer(log.toAbsolutePath());
     }
 
@@ -25,7 +25,7 @@ public final class Newcomer {
         return at(base.resolve("var").resolve("raft")).mark;
     }
 
-    void create(FileOperations files) throws IOException {
+    public void create(FileOperations files) throws IOException {
         if (!isMarked()) {
             files.open(mark, true).close();
         }

@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -14,18 +14,18 @@ import java.util.stream.Stream;
  * empty log is known to be a replacement: it may fetch everything from the others, and never helps to found a cluster,
  * which would forget what stood in the damaged ones.
  */
-final class DamagedLogs {
+public final class DamagedLogs {
     private static final int MOST = 3;
 
     private final Path directory;
 
     /** @param directory of the log in use */
-    DamagedLogs(Path directory) {
+    public DamagedLogs(Path directory) {
         this.directory = directory.toAbsolutePath();
     }
 
     /** What was set aside and not yet removed by an operator. */
-    List<Path> all() throws IOException {
+    public List<Path> all() throws IOException {
         Path parent = directory.getParent();
         if (!Files.isDirectory(parent)) {
             return List.of();
@@ -47,7 +47,7 @@ final class DamagedLogs {
      * @return where it is now
      * @throws IOException when it cannot be moved, or when this happened too often for a disk that is sound
      */
-    Path setAside(LogDamaged why) throws IOException {
+    public Path setAside(LogDamaged why) throws IOException {
         List<Path> before = all();
         if (before.size() >= MOST) {
             throw new IOException(

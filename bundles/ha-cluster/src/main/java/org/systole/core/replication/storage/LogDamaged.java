@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.systole.core.model.Position;
-import org.systole.core.replication.SnapshotFile.Snapshot;
+import org.systole.core.replication.storage.SnapshotFile.Snapshot;
 
 /** Reads a log's directory after a start and decides what counts. */
-final class LogRecovery {
+public final class LogRecovery {
     private final Path directory;
     private final FileOperations files;
     private boolean superseded;
@@ -27,7 +27,7 @@ final class LogRecovery {
      * @param segments those that count, oldest first
      * @param resumable whether the last of them can be continued, which it cannot if a snapshot has replaced them
      */
-    record Recovered(
+    public record Recovered(
             Ballot ballot,
             SnapshotFile snapshots,
             Optional<Snapshot> snapshot,
@@ -35,7 +35,7 @@ final class LogRecovery {
             List<Segment> segments,
             boolean resumable) {}
 
-    static Recovered recover(Path directory, FileOperations files, LogStore.Limits limits) throws IOException {
+    public static Recovered recover(Path directory, FileOperations files, LogStore.Limits limits) throws IOException {
         Files.createDirectories(directory);
         return new LogRecovery(directory, files).recover(limits);
     }

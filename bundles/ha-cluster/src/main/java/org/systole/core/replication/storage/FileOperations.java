@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import org.systole.support.DiskSpace;
 import org.systole.support.ReservedFile;
 
 /** Everything the log does to its directory, so that a test can let any step fail. */
-interface FileOperations extends ReservedFile.Disk {
+public interface FileOperations extends ReservedFile.Disk {
     /** Opens a file for writing; it must not exist when {@code fresh}. */
     Output open(Path file, boolean fresh) throws IOException;
 

@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.replication.storage;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.model.Position;
-import org.systole.core.replication.SnapshotFile.Snapshot;
+import org.systole.core.replication.storage.SnapshotFile.Snapshot;
 import org.systole.support.NoSpaceException;
 
 /**
@@ -20,7 +20,7 @@ import org.systole.support.NoSpaceException;
  *
  * <p>Entries since the last snapshot, and some before, are also kept in memory. Safe for use by several threads.
  */
-final class LogStore implements AutoCloseable {
+public final class LogStore implements AutoCloseable {
     /** Limits the entries that stay in memory although a snapshot covers them. */
     static final long KEPT_BYTES = 16 << 20;
 
@@ -50,12 +50,12 @@ final class LogStore implements AutoCloseable {
      * @param bytesPerSnapshot or after this many bytes of entries
      * @param entriesKept how many entries before the snapshot stay for nodes that lag a little
      */
-    record Limits(int segmentBytes, int entriesPerSnapshot, long bytesPerSnapshot, int entriesKept) {
-        static final Limits NORMAL = new Limits(4 << 20, 5_000, 2 << 20, 1_000);
+    public record Limits(int segmentBytes, int entriesPerSnapshot, long bytesPerSnapshot, int entriesKept) {
+        public static final Limits NORMAL = new Limits(4 << 20, 5_000, 2 << 20, 1_000);
     }
 
     /** One entry: the term it was made in, and what it says. The entry before the first has no body. */
-    record Entry(long term, byte[] body) {}
+    public record Entry(long term, byte[] body) {}
 
     private LogStore(
             Limits limits,
@@ -82,7 +82,7 @@ final class LogStore implements AutoCloseable {
      * @throws LogDamaged when something that was once durable is not as it was
      * @throws IOException when the directory cannot be used
      */
-    static LogStore open(Path directory, FileOperations files, Limits limits) throws IOException {
+    public static LogStore open(Path directory, FileOperations files, Limits limits) throws IOException {
         DiskThread thread = new DiskThread();
         try {
             LogStore store = thread.run(() -> {
@@ -147,34 +147,34 @@ final class LogStore implements AutoCloseable {
     }
 
     /** Whether all the space is reserved that the log needs on a full disk. Never waits. */
-    boolean hasCompleteReserve() {
+    public boolean hasCompleteReserve() {
         return reserveComplete;
     }
 
     /** Identifies this disk's part of the log: a replaced or emptied disk has another one. */
-    UUID disk() {
+    public UUID disk() {
         return ballot.disk();
     }
 
-    synchronized long term() {
+    public synchronized long term() {
         return ballot.term();
     }
 
-    synchronized byte[] vote() {
+    public synchronized byte[] vote() {
         return ballot.vote();
     }
 
-    synchronized void promise(long term, byte[] vote) {
+    public synchronized void promise(long term, byte[] vote) {
         write(() -> ballot.save(term, vote));
     }
 
     /** Index of the entry that admitted this disk, as far as this node has applied it; otherwise 0. */
-    synchronized long admittedAt() {
+    public synchronized long admittedAt() {
         return ballot.admittedAt();
     }
 
     /** Remembers that this disk is admitted; true when that is news. */
-    synchronized boolean admitted(long index) {
+    public synchronized boolean admitted(long index) {
         if (index <= ballot.admittedAt()) {
             return false;
         }
@@ -183,40 +183,40 @@ final class LogStore implements AutoCloseable {
     }
 
     /** Who votes in place of one list of the log, as most of that are lost for ever. */
-    synchronized Optional<Electorate> survivors() {
+    public synchronized Optional<Electorate> survivors() {
         return survivors.list();
     }
 
     /** From now on, and after a restart, these vote in place of the list that the log has at this position. */
-    synchronized void outlive(Electorate left) {
+    public synchronized void outlive(Electorate left) {
         write(() -> survivors.save(left));
     }
 
     /** Index of the first entry there is; one more than the last when there is none. */
-    synchronized long first() {
+    public synchronized long first() {
         return content.base().index() + 1;
     }
 
-    synchronized long last() {
+    public synchronized long last() {
         return content.last();
     }
 
     /** Index up to which entries are known to be committed. */
-    synchronized long committed() {
+    public synchronized long committed() {
         return content.committed();
     }
 
-    synchronized void commit(long index) {
+    public synchronized void commit(long index) {
         content.commit(index);
     }
 
     /** An entry, or null when it is not there; of the entry before the first only the term is known. */
-    synchronized Entry get(long index) {
+    public synchronized Entry get(long index) {
         return content.get(index);
     }
 
     /** Whether an entry was ever made durable or received here. */
-    synchronized boolean isEmpty() {
+    public synchronized boolean isEmpty() {
         return content.last() == 0;
     }
 
@@ -224,7 +224,7 @@ final class LogStore implements AutoCloseable {
      * Whether this log stands in for one that was damaged, or is that of a node which joins: being empty does not mean
      * that nothing was ever written.
      */
-    boolean replacesDamaged() {
+    public boolean replacesDamaged() {
         return replacesDamaged;
     }
 
@@ -233,7 +233,7 @@ final class LogStore implements AutoCloseable {
      *
      * @return false when the file system is full; call again later
      */
-    synchronized boolean reserve(long index, int entries, long bytes) {
+    public synchronized boolean reserve(long index, int entries, long bytes) {
         if (!ready && !makeReady()) {
             return false;
         }
@@ -259,7 +259,7 @@ final class LogStore implements AutoCloseable {
     }
 
     /** Whether what was refused fits now. With room for only a smaller entry, the node would rejoin and fail again. */
-    synchronized boolean hasSpace() {
+    public synchronized boolean hasSpace() {
         return reserve(last() + 1, 1, Math.max(1, refusedBytes));
     }
 
@@ -267,7 +267,7 @@ final class LogStore implements AutoCloseable {
      * Puts entries into the log from this index on, in place of what stands there. They are on disk when this returns.
      * Room must have been {@link #reserve reserved}.
      */
-    synchronized void append(long index, List<Entry> entries) {
+    public synchronized void append(long index, List<Entry> entries) {
         if (index <= content.committed() || index > content.last() + 1) {
             throw new IllegalStateException("entries from " + index + " cannot be appended to a Raft log that ends at "
                     + content.last() + " and is committed up to " + content.committed());
@@ -282,16 +282,16 @@ final class LogStore implements AutoCloseable {
     }
 
     /** Forgets entries from this index on, in memory; on disk they are replaced by the next ones. */
-    synchronized void truncateFrom(long index) {
+    public synchronized void truncateFrom(long index) {
         content.truncateFrom(index);
     }
 
-    synchronized Optional<Snapshot> snapshot() {
+    public synchronized Optional<Snapshot> snapshot() {
         return snapshot;
     }
 
     /** Whether enough was appended since the last snapshot. */
-    synchronized boolean snapshotIsDue() {
+    public synchronized boolean snapshotIsDue() {
         long since =
                 content.committed() - snapshot.map(s -> s.position().index()).orElse(0L);
         return since > 0
@@ -305,7 +305,7 @@ final class LogStore implements AutoCloseable {
      *
      * @return false when the file system is full; everything is as before then
      */
-    synchronized boolean keepSnapshot(Snapshot next) {
+    public synchronized boolean keepSnapshot(Snapshot next) {
         if (!save(next)) {
             return false;
         }
@@ -322,7 +322,7 @@ final class LogStore implements AutoCloseable {
      *
      * @return false when the file system is full; everything is as before then
      */
-    synchronized boolean installSnapshot(Snapshot next) {
+    public synchronized boolean installSnapshot(Snapshot next) {
         if (!ready && !makeReady()) {
             return false;
         }
