@@ -1,6 +1,8 @@
 package org.systole.core.controller;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -10,6 +12,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Order;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
+import org.systole.core.model.Incarnation;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Intent;
 import org.systole.core.state.KeptSecrets;
@@ -24,21 +27,20 @@ final class AbsentPrerequisites {
     private AbsentPrerequisites() {}
 
     /** Which intents wait until their prerequisite's node has returned, or has been declared lost. */
-    static Predicate<Intent> holds(ClusterState state, Set<NodeId> present) {
+    static Predicate<Intent> holds(ClusterState state, Map<NodeId, Incarnation> view) {
+        // The records of a node that is back in a new incarnation are outdated until it has joined.
+        Predicate<NodeRecord> present = node -> node.incarnation().equals(Optional.ofNullable(view.get(node.node())));
         List<NodeRecord> online =
                 state.nodes().values().stream().filter(NodeRecord::online).toList();
-        if (online.stream().allMatch(node -> present.contains(node.node()))) {
+        if (online.stream().allMatch(present)) {
             return intent -> false;
         }
         Set<String> unconfirmed = new TreeSet<>();
         online.stream()
-                .filter(node -> !present.contains(node.node()))
+                .filter(present.negate())
                 .flatMap(AbsentPrerequisites::done)
                 .forEach(unconfirmed::add);
-        online.stream()
-                .filter(node -> present.contains(node.node()))
-                .flatMap(AbsentPrerequisites::done)
-                .forEach(unconfirmed::remove);
+        online.stream().filter(present).flatMap(AbsentPrerequisites::done).forEach(unconfirmed::remove);
         Set<String> held = new TreeSet<>();
         for (Order order : state.view().orders()) {
             boolean waits = order.kind() == Order.Kind.MANDATORY

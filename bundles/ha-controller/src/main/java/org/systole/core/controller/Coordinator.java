@@ -421,7 +421,7 @@ final class Coordinator {
                         || lastVoter.holdsStarts()
                         || quorumReturn.holdsStarts());
         Predicate<Intent> awaitsNode =
-                wanted.isEmpty() ? intent -> false : AbsentPrerequisites.holds(known.state, known.present());
+                wanted.isEmpty() ? intent -> false : AbsentPrerequisites.holds(known.state, known.view.members());
         List<Intent> due = planning.announced(wanted.stream()
                 .filter(awaitsNode.negate())
                 .filter(i -> !outsiders.holds(i) && !UnrecordedActivity.isLeftToNode(known.state, i))
