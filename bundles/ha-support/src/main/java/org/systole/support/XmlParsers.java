@@ -65,7 +65,7 @@ public final class XmlParsers {
     }
 
     /** For the metadata that an agent prints. */
-    public static XMLStreamReader forMetadata(String text) throws XMLStreamException {
+    static XMLStreamReader forMetadata(String text) throws XMLStreamException {
         XMLInputFactory factory = inputFactory();
         factory.setProperty("jdk.xml.maxElementDepth", METADATA_DEPTH);
         return factory.createXMLStreamReader(new StringReader(text));

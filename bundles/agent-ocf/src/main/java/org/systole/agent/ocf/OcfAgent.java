@@ -47,7 +47,7 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
      *
      * @param problem why it could not be understood; empty when it was
      */
-    private record Described(String stamp, OcfMetadata metadata, String problem, Deadline again) {}
+    private record Described(String stamp, ScriptMetadata metadata, String problem, Deadline again) {}
 
     /** The first call, and the first after the file changed, runs the script for it, ten seconds at most. */
     @Override
@@ -56,7 +56,7 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
             return described().metadata().metadata();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return OcfMetadata.unknown("interrupted while reading the agent's metadata");
+            return ScriptMetadata.unknown("interrupted while reading the agent's metadata");
         }
     }
 
@@ -88,7 +88,7 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
         Completed completed =
                 program.run(Command.of(script.file().toString(), "meta-data"), identity("by_hand"), DESCRIPTION_LIMIT);
         try {
-            OcfMetadata metadata = OcfMetadata.parse(completed.out());
+            ScriptMetadata metadata = ScriptMetadata.parse(completed.out());
             return new Described(stamp, metadata, "", Deadline.in(RETRY, surroundings.ticker()));
         } catch (XMLStreamException e) {
             String how = completed.ok()
@@ -104,7 +104,7 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
     private Described undescribed(String stamp, String problem) {
         return new Described(
                 stamp,
-                new OcfMetadata("", OcfMetadata.unknown(problem), false),
+                new ScriptMetadata("", ScriptMetadata.unknown(problem), false),
                 problem,
                 Deadline.in(RETRY, surroundings.ticker()));
     }

@@ -2,20 +2,18 @@ package org.systole.core.executor;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.cib.settings.Literals;
 import org.systole.core.registry.AgentDocument;
 import org.systole.core.state.Capabilities;
-import org.systole.support.XmlParsers;
+import org.systole.support.OcfMetadata;
 
 /**
  * The timeouts and monitor intervals that the agents recommend, for this node to publish. Only agents that the cluster
@@ -61,37 +59,17 @@ public final class AgentRecommendations {
 
     /** The interval of the first monitor without a depth, preferably of one without a role. */
     static Duration interval(String agent, String document) {
-        Optional<Duration> forRole = Optional.empty();
         try {
-            XMLStreamReader reader = XmlParsers.forMetadata(document);
-            // Some scripts print more text after the document.
-            while (reader.hasNext()
-                    && !(reader.isEndElement() && reader.getLocalName().equals("resource-agent"))) {
-                Optional<Duration> interval =
-                        reader.next() == XMLStreamConstants.START_ELEMENT ? monitorInterval(reader) : Optional.empty();
-                if (interval.isPresent()
-                        && attribute(reader, "role").orElse("Started").equalsIgnoreCase("Started")) {
-                    return interval.get();
-                }
-                forRole = forRole.or(() -> interval);
-            }
+            return OcfMetadata.parse(document).actions().stream()
+                    .filter(action -> action.name().equals("monitor") && !action.deep())
+                    .sorted(Comparator.comparing(action -> !action.role().matches("(?i)|Started")))
+                    .flatMap(action -> Literals.duration(action.interval()).stream())
+                    .filter(interval -> interval.toSeconds() > 0)
+                    .findFirst()
+                    .orElse(DEFAULT_INTERVAL);
         } catch (XMLStreamException e) {
             log.debug("Cannot read the monitor interval of {}.", agent, e);
+            return DEFAULT_INTERVAL;
         }
-        return forRole.orElse(DEFAULT_INTERVAL);
-    }
-
-    private static Optional<Duration> monitorInterval(XMLStreamReader reader) {
-        boolean isMonitor = reader.getLocalName().equals("action")
-                && attribute(reader, "name").orElse("").equals("monitor")
-                && attribute(reader, "depth").orElse("0").equals("0");
-        return attribute(reader, "interval")
-                .filter(any -> isMonitor)
-                .flatMap(Literals::duration)
-                .filter(interval -> interval.toSeconds() > 0);
-    }
-
-    private static Optional<String> attribute(XMLStreamReader reader, String name) {
-        return Optional.ofNullable(reader.getAttributeValue(null, name));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
@@ -19,6 +20,7 @@ import org.systole.core.command.check.Mistake.Certainty;
 import org.systole.core.command.check.Mistake.Kind;
 import org.systole.core.fencing.config.FencingParameters;
 import org.systole.support.Nearest;
+import org.systole.support.OcfMetadata;
 
 /** Finds the agents and fencing drivers that no node has, and checks parameters against their metadata. */
 final class AgentCheck {
@@ -31,7 +33,7 @@ final class AgentCheck {
     private final ClusterAccess cluster;
     private final SortedSet<String> offered;
     private final Predicate<String> isActive;
-    private final Map<String, Optional<AgentDescription>> descriptions = new HashMap<>();
+    private final Map<String, Optional<OcfMetadata>> descriptions = new HashMap<>();
 
     /**
      * A primitive with its agent.
@@ -129,7 +131,7 @@ final class AgentCheck {
                     "",
                     AgentNames.whyUnknown(use.agent(), offered)));
         }
-        Optional<AgentDescription> description = descriptions.computeIfAbsent(use.agent(), this::describe);
+        Optional<OcfMetadata> description = descriptions.computeIfAbsent(use.agent(), this::describe);
         if (description.isEmpty()) {
             return Stream.of(mistake(
                     Kind.UNREADABLE_METADATA,
@@ -142,18 +144,18 @@ final class AgentCheck {
         return use.agent().startsWith(AgentNames.STONITH) ? ofDevice(use) : ofResource(use, description.get());
     }
 
-    private Optional<AgentDescription> describe(String agent) {
+    private Optional<OcfMetadata> describe(String agent) {
         Optional<String> xml = cluster.describe(agent);
         try {
-            return xml.isEmpty() ? Optional.empty() : Optional.of(AgentDescription.parse(xml.get()));
+            return xml.isEmpty() ? Optional.empty() : Optional.of(OcfMetadata.parse(xml.get()));
         } catch (XMLStreamException e) {
             return Optional.empty();
         }
     }
 
-    private static Stream<Mistake> ofResource(Use use, AgentDescription description) {
+    private static Stream<Mistake> ofResource(Use use, OcfMetadata description) {
         String reference = "see systole agent describe " + use.agent() + ".";
-        SortedSet<String> known = description.parameters();
+        SortedSet<String> known = new TreeSet<>(description.parameterNames());
         Stream<Mistake> unknown = use.own().keySet().stream()
                 .filter(name -> !known.contains(name) && !UNDECLARED.contains(name))
                 .map(name -> mistake(
@@ -162,7 +164,11 @@ final class AgentCheck {
                         use,
                         name,
                         use.agent() + " has no parameter '" + name + "'; " + Nearest.hint(name, known, reference)));
-        Stream<Mistake> missing = description.required().stream()
+        Stream<Mistake> missing = description.parameters().stream()
+                .filter(OcfMetadata.Parameter::required)
+                .map(OcfMetadata.Parameter::name)
+                .sorted()
+                .distinct()
                 .filter(name ->
                         !use.shared() && use.values().getOrDefault(name, "").isEmpty())
                 .map(name -> mistake(

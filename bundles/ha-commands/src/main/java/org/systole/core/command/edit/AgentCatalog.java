@@ -7,11 +7,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import javax.xml.stream.XMLStreamException;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.check.AgentDescription;
 import org.systole.core.command.check.AgentNames;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.support.OcfMetadata;
 
 /** The cluster's resource agents and fencing drivers. */
 public final class AgentCatalog {
@@ -61,10 +61,10 @@ public final class AgentCatalog {
     }
 
     /** Empty if this node does not have the agent. */
-    Optional<AgentDescription> describe(String agent) throws Refusal {
+    Optional<OcfMetadata> describe(String agent) throws Refusal {
         Optional<String> xml = session.cluster().describe(agent);
         try {
-            return xml.isEmpty() ? Optional.empty() : Optional.of(AgentDescription.parse(xml.get()));
+            return xml.isEmpty() ? Optional.empty() : Optional.of(OcfMetadata.parse(xml.get()));
         } catch (XMLStreamException e) {
             throw new Refusal(
                     ExitCode.DATA, "The metadata of " + agent + " is not valid XML; fix the agent: " + e.getMessage());

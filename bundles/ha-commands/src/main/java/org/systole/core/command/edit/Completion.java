@@ -92,7 +92,7 @@ public record Completion(AgentCatalog agents, Draft draft) {
                 : ResourceType.agentOf(draft, draft.resources().resource(typed.get(2)));
         SortedSet<String> parameters = new TreeSet<>(fenceDevice ? SettingsTable.names(Scope.DEVICE) : Set.of());
         for (String agent : AgentNames.matching(name, agents.names(fenceDevice))) {
-            agents.describe(agent).ifPresent(description -> parameters.addAll(description.parameters()));
+            agents.describe(agent).ifPresent(description -> parameters.addAll(description.parameterNames()));
         }
         typed.stream()
                 .filter(argument -> argument.contains("="))

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.settings.Literals;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.check.AgentDescription;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.words.UsageError;
+import org.systole.support.OcfMetadata;
 
 /** Edits the operations of one primitive. */
 final class OperationEditor {
@@ -40,17 +40,21 @@ final class OperationEditor {
     }
 
     /** Adds the agent's recommended operations, except deep monitors, which can be expensive. */
-    void addRecommended(AgentDescription agent) {
-        for (Element action : agent.actions()) {
-            String name = action.attribute("name", "");
+    void addRecommended(OcfMetadata agent) {
+        for (OcfMetadata.Action action : agent.actions()) {
+            String name = action.name();
             Map<String, String> values = new LinkedHashMap<>();
-            action.attribute("role").ifPresent(role -> values.put("role", role(role)));
-            action.attribute("timeout").filter(time -> millis(time) > 0).ifPresent(time -> values.put("timeout", time));
+            if (!action.role().isEmpty()) {
+                values.put("role", role(action.role()));
+            }
+            if (millis(action.timeout()) > 0) {
+                values.put("timeout", action.timeout());
+            }
             if (name.equals("monitor")) {
-                values.put("interval", unusedInterval(action.attribute("interval", "")));
+                values.put("interval", unusedInterval(action.interval()));
             }
             if (RECOMMENDED.contains(name)
-                    && action.attribute("depth", "0").equals("0")
+                    && !action.deep()
                     && matching(name, values).isEmpty()) {
                 recommended.add(add(name, values).id());
             }
