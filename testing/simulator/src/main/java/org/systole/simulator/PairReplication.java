@@ -11,7 +11,6 @@ import org.systole.core.controller.TakeoverStep;
 import org.systole.core.model.Leadership;
 import org.systole.core.state.Entry;
 import org.systole.core.state.PairLog;
-import org.systole.core.state.TwoNodeMode;
 import org.systole.core.state.Verdict;
 
 /**
@@ -154,7 +153,7 @@ final class PairReplication {
         if (entry instanceof Entry.Voters next) {
             boolean released = before.stream()
                     .allMatch(voter -> next.voters().contains(voter)
-                            || TwoNodeMode.mayLoseVote(disk.last().state(), voter));
+                            || disk.last().state().layout().mayLoseVote(voter));
             if (!together || !released) {
                 return new Submission(How.REFUSED, "the voters cannot change now");
             }

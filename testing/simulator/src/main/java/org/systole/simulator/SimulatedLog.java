@@ -26,8 +26,6 @@ import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.StateCodec;
-import org.systole.core.state.TwoNodeMode;
-import org.systole.core.state.VoterSelection;
 
 /**
  * A log with the promises of the real port and its unpleasantness: a leader that does not know yet that it is none,
@@ -431,8 +429,7 @@ public final class SimulatedLog {
     }
 
     private boolean takesUnreleasedVote(List<NodeId> next) {
-        return !VoterSelection.isActive(committed)
-                && voters.stream()
-                        .anyMatch(voter -> !next.contains(voter) && !TwoNodeMode.mayLoseVote(committed, voter));
+        return voters.stream()
+                .anyMatch(voter -> !next.contains(voter) && !committed.layout().mayLoseVote(voter));
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.cib.Element;
 import org.systole.cib.view.ClusterOptions;
+import org.systole.core.model.Votes;
 import org.systole.core.settings.CorosyncConf;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.NodeReport;
@@ -28,7 +29,7 @@ record ReplayQuorum(Element conf) {
                 voters.stream().filter(node -> !node.inMembership()).toList();
         boolean known = describes(input);
         // A witness replaces a quorum device.
-        if (absent.size() * 2 < voters.size()
+        if (Votes.isMajority(voters.size() - (long) absent.size(), voters.size())
                 || (known && conf.childOrEmpty("quorum").child("device").isPresent())) {
             return Optional.empty();
         }
@@ -46,6 +47,7 @@ record ReplayQuorum(Element conf) {
         return !hadQuorum && !imported && wasMember ? Optional.of(ClusterRule.TWO_NODE_MODE) : Optional.empty();
     }
 
+    /** The members in Pacemaker's input; there is no replicated state to ask. */
     private static List<NodeReport> voters(ClusterSnapshot input) {
         return input.reports().stream().filter(node -> !node.node().remote()).toList();
     }

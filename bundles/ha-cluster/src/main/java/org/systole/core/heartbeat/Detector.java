@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.core.model.Votes;
 
 /**
  * Decides from heartbeats which networks reach which node, and which node is gone for certain. Times are milliseconds
@@ -211,10 +212,12 @@ public final class Detector {
         SortedSet<NodeId> condemned = new TreeSet<>(gone);
         condemned.removeIf(node -> {
             boolean watchedByAll = lookouts.isEmpty() || lookouts.contains(node);
-            return 1 + others(members, node, now) <= (peers.size() + 1) / 2
+            // These are majorities of the observers, whether or not they vote.
+            return !Votes.isMajority(1 + others(members, node, now), peers.size() + 1)
                     || !watchedByAll
-                            && (lookouts.contains(settings.self()) ? 1 : 0) + others(lookouts, node, now)
-                                    <= lookouts.size() / 2;
+                            && !Votes.isMajority(
+                                    (lookouts.contains(settings.self()) ? 1 : 0) + others(lookouts, node, now),
+                                    lookouts.size());
         });
         // A member that still hears the node can relay for it. In a large view only lookouts always listen.
         Collection<NodeId> listeners = lookouts.isEmpty() ? members : lookouts;

@@ -28,6 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Outsider;
+import org.systole.core.model.Votes;
 import org.systole.core.state.LogLevel;
 import org.systole.core.transport.MemberAddress;
 
@@ -231,12 +232,14 @@ public final class JoinGuard extends Protocol {
     private boolean mayBeOutOfDate() {
         View present = view;
         Collection<NodeId> known = nodes.get();
+        // The membership is below the log, so this counts the nodes of ha.cf and not the voters.
         return present != null
-                && present.getMembers().stream()
+                && !Votes.isMajority(
+                        present.getMembers().stream()
                                 .flatMap(address -> MemberAddress.of(address).stream())
                                 .filter(member -> known.contains(member.node()))
-                                .count()
-                        <= known.size() / 2;
+                                .count(),
+                        known.size());
     }
 
     private Optional<String> objection(Address joiner) {

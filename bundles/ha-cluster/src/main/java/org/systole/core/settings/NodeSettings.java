@@ -103,11 +103,6 @@ public record NodeSettings(
         return nodes.isEmpty();
     }
 
-    /** How many voters make a majority. */
-    public int majority() {
-        return nodes.size() / 2 + 1;
-    }
-
     /** All networks, in the order of {@code ha.cf}. */
     public List<Transport> allNetworks() {
         return Stream.concat(Stream.of(transport), networks.further().stream()).toList();

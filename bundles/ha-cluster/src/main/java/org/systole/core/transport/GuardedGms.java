@@ -19,6 +19,7 @@ import org.jgroups.util.Digest;
 import org.jgroups.util.MergeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.core.model.Votes;
 
 /**
  * JGroups' membership protocol, with merges that keep the majority together. JGroups leaves a member out of a merged
@@ -127,11 +128,11 @@ final class GuardedGms extends GMS {
         return new ArrayList<>(); // JGroups modifies it
     }
 
-    /** The members of the newest known view that has more than half of the nodes; empty if there is none. */
+    /** The members of the newest known view that has most nodes of ha.cf, voters or not; empty if there is none. */
     private List<Address> newestMajority() {
         return Stream.concat(Stream.of(view()), reportedViews.stream())
                 .filter(Objects::nonNull)
-                .filter(candidate -> 2 * candidate.size() > nodes)
+                .filter(candidate -> Votes.isMajority(candidate.size(), nodes))
                 .max(Comparator.comparingLong(candidate -> candidate.getViewId().getId()))
                 .map(View::getMembers)
                 .orElse(List.of());

@@ -7,6 +7,7 @@ import org.jgroups.Event;
 import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.stack.Protocol;
+import org.systole.core.model.Votes;
 
 /**
  * Keeps a returning node from splitting a working view. If a view's coordinator has not answered, JGroups merges with
@@ -49,6 +50,7 @@ final class MergeGuard extends Protocol {
     /** Whether most members of the view have moved on to the other one, as when its holder was paused. */
     private static boolean supersedes(View other, View view) {
         return other.getViewId().compareToIDs(view.getViewId()) > 0
-                && 2 * view.getMembers().stream().filter(other::containsMember).count() > view.size();
+                && Votes.isMajority(
+                        view.getMembers().stream().filter(other::containsMember).count(), view.size());
     }
 }

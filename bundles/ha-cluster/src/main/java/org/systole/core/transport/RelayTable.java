@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.core.heartbeat.Lookouts;
+import org.systole.core.model.Votes;
 import org.systole.core.transport.RelayLink.Limits;
 
 /**
@@ -117,8 +118,8 @@ final class RelayTable {
             return silence > limits.silence() && (regular.containsKey(node) || link.isUnanswered(now, answerLimit()));
         }
         // A majority sends no requests for nodes that are down: a node that is left out asks for itself.
-        int nodes = links.size() + 1;
-        return members.size() <= nodes / 2 && silence > limits.silence() * Timings.pairs(nodes);
+        int nodes = links.size() + 1; // all that relay, voters or not
+        return !Votes.isMajority(members.size(), nodes) && silence > limits.silence() * Timings.pairs(nodes);
     }
 
     /** The nodes that should be heard directly and are not, as of the last tick. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -247,13 +246,9 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private Lease currentLease() {
         ClusterState current = state;
         SortedMap<NodeId, Incarnation> present = members.view().members();
-        Collection<NodeId> voters = current.roll().called() ? current.roll().voters() : current.fullMembers();
         Leadership leader = leadership.get();
-        boolean quorate =
-                2 * voters.stream().filter(node -> present.containsKey(node)).count() > voters.size()
-                        && leader.leader()
-                                .filter(node -> present.containsKey(node))
-                                .isPresent();
+        boolean quorate = current.layout().isMajority(present::containsKey)
+                && leader.leader().filter(node -> present.containsKey(node)).isPresent();
         List<String> absent = current.roll().workers().stream()
                 .filter(worker -> !membership.view().members().containsKey(worker)
                         && current.node(worker).life() != Life.DOWN)

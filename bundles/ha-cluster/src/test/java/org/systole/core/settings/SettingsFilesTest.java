@@ -51,7 +51,6 @@ class SettingsFilesTest {
 
         assertThat(settings.self()).hasToString("b");
         assertThat(settings.transport()).isEqualTo(new Transport.Multicast("eth0", "10.0.0.2", "239.192.0.1", 3335, 1));
-        assertThat(settings.majority()).isEqualTo(2);
     }
 
     @Test

@@ -330,7 +330,7 @@ final class Alone {
             }
         });
         String why = known.logUsable
-                ? known.present() + " of " + known.voters() + " are present"
+                ? known.present() + " of " + known.layout().voters() + " are present"
                 : "this node cannot write the Raft log";
         known.warn("SY-1014 no quorum: " + why
                 + (keepsResources

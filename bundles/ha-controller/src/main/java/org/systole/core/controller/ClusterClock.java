@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
+import org.systole.core.model.Votes;
 
 /**
  * Cluster time as this node knows it. It follows the median of the clocks of the nodes present, if more than half of
@@ -111,7 +112,8 @@ final class ClusterClock {
     }
 
     private Optional<Agreement> agreed() {
-        if (readings.size() * 2 <= nodes) {
+        // This counts clocks, also those of members without a vote.
+        if (!Votes.isMajority(readings.size(), nodes)) {
             return Optional.empty();
         }
         long[] all = new long[readings.size()];

@@ -91,7 +91,8 @@ final class ConfigurationChangeQueue {
         Brain.Edited edited = retention
                 .refusal()
                 .map(why -> new Brain.Edited(Outcome.INVALID, before, why))
-                .orElseGet(() -> known.brain.edit(before, retention.request(), known.state.witnesses()));
+                .orElseGet(() -> known.brain.edit(
+                        before, retention.request(), known.layout().witnesses()));
         if (edited.code() != 0) {
             known.effect(NodeController.refuse(change.ticket(), edited.code(), edited.sentence()));
             return;

@@ -25,7 +25,6 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OptionCompatibility;
 import org.systole.core.state.Return;
-import org.systole.core.state.TwoNodeMode;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.core.transition.Walk;
 import org.systole.policy.Action;
@@ -340,7 +339,7 @@ final class Coordinator {
                 && !workers.mayReconnect(record.node())
                 && !quorumReturn.othersMayFollow()
                 && !absences.isWaitedFor(record)
-                && !(TwoNodeMode.isAwaitedAfterCleanStop(record) && known.state.fencingEnabled())
+                && !(record.isAwaitedAfterCleanStop() && known.state.fencingEnabled())
                 && FenceLoopGuard.pausedUntil(known, record).isEmpty()
                 && !absences.isBetweenLives(record);
     }

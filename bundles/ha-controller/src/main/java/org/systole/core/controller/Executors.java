@@ -8,7 +8,6 @@ import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.fencing.config.FencingTopology.Levels;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /** Who can drive fencing devices. */
 final class Executors {
@@ -25,7 +24,7 @@ final class Executors {
      */
     List<NodeId> of(NodeId target, Level level, Kind kind) {
         List<NodeRecord> able = others(target).stream()
-                .filter(n -> kind == Kind.ON || survivesWithout(n, target))
+                .filter(n -> kind == Kind.ON || known.layout().maySwitchOff(n.node(), target))
                 .filter(n -> level.devices().stream().allMatch(d -> drives(n, d)))
                 .toList();
         if (kind == Kind.ON
@@ -46,20 +45,13 @@ final class Executors {
                         .toList();
     }
 
-    /** One of two nodes that could not take over would lose quorum, and never switch its peer on again. */
-    private boolean survivesWithout(NodeRecord executor, NodeId target) {
-        return !TwoNodeMode.isActive(known.state)
-                || !known.voters().contains(target)
-                || (known.voters().contains(executor.node()) && TwoNodeMode.holdsVote(executor));
-    }
-
     static boolean drives(NodeRecord node, Device device) {
         return node.capabilities().hasDriver(device.type()) && !device.banned().contains(node.node());
     }
 
     private List<NodeRecord> others(NodeId target) {
         return known.view.members().keySet().stream()
-                .filter(n -> !n.equals(target) && !known.state.isWorker(n))
+                .filter(n -> known.layout().operatesDevices(n, target))
                 .map(known.state::node)
                 .filter(n -> n.mayFence(known.view.members().get(n.node())))
                 .toList();
@@ -82,7 +74,7 @@ final class Executors {
         List<Device> devices =
                 levels.levels().stream().flatMap(l -> l.devices().stream()).toList();
         List<NodeId> others = others(target).stream()
-                .filter(n -> survivesWithout(n, target))
+                .filter(n -> known.layout().maySwitchOff(n.node(), target))
                 .map(NodeRecord::node)
                 .toList();
         if (others.isEmpty()) {

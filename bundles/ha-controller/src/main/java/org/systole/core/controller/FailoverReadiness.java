@@ -22,7 +22,6 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TargetChecks;
-import org.systole.core.state.TwoNodeMode;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -209,25 +208,25 @@ public final class FailoverReadiness {
             return Optional.of(ProblemCode.FAILOVER_NO_QUORUM.of(
                     "", state.roll().workers().isEmpty() ? "no other node is online" : "no other voter is online"));
         }
-        if (TwoNodeMode.isActive(state)) {
-            boolean hasVote = known.voters().contains(known.self()) && TwoNodeMode.holdsVote(known.me());
+        if (state.layout().isTwoNodeMode()) {
             return new TakeoverFencing(known)
-                    .whyNoTakeover(known.me(), hasVote)
+                    .whyNoTakeover(known.me(), known.layout().holdsVote(known.self()))
                     .map(cause -> ProblemCode.TWO_NODE.of("", cause));
         }
         return Optional.of(
-                fullMembers.size() == 2 && state.roll().workers().isEmpty()
+                known.layout().isPair()
                         ? ProblemCode.TWO_NODE.of("", TwoNodeQuorum.NO_FAILOVER)
                         : ProblemCode.FAILOVER_NO_QUORUM.of(
                                 "",
-                                "one more failure would leave fewer than the " + known.majority()
+                                "one more failure would leave fewer than the "
+                                        + known.layout().majority()
                                         + " votes that quorum needs"
                                         + (resetsWithoutQuorum() ? WATCHDOG_RESETS : "")));
     }
 
     /** Whether a loss of quorum would make a watchdog reset one of the nodes that are online. */
     public boolean resetsWithoutQuorum() {
-        return SelfFencing.isCountedOn(state)
+        return state.layout().reliesOnWatchdogs()
                 && fullMembers.stream()
                         .map(state::node)
                         .anyMatch(node ->
@@ -247,10 +246,10 @@ public final class FailoverReadiness {
         Set<String> problems = new LinkedHashSet<>(Problem.causes(fencing.problems()));
         for (NodeRecord record : state.nodes().values()) {
             NodeId node = record.node();
-            if (!record.witness() && !state.roll().witnesses().contains(node)) {
+            if (!state.layout().isWitness(node)) {
                 Knowledge known = without(node);
                 Coverage coverage = quorum(known)
-                        .filter(problem -> TwoNodeMode.isActive(state)
+                        .filter(problem -> state.layout().isTwoNodeMode()
                                 && !fencing.devices(node).isEmpty())
                         .map(Coverage::none)
                         .orElseGet(() -> fencing.of(node, known));

@@ -9,7 +9,6 @@ import org.systole.core.state.Fencing;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.StateCause;
-import org.systole.core.state.TwoNodeMode;
 
 /**
  * Pauses the startup fencing of a last voter that loses power soon after the previous one. After a confirmation, both
@@ -25,7 +24,7 @@ final class FenceLoopGuard {
     static Optional<Instant> pausedUntil(Knowledge known, NodeRecord peer) {
         if (peer.life() != Life.UNSEEN
                 || peer.cause() == StateCause.PEER_RESTARTED
-                || !TwoNodeMode.isAwaitedByLastVoter(known.state, peer)) {
+                || !known.layout().isAwaitedByLastVoter(peer.node())) {
             return Optional.empty();
         }
         // The peer has not joined between these, so all but the first were startup fencings.

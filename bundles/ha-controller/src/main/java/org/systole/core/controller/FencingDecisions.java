@@ -202,7 +202,7 @@ final class FencingDecisions {
                     + " pcmk_host_map of a device, or stop it with: systole drain " + target);
         }
         return known.view.members().keySet().stream()
-                        .allMatch(node -> node.equals(target) || known.state.isWorker(node))
+                        .noneMatch(node -> known.layout().operatesDevices(node, target))
                 ? Optional.of(target + " cannot be fenced, because no other voter is running, and a node cannot confirm"
                         + " its own fencing. Start another voter, or stop it with: systole drain " + target)
                 : Optional.empty();

@@ -33,7 +33,6 @@ import org.systole.core.state.DeviceReports;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /** Judges from the configuration and the device checks whether the attempts of a {@link FencingRound} would succeed. */
 public final class FencingReadiness {
@@ -121,7 +120,7 @@ public final class FencingReadiness {
         }
         Levels levels = levels(target);
         TakeoverFencing takeover = new TakeoverFencing(known);
-        boolean takesOver = TwoNodeMode.isActive(state) && !known.inMajority();
+        boolean takesOver = state.layout().isTwoNodeMode() && !known.inMajority();
         List<Try> tries = new FencingDecisions(known)
                 .round(target, levels, Kind.OFF, state.options().fencingAction())
                 .tries();
@@ -159,7 +158,7 @@ public final class FencingReadiness {
     }
 
     private static String withoutWatchdog(Knowledge known) {
-        return SelfFencing.isCountedOn(known.state)
+        return known.layout().reliesOnWatchdogs()
                 ? ". Its watchdog is not running, or needs longer than stonith-watchdog-timeout"
                 : "";
     }
@@ -253,11 +252,11 @@ public final class FencingReadiness {
                 .ifPresent(warning -> all.add(ProblemCode.FENCE_DEVICE.of(device, device + ": " + warning))));
         Predicate<Device> delays =
                 device -> device.parameters().getOrDefault("delay", "").strip().matches("0*[1-9].*");
-        if (TwoNodeMode.isActive(state)) {
+        if (state.layout().isTwoNodeMode()) {
             devices.all().stream()
                     .filter(delays)
-                    .filter(device ->
-                            !TwoNodeMode.members(state).stream().allMatch(node -> device.covers(node, reports)))
+                    .filter(device -> !state.layout().establishedMembers().stream()
+                            .allMatch(node -> device.covers(node, reports)))
                     .forEach(device -> all.add(ProblemCode.TWO_NODE
                             .of(
                                     device.id(),

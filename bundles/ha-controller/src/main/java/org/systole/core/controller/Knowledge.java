@@ -1,10 +1,8 @@
 package org.systole.core.controller;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -17,11 +15,11 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
+import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.Roll;
-import org.systole.core.state.TwoNodeMode;
 
 /**
  * What the controller has been told so far, and the effects it has decided on in the present step. Owned by the
@@ -51,9 +49,9 @@ final class Knowledge {
     private long lastTicket;
     private View countedView;
     private Roll countedRoll;
-    private Roll votersRoll;
-    private List<NodeId> initialVoters;
-    private List<NodeId> nonVoters = List.of();
+    private Votes votes;
+    private ClusterState layoutState;
+    private ClusterLayout layout;
 
     /** Told what came of a submission. */
     interface TicketHolder {
@@ -82,7 +80,12 @@ final class Knowledge {
 
     /** Takes in what the clocks say. */
     void followClocks() {
-        clock.follow(nowMillis, wallSeconds, view.members().keySet(), voters().size(), state.time());
+        clock.follow(
+                nowMillis,
+                wallSeconds,
+                view.members().keySet(),
+                layout().voters().size(),
+                state.time());
     }
 
     /** Cluster time in seconds: never behind what the log has seen. */
@@ -95,44 +98,31 @@ final class Knowledge {
         return new TreeSet<>(view.members().keySet());
     }
 
+    @SuppressWarnings("ReferenceEquality") // states are immutable
+    ClusterLayout layout() {
+        if (layoutState != state) {
+            layoutState = state;
+            layout = isWorker() ? state.layout() : ClusterLayout.of(state, settings.voters());
+        }
+        return layout;
+    }
+
     boolean inMajority() {
-        return logUsable && presentVoters() >= majority();
+        return logUsable && layout().isMajority(view.members()::containsKey);
     }
 
     /** Whether the view would have a majority also without these. */
     boolean inMajorityWithout(Set<NodeId> members) {
-        return presentVoters() - voters().stream().filter(members::contains).count() >= majority();
-    }
-
-    private int presentVoters() {
-        int present = 0;
-        for (NodeId voter : voters()) {
-            present += view.members().containsKey(voter) ? 1 : 0;
-        }
-        return present;
+        return layout().isMajority(node -> view.members().containsKey(node) && !members.contains(node));
     }
 
     Votes votes() {
         if (countedView != view || countedRoll != state.roll()) {
             countedView = view;
             countedRoll = state.roll();
-            nonVoters = view.members().keySet().stream()
-                    .filter(node -> !state.isWorker(node) && !voters().contains(node))
-                    .toList();
+            votes = layout().votes(view.members().keySet());
         }
-        return new Votes(presentVoters(), voters().size(), Optional.empty(), nonVoters);
-    }
-
-    /** Whose votes count: the one place that says so. */
-    Collection<NodeId> voters() {
-        if (state.roll().called()) {
-            return state.roll().voters();
-        }
-        if (votersRoll != state.roll()) {
-            votersRoll = state.roll();
-            initialVoters = isWorker() ? state.fullMembers() : settings.voters();
-        }
-        return initialVoters;
+        return votes;
     }
 
     boolean isWorker() {
@@ -141,12 +131,7 @@ final class Knowledge {
 
     /** A time that is made for five nodes, longer in proportion where there are more. */
     long stretched(long millis) {
-        return millis * Math.max(5, voters().size()) / 5;
-    }
-
-    /** How many of them make a majority. */
-    int majority() {
-        return new Votes(0, voters().size()).needed();
+        return millis * Math.max(5, layout().voters().size()) / 5;
     }
 
     /** In a majority that follows a leader which proved itself in its term. */
@@ -196,7 +181,7 @@ final class Knowledge {
 
     /** The other node of a cluster of two. */
     NodeRecord peer() {
-        return TwoNodeMode.peerOf(state, self());
+        return layout().peerOf(self());
     }
 
     boolean seesPeer() {

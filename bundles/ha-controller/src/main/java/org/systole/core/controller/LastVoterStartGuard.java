@@ -2,7 +2,6 @@ package org.systole.core.controller;
 
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /**
  * Keeps a restarted last voter of two from starting resources before its peer has joined or is down. If it failed
@@ -37,6 +36,6 @@ final class LastVoterStartGuard {
     }
 
     private boolean isLastVoterOfTwo() {
-        return TwoNodeMode.isPair(known.state) && TwoNodeMode.isSoleVoter(known.state, known.self());
+        return known.layout().isLastVoterOfPair(known.self());
     }
 }

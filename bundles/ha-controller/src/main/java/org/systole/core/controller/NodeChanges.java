@@ -1,8 +1,6 @@
 package org.systole.core.controller;
 
 import java.time.Duration;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,16 +18,15 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Votes;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Belonging;
+import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
-import org.systole.core.state.TwoNodeMode;
-import org.systole.core.state.VoterSelection;
 
 /**
  * Nodes that come and go. The state says at once which nodes there are; whose votes count follows here, one node at a
@@ -195,7 +192,7 @@ final class NodeChanges {
                 .map(node -> NodesChanges.certainlyOffMillis(next, node))
                 .flatMapToLong(OptionalLong::stream)
                 .mapToObj(Duration::ofMillis)
-                .filter(needed -> SelfFencing.isCountedOn(next)
+                .filter(needed -> next.layout().reliesOnWatchdogs()
                         && SelfFencing.waited(next, needed).compareTo(needed) < 0)
                 .max(Duration::compareTo)
                 .map(needed -> "; watchdog fencing is not used until stonith-watchdog-timeout is " + needed.toSeconds()
@@ -260,45 +257,20 @@ final class NodeChanges {
 
     /** Has those vote that belong to the cluster. */
     void decide() {
-        Collection<NodeId> voters = TwoNodeMode.isActive(known.state) || VoterSelection.isActive(known.state)
-                ? known.voters()
-                : known.state.roll().voters();
-        if (!known.coordinating()
-                || voters.isEmpty()
-                || changesIn == known.leadership.term()
-                || known.nowMillis < retryAt) {
+        if (known.coordinating() && changesIn != known.leadership.term() && known.nowMillis >= retryAt) {
+            known.layout().nextVoters(known.view.members().keySet()).ifPresent(this::changeVoters);
+        }
+    }
+
+    private void changeVoters(SortedSet<NodeId> next) {
+        ClusterLayout layout = known.layout();
+        Optional<NodeId> added =
+                next.stream().filter(node -> !layout.isVoter(node)).findFirst();
+        if (added.isPresent() && layout.mayBeTakenForPair() && !isAnnounced(added.get())) {
+            announce(new TreeSet<>(layout.voters()), known.state.node(added.get()));
             return;
         }
-        TreeSet<NodeId> next = new TreeSet<>(voters);
-        Optional<NodeId> gone = voters.stream()
-                .filter(n -> !known.state.nodes().containsKey(n) || handsOver(n))
-                .findFirst();
-        List<NodeId> candidates = known.state.nodes().values().stream()
-                .filter(n -> voters.contains(n.node()) || (!known.state.isWorker(n.node()) && isThere(n)))
-                .map(NodeRecord::node)
-                .toList();
-        SortedSet<NodeId> wanted = VoterSelection.select(
-                known.state, candidates, known.view.members().keySet());
-        Optional<NodeId> come =
-                wanted.stream().filter(n -> !voters.contains(n)).findFirst().or(() -> absentThirdVoter(voters));
-        Optional<NodeId> surplus = voters.stream()
-                .filter(n -> !wanted.contains(n))
-                .min(Comparator.comparing(known.view.members()::containsKey));
-        if (gone.isPresent()) {
-            next.remove(gone.get());
-        } else if (come.isPresent()
-                && voters.size() == 2
-                && known.state.options().twoNode()
-                && !isAnnounced(come.get())) {
-            announce(next, known.state.node(come.get()));
-            return;
-        } else if (come.isPresent() && awaitsViews(voters, come.get())) {
-            return;
-        } else if (come.isPresent()) {
-            next.add(come.get());
-        } else if (surplus.isPresent()) {
-            next.remove(surplus.get());
-        } else {
+        if (added.isPresent() && awaitsViews(next, added.get())) {
             return;
         }
         count(next, said -> {
@@ -309,35 +281,15 @@ final class NodeChanges {
         });
     }
 
-    /**
-     * The node of a former pair that was down when the third node joined. Its vote does not raise the majority, and
-     * lets it restore quorum after a failure of one of the others.
-     */
-    private Optional<NodeId> absentThirdVoter(Collection<NodeId> voters) {
-        List<NodeRecord> joined = known.state.fullMembers().stream()
-                .map(known.state::node)
-                .filter(node -> !node.isAwaited())
-                .toList();
-        if (voters.size() != 2 || joined.size() != 3) {
-            return Optional.empty();
-        }
-        // A node that has published its level has received the Raft log, without which it cannot vote.
-        return joined.stream()
-                .filter(node -> node.life() == Life.DOWN && node.level() >= LogLevel.TWO_NODES)
-                .map(NodeRecord::node)
-                .filter(node -> !voters.contains(node))
-                .findFirst();
-    }
-
     /** If the larger majority needs the new vote, a voter that does not see that node yet would lose quorum. */
-    private boolean awaitsViews(Collection<NodeId> voters, NodeId added) {
-        long present = voters.stream().filter(known.view.members()::containsKey).count();
+    private boolean awaitsViews(Set<NodeId> next, NodeId added) {
+        int present = known.votes().present();
         if (!candidate.equals(known.state.node(added).incarnation())) {
             candidate = known.state.node(added).incarnation();
             candidateSince = known.nowMillis;
         }
         return present > 1
-                && 2 * present <= voters.size() + 1
+                && !Votes.isMajority(present, next.size())
                 && known.nowMillis - candidateSince < QuorumReturn.VIEWS_APART_MILLIS;
     }
 
@@ -357,21 +309,5 @@ final class NodeChanges {
                 retryAt = known.nowMillis + RETRY_MILLIS;
             }
         });
-    }
-
-    /** Whether one of two voters shuts down while the other stays. */
-    private boolean handsOver(NodeId voter) {
-        if (!TwoNodeMode.isActive(known.state) || !TwoNodeMode.hasReleasedVote(known.state.node(voter))) {
-            return false;
-        }
-        NodeRecord peer = TwoNodeMode.peerOf(known.state, voter);
-        return known.voters().contains(peer.node()) && isThere(peer);
-    }
-
-    private boolean isThere(NodeRecord node) {
-        return known.view.members().containsKey(node.node())
-                && node.online()
-                && !TwoNodeMode.hasReleasedVote(node)
-                && !node.agents().isEmpty();
     }
 }

@@ -10,7 +10,6 @@ import org.systole.core.fencing.config.FencingTimes;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /**
  * An isolated node judges its {@link QuorumGrace} by the last configuration that reached it. If a later one lets the
@@ -55,11 +54,8 @@ final class OutstandingGrace {
     }
 
     private void configurationChanged(NodeRecord node) {
-        Duration grace = FencingTimes.limited(previous.state.options().quorumGrace());
-        if (!grace.isZero()
-                && !TwoNodeMode.isActive(previous.state)
-                && !node.idle()
-                && previousGrace.needsPowerCut(node.node())) {
+        Duration grace = FencingTimes.limited(previous.layout().quorumGrace());
+        if (!grace.isZero() && !node.idle() && previousGrace.needsPowerCut(node.node())) {
             long untilNoticed = 2 * node.deadtime().toMillis();
             endsMillis.merge(node.node(), known.nowMillis + untilNoticed + grace.toMillis(), Math::max);
         }

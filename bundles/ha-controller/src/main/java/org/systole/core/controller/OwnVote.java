@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
+import org.systole.core.state.TwoNodeVote;
 
 /** This node's vote in two-node mode: whether the node may take over, and the handover when it shuts down. */
 final class OwnVote {
@@ -39,10 +39,10 @@ final class OwnVote {
      */
     void update(boolean confirmed) {
         NodeRecord me = known.me();
-        if (released || !me.mayFence(known.incarnation) || !known.voters().contains(known.self())) {
+        if (released || !me.mayFence(known.incarnation) || !known.layout().isVoter(known.self())) {
             revoke();
-        } else if (!TwoNodeMode.holdsVote(me)) {
-            publish(TwoNodeMode.held(known.incarnation));
+        } else if (!TwoNodeVote.isHeld(me)) {
+            publish(TwoNodeVote.held(known.incarnation));
         } else if (confirmed && known.quorate()) {
             entitled = Optional.of(known.incarnation);
         }
@@ -55,9 +55,9 @@ final class OwnVote {
             released = true;
             handoverEnds = known.nowMillis + HANDOVER_MILLIS;
         }
-        boolean peerStays = known.seesPeer() && known.peer().online() && !TwoNodeMode.hasReleasedVote(known.peer());
-        boolean recorded = TwoNodeMode.hasReleasedVote(known.me());
-        if (!peerStays || (recorded && !known.voters().contains(known.self()))) {
+        boolean peerStays = known.seesPeer() && known.peer().online() && !TwoNodeVote.isReleased(known.peer());
+        boolean recorded = TwoNodeVote.isReleased(known.me());
+        if (!peerStays || (recorded && !known.layout().isVoter(known.self()))) {
             return true;
         }
         if (known.nowMillis >= handoverEnds) {
@@ -65,7 +65,7 @@ final class OwnVote {
             return true;
         }
         if (!recorded) {
-            publish(TwoNodeMode.released(known.incarnation));
+            publish(TwoNodeVote.released(known.incarnation));
         }
         return false;
     }
@@ -74,7 +74,7 @@ final class OwnVote {
         if (known.quorate() && known.nowMillis >= notBefore) {
             notBefore = Long.MAX_VALUE;
             known.submit(
-                    new Entry.SetAttribute(known.self(), TwoNodeMode.VOTE, Optional.of(value), known.at()),
+                    new Entry.SetAttribute(known.self(), TwoNodeVote.ATTRIBUTE, Optional.of(value), known.at()),
                     result -> notBefore = known.nowMillis + RETRY_MILLIS);
         }
     }

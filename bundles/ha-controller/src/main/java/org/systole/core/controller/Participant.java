@@ -468,11 +468,10 @@ final class Participant {
                 .filter(n -> n.online() && n.draining())
                 .filter(n -> known.view.members().containsKey(n.node()))
                 .toList();
-        long staying = known.voters().stream()
-                .filter(n -> known.view.members().containsKey(n))
-                .filter(n -> known.state.node(n).online())
-                .count();
-        if (draining.isEmpty() || known.isWorker() || staying > known.majority()) {
+        int staying = known.layout()
+                .countVoters(n -> known.view.members().containsKey(n)
+                        && known.state.node(n).online());
+        if (draining.isEmpty() || known.isWorker() || staying > known.layout().majority()) {
             return false;
         }
         boolean getsOn = draining.stream().anyMatch(n -> !isCalm(n));

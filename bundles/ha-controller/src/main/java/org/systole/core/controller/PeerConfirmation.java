@@ -7,7 +7,6 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /** Handles {@code stonith_admin --confirm} on one of two nodes that has no quorum: the node continues alone. */
 final class PeerConfirmation {
@@ -25,7 +24,7 @@ final class PeerConfirmation {
     /** Returns false if the request is for the coordinator. */
     boolean handle(long ticket, Verb verb) {
         if (!(LocalAuthorization.unwrap(verb) instanceof Verb.ConfirmDown confirm)
-                || !TwoNodeMode.isActiveFor(known.state, known.self())
+                || !known.layout().isTwoNodeModeFor(known.self())
                 || known.leadership.leader().isPresent()
                 || known.seesPeer()
                 || !confirm.node().equals(known.peer().node())) {

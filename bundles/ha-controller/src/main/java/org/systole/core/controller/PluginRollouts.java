@@ -23,14 +23,13 @@ final class PluginRollouts {
     }
 
     void start(long ticket, Verb.ChangePlugin request) {
-        long holders =
-                known.voters().stream().filter(request.holders()::contains).count();
-        if (request.jar().isPresent() && holders < known.majority()) {
+        if (request.jar().isPresent() && !known.layout().isMajority(request.holders()::contains)) {
             known.effect(NodeController.refuse(
                     ticket,
                     UNSAFE,
-                    "nothing was changed: the jar must be stored on " + known.majority() + " nodes, but only "
-                            + request.holders() + " have it; check the other nodes and their disks, then retry"));
+                    "nothing was changed: the jar must be stored on "
+                            + known.layout().majority() + " nodes, but only " + request.holders()
+                            + " have it; check the other nodes and their disks, then retry"));
             return;
         }
         String sentence = request.jar()

@@ -7,7 +7,6 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /**
  * How long a node without quorum keeps its resources before {@code no-quorum-policy} applies. Where a takeover needs a
@@ -30,11 +29,10 @@ final class QuorumGrace {
     /** Uses the latest state, because entries can still arrive after quorum was lost. */
     boolean isRunning() {
         return Duration.ofMillis(known.nowMillis - quorumLost)
-                                .compareTo(known.state.options().quorumGrace())
+                                .compareTo(known.layout().quorumGrace())
                         < 0
                 && known.logUsable
                 && known.me().online()
-                && !TwoNodeMode.isActive(known.state)
                 && !safetyReliesOnStop();
     }
 

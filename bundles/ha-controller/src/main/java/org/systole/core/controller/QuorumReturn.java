@@ -52,7 +52,7 @@ final class QuorumReturn {
 
     /** Whether a missing node may still come back. The first pieces of a split network must not fence the others. */
     boolean othersMayFollow() {
-        return known.voters().size() > 1 && isRecent(regained);
+        return known.layout().voters().size() > 1 && isRecent(regained);
     }
 
     /** Whether a resource could start beside a prerequisite that is only recorded as running. */

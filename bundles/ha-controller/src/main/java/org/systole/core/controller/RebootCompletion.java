@@ -12,7 +12,6 @@ import org.systole.core.state.FencingOrder;
 import org.systole.core.state.IntentId;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /**
  * Starts this node's fencing attempts, and delays its exit until the reboots among them are complete. Switching a node
@@ -45,13 +44,13 @@ final class RebootCompletion {
 
     /** Draining a node ends its attempt. One of two nodes also stays between attempts, as no other could continue. */
     static boolean mustStayMember(Knowledge known, NodeId node) {
-        return (TwoNodeMode.isActive(known.state) && isPeerDue(known, node))
+        return (known.layout().isTwoNodeMode() && isPeerDue(known, node))
                 || known.state.fencings().values().stream()
                         .anyMatch(attempt -> attempt.executor().equals(node) && attempt.switchesOnAgain());
     }
 
     private static boolean isPeerDue(Knowledge known, NodeId node) {
-        NodeRecord peer = TwoNodeMode.peerOf(known.state, node);
+        NodeRecord peer = known.layout().peerOf(node);
         boolean aboutToBeLost = peer.online() && !known.seesPeer() && !known.inMaintenance();
         return aboutToBeLost
                 || known.state
@@ -104,7 +103,7 @@ final class RebootCompletion {
     boolean isRebootingAnotherNode() {
         return !unfinished.isEmpty()
                 || (rebootingPeerInView.equals(OptionalLong.of(known.view.number()))
-                        && TwoNodeMode.isActive(known.state)
+                        && known.layout().isTwoNodeMode()
                         && known.peer().life() != Life.DOWN);
     }
 

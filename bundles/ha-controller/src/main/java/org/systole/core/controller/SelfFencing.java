@@ -5,8 +5,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.LogLevel;
-import org.systole.core.state.TwoNodeMode;
 
 /**
  * Feeds the machine's watchdog as long as this node is healthy: its controller handles events, and, where others count
@@ -34,12 +32,6 @@ final class SelfFencing {
     SelfFencing(Knowledge known, Participant participant) {
         this.known = known;
         this.participant = participant;
-    }
-
-    /** Whether others count on watchdogs. Two nodes cannot: without quorum, the survivor would be reset too. */
-    static boolean isCountedOn(ClusterState state) {
-        return state.options().reliesOnWatchdogs()
-                && !(TwoNodeMode.isActive(state) && state.level() >= LogLevel.TWO_NODE_DEFAULTS);
     }
 
     /**

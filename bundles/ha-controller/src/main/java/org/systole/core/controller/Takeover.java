@@ -13,7 +13,7 @@ import org.systole.core.state.FencingOrder;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
+import org.systole.core.state.TwoNodeVote;
 import org.systole.core.transition.Walk;
 
 /**
@@ -62,8 +62,7 @@ final class Takeover {
 
     /** A plan fences nobody while no resource is managed, but the peer is off until its fencing is complete. */
     static void complete(Knowledge known, SortedMap<NodeId, Walk.Fence> due) {
-        if (TwoNodeMode.isActive(known.state)
-                && TwoNodeMode.isSoleVoter(known.state, known.self())
+        if (known.layout().hasTakenOver(known.self())
                 && known.state.fencingEnabled()
                 && !known.inMaintenance()
                 && known.peer().life() == Life.UNCLEAN) {
@@ -77,7 +76,7 @@ final class Takeover {
         return peer.announcedNewIncarnation()
                 || known.inMajority()
                 || peer.life() == Life.DOWN
-                || TwoNodeMode.hasReleasedVote(peer);
+                || TwoNodeVote.isReleased(peer);
     }
 
     boolean isCurrent() {

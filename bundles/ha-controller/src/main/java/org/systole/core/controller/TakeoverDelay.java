@@ -19,7 +19,6 @@ import org.systole.core.state.Known;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /**
  * Chooses the survivor of two nodes that cannot reach each other. Each waits for a multiple of the head start. From the
@@ -44,7 +43,7 @@ final class TakeoverDelay {
     }
 
     Duration of(NodeRecord node, boolean serviceNetworkUp) {
-        NodeRecord peer = TwoNodeMode.peerOf(state, node.node());
+        NodeRecord peer = state.layout().peerOf(node.node());
         int rank = ranking().compare(node, peer) > 0 ? 0 : 1;
         if (state.level() < LogLevel.SURVIVOR_RANKING) {
             return headStart().multipliedBy(rank);
@@ -95,7 +94,7 @@ final class TakeoverDelay {
     }
 
     private Stream<NodeRecord> members() {
-        return TwoNodeMode.members(state).stream().map(state::node);
+        return state.layout().establishedMembers().stream().map(state::node);
     }
 
     /** The greater node is preferred. Nodes of different versions must agree on it. */
@@ -116,7 +115,7 @@ final class TakeoverDelay {
     }
 
     private Duration delay(NodeRecord survivor, BiFunction<DeviceOptions, NodeId, Duration> setting) {
-        NodeId target = TwoNodeMode.peerOf(state, survivor.node()).node();
+        NodeId target = state.layout().peerOf(survivor.node()).node();
         return devices.apply(survivor).stream()
                 .map(device -> setting.apply(device.options(), target))
                 .max(Comparator.naturalOrder())
@@ -129,7 +128,7 @@ final class TakeoverDelay {
 
     /** A service that has failed on the node, and now runs only on its peer, may be banned from the node. */
     private boolean hasLostAServiceToItsPeer(NodeRecord node) {
-        return active(TwoNodeMode.peerOf(state, node.node()))
+        return active(state.layout().peerOf(node.node()))
                 .map(Map.Entry::getKey)
                 .filter(node::certainlyInactive)
                 .anyMatch(id -> !node.attributes()

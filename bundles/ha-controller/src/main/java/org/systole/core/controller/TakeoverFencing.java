@@ -17,7 +17,6 @@ import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /** Which devices one of two nodes may use to fence the other without quorum, and which node fences first. */
 final class TakeoverFencing {
@@ -37,7 +36,7 @@ final class TakeoverFencing {
             return Optional.of("fencing is disabled. Set stonith-enabled=true");
         }
         Optional<String> ambiguous = DuplicateMachines.fencingObstacle(
-                known.state, TwoNodeMode.peerOf(known.state, survivor.node()).node());
+                known.state, known.layout().peerOf(survivor.node()).node());
         if (ambiguous.isPresent()) {
             return ambiguous;
         }
@@ -51,7 +50,7 @@ final class TakeoverFencing {
     Optional<String> whyNoTakeover(NodeRecord survivor, boolean hasVote) {
         return (hasVote ? obstacle(survivor) : Optional.of("it is still waiting for its vote"))
                 .map(reason -> survivor.node() + " could not take over if "
-                        + TwoNodeMode.peerOf(known.state, survivor.node()).node() + " failed: " + reason);
+                        + known.layout().peerOf(survivor.node()).node() + " failed: " + reason);
     }
 
     /** Cached, because the status needs the levels of both nodes after every event. */
@@ -66,7 +65,7 @@ final class TakeoverFencing {
 
     /** Each level without its fabric devices: the regular fencing operates those once there is quorum. */
     private List<Level> findLevels(NodeRecord survivor) {
-        NodeRecord target = TwoNodeMode.peerOf(known.state, survivor.node());
+        NodeRecord target = known.layout().peerOf(survivor.node());
         return FencingTopology.of(known.fencingDevices(), known.state.fencing().reports())
                 .of(target.node())
                 .levels()

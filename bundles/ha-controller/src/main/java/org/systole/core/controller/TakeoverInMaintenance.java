@@ -40,8 +40,10 @@ final class TakeoverInMaintenance {
 
     private boolean callsForFencing(Verb verb) {
         if (verb instanceof Verb.ChangeConfiguration change) {
-            Brain.Edited edited =
-                    known.brain.edit(CibRendering.cib(known.state, true), change.request(), known.state.witnesses());
+            Brain.Edited edited = known.brain.edit(
+                    CibRendering.cib(known.state, true),
+                    change.request(),
+                    known.layout().witnesses());
             return edited.code() == 0
                     && !ClusterOptions.of(
                                     edited.cib().childOrEmpty("configuration"), known.state.evaluationTime(known.at()))

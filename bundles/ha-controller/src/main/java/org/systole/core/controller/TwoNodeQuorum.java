@@ -10,7 +10,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
+import org.systole.core.state.TwoNodeVote;
 
 /** Lets one of two nodes continue alone, and says why it does not; see docs/internals/pairs.md. */
 final class TwoNodeQuorum {
@@ -40,8 +40,8 @@ final class TwoNodeQuorum {
     }
 
     private boolean isActive() {
-        return TwoNodeMode.isActiveFor(known.state, known.self())
-                && known.state.nodes().keySet().containsAll(known.voters());
+        return known.layout().isTwoNodeModeFor(known.self())
+                && known.state.nodes().keySet().containsAll(known.layout().voters());
     }
 
     /** A process that still runs has not lost power. SBD confirms by time, though, and a watchdog can pause too. */
@@ -113,14 +113,13 @@ final class TwoNodeQuorum {
         return vote.mayTakeOver()
                 && !known.inMajority()
                 && (known.state.tickets().children().isEmpty()
-                        || TwoNodeMode.hasReleasedVote(known.peer())
+                        || TwoNodeVote.isReleased(known.peer())
                         || fencing.obstacle(known.me()).isEmpty());
     }
 
     private void warnIfDisabled() {
         if (!warned
-                && known.state.nodes().size() == 2
-                && known.state.roll().workers().isEmpty()
+                && known.layout().isPair()
                 && known.quorate()
                 && !known.state.options().twoNode()) {
             warned = true;
@@ -136,9 +135,9 @@ final class TwoNodeQuorum {
         List<NodeRecord> online =
                 known.state.nodes().values().stream().filter(NodeRecord::online).toList();
         Stream<NodeRecord> survivors = online.stream()
-                .filter(node -> TwoNodeMode.isSoleVoter(known.state, node.node())
+                .filter(node -> known.layout().isSoleVoter(node.node())
                         || (!known.inMaintenance()
-                                && fencing.whyNoTakeover(node, TwoNodeMode.holdsVote(node))
+                                && fencing.whyNoTakeover(node, known.layout().holdsVote(node.node()))
                                         .isEmpty()));
         return new Votes(
                 votes.present(),
@@ -148,8 +147,7 @@ final class TwoNodeQuorum {
     }
 
     private List<NodeId> peersOf(Stream<NodeRecord> nodes) {
-        return nodes.map(node -> TwoNodeMode.peerOf(known.state, node.node()).node())
-                .toList();
+        return nodes.map(node -> known.layout().peerOf(node.node()).node()).toList();
     }
 
     Optional<String> problem() {
@@ -167,7 +165,7 @@ final class TwoNodeQuorum {
         if (isWithoutPeer()) {
             return Optional.of(peer + " is unreachable. " + situation() + ". " + confirmAdvice());
         }
-        if (TwoNodeMode.isAwaitedAfterCleanStop(known.peer()) && !known.seesPeer()) {
+        if (known.peer().isAwaitedAfterCleanStop() && !known.seesPeer()) {
             return Optional.of("both nodes were shut down, so " + known.self() + " starts resources when " + peer
                     + " has joined. To continue without it, run: " + continueCommand());
         }
@@ -185,7 +183,7 @@ final class TwoNodeQuorum {
         if (!known.me().isLiving(known.incarnation) || known.me().draining()) {
             return Optional.empty();
         }
-        if (TwoNodeMode.wouldBeAwaitedAfterRestart(known.state, known.peer())) {
+        if (known.state.fencingEnabled() && known.peer().drained()) {
             return Optional.of("if " + known.self() + " restarts while " + peer
                     + " is shut down, its resources stay stopped until " + peer
                     + " joins or you run: " + continueCommand());
@@ -208,7 +206,7 @@ final class TwoNodeQuorum {
     }
 
     private String situation() {
-        if (!known.voters().contains(known.self())) {
+        if (!known.layout().isVoter(known.self())) {
             return "It was the last voter, so this node waits for it. Continuing without it loses its later changes";
         }
         if (!vote.mayTakeOver()) {

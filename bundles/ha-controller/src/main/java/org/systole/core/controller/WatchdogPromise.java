@@ -70,6 +70,6 @@ final class WatchdogPromise {
 
     /** The loss of the voters must not reset the workers. */
     private boolean isCountedOn() {
-        return SelfFencing.isCountedOn(known.state) && !known.isWorker();
+        return known.layout().reliesOnWatchdogOf(known.self());
     }
 }

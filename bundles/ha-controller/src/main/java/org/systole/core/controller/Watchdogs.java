@@ -35,16 +35,16 @@ final class Watchdogs {
 
     /** Whether the target's watchdog can fence it once it has left the view. */
     boolean covers(NodeId target) {
-        return SelfFencing.isCountedOn(known.state) && trouble(target).isEmpty();
+        return known.layout().reliesOnWatchdogs() && trouble(target).isEmpty();
     }
 
     /** Why it proves nothing here, such as a broken inequality, as the end of a sentence; empty if it does. */
     String trouble(NodeId target) {
         OptionalLong needed = NodesChanges.certainlyOffMillis(known.state, target);
-        if (!SelfFencing.isCountedOn(known.state)) {
+        if (!known.layout().reliesOnWatchdogs()) {
             return "";
         }
-        if (known.state.isWorker(target)) {
+        if (!known.layout().reliesOnWatchdogOf(target)) {
             return ". Watchdog fencing does not apply to workers";
         }
         if (needed.isEmpty()) {

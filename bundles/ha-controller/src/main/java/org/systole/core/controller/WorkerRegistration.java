@@ -19,7 +19,6 @@ import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
-import org.systole.core.state.TwoNodeMode;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.core.state.WorkerRecords;
 
@@ -103,7 +102,7 @@ final class WorkerRegistration {
 
     /** The voters whose version must be known before the declared workers can register. A pair has no workers. */
     private List<String> unknownVoters() {
-        if (refusal.isEmpty() || TwoNodeMode.isPair(known.state)) {
+        if (refusal.isEmpty() || known.layout().isPair()) {
             return List.of();
         }
         return known.state.nodes().values().stream()

@@ -29,7 +29,7 @@ import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.TwoNodeMode;
+import org.systole.core.state.TwoNodeVote;
 
 /** Builds the state that a configuration would have if all its nodes were online, with all drivers and watchdogs. */
 public final class AssumedCluster {
@@ -63,7 +63,8 @@ public final class AssumedCluster {
             members.put(node, INCARNATION);
             entries.add(new Entry.Joined(0, node, INCARNATION, at));
             entries.add(new Entry.Agents(node, INCARNATION, capabilities, at));
-            entries.add(new Entry.SetAttribute(node, TwoNodeMode.VOTE, Optional.of(TwoNodeMode.held(INCARNATION)), at));
+            entries.add(new Entry.SetAttribute(
+                    node, TwoNodeVote.ATTRIBUTE, Optional.of(TwoNodeVote.held(INCARNATION)), at));
         }
         ClusterState state = ClusterState.empty();
         for (Entry entry : entries) {

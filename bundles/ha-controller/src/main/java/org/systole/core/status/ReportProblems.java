@@ -107,7 +107,7 @@ final class ReportProblems {
         String cause = "node " + name + " is " + node.state();
         if (node.unclean()) {
             Problem unclean = ProblemCode.NODE_UNCLEAN.of(name, cause);
-            return votes.margin() < 0
+            return !votes.hasMajority()
                     ? unclean
                     : unclean.withRemedy("It may still be running its resources, so they start elsewhere only"
                             + " after it is fenced. If fencing cannot work, power it off manually,"

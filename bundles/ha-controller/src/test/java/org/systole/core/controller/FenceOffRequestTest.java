@@ -22,7 +22,7 @@ import org.systole.core.state.Fencing;
 import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
+import org.systole.core.state.TwoNodeVote;
 
 /** A request to switch off a node that is already down. */
 class FenceOffRequestTest {
@@ -63,7 +63,7 @@ class FenceOffRequestTest {
         OneOfTwo node = new OneOfTwo(NODE1, OneOfTwo.ON)
                 .peerSets(NodeRecord.SHUTDOWN, "1")
                 .after(5)
-                .peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(Members.NODE2)))
+                .peerSets(TwoNodeVote.ATTRIBUTE, TwoNodeVote.released(Members.life(Members.NODE2)))
                 .see(false);
         assertThat(node.problems()).contains("systole fence off node2");
 

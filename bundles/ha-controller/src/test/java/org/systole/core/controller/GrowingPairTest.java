@@ -14,7 +14,6 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.TwoNodeMode;
 
 /** A pair that gets a third node or a witness. */
 class GrowingPairTest {
@@ -37,8 +36,8 @@ class GrowingPairTest {
     void theAddedNodeIsNotOneOfTheTwo() {
         OneOfTwo node = new OneOfTwo(NODE1, ON).addThirdNode(true);
 
-        assertThat(TwoNodeMode.isActiveFor(node.state, NODE1)).isTrue();
-        assertThat(TwoNodeMode.isActiveFor(node.state, NODE3)).isFalse();
+        assertThat(node.state.layout().isTwoNodeModeFor(NODE1)).isTrue();
+        assertThat(node.state.layout().isTwoNodeModeFor(NODE3)).isFalse();
     }
 
     @Test
@@ -63,11 +62,11 @@ class GrowingPairTest {
         node.losePeer().after(10).endStep(How.ACCEPTED).endStep(How.ACCEPTED);
         node.tell(new Event.FencingEnded(node.state.fencings().get(NODE2), Fencing.Outcome.CONFIRMED, ""))
                 .after(1);
-        assertThat(node.state.voters()).containsExactly(NODE1);
+        assertThat(node.state.layout().voters()).containsExactly(NODE1);
 
         node.startThirdNode();
 
-        assertThat(node.state.voters()).containsExactly(NODE1, NODE2, NODE3);
+        assertThat(node.state.layout().voters()).containsExactly(NODE1, NODE2, NODE3);
     }
 
     @Test

@@ -86,14 +86,14 @@ class NodeChangesTest {
         assertThat(state().node(NODE4).life()).isEqualTo(Life.DOWN);
         assertThat(state().level()).as("nothing is lost by it").isEqualTo(LogLevel.NEWEST);
         assertThat(state().configuration().toString()).contains("uname=\"node4\"");
-        assertThat(members.known.majority()).isEqualTo(2);
+        assertThat(members.known.layout().majority()).isEqualTo(2);
 
         comes(NODE4);
         assertThat(ask(changes::decide)).as("it has said nothing yet").isEmpty();
         members.apply(new Entry.Agents(NODE4, life(NODE4), new TreeSet<>(List.of(WORD)), 100));
         ask(changes::decide);
         assertThat(state().roll().voters()).hasSize(4);
-        assertThat(members.known.majority()).isEqualTo(3);
+        assertThat(members.known.layout().majority()).isEqualTo(3);
         assertThat(ask(changes::decide)).isEmpty();
     }
 
@@ -138,7 +138,7 @@ class NodeChangesTest {
 
         assertThat(answer(ask(() -> changes.add(1, verb)))).isInstanceOf(Answer.Done.class);
 
-        assertThat(state().witnesses()).containsExactly(NODE4);
+        assertThat(state().layout().witnesses()).containsExactly(NODE4);
         assertThat(state().configuration().toString()).doesNotContain("standby");
     }
 

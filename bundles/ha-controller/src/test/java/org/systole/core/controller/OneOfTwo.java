@@ -30,7 +30,7 @@ import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.TwoNodeMode;
+import org.systole.core.state.TwoNodeVote;
 
 /** The real controller of one of two nodes, which leads. Operations succeed at once; the test ends takeover steps. */
 final class OneOfTwo {
@@ -100,7 +100,7 @@ final class OneOfTwo {
         commit(new Entry.Seed("id", Members.xml(cib), List.of(NODE1, NODE2), 100));
         see(true).elect();
         commit(new Entry.Agents(peer, Members.life(peer), agents(), 100));
-        peerSets(TwoNodeMode.VOTE, TwoNodeMode.held(Members.life(peer))).after(5);
+        peerSets(TwoNodeVote.ATTRIBUTE, TwoNodeVote.held(Members.life(peer))).after(5);
         operations.clear();
     }
 

@@ -15,7 +15,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
+import org.systole.core.state.TwoNodeVote;
 
 class OwnVoteTest {
     static Stream<Event> doubts() {
@@ -67,10 +67,10 @@ class OwnVoteTest {
         OneOfTwo node =
                 new OneOfTwo(NODE1, ON).peerSets(NodeRecord.SHUTDOWN, "1").after(5);
         assertThat(node.state.node(NODE2).drained(Members.life(NODE2))).isTrue();
-        assertThat(TwoNodeMode.mayLoseVote(node.state, NODE2)).isFalse();
+        assertThat(node.state.layout().mayLoseVote(NODE2)).isFalse();
         assertThat(node.controller.votes().expected()).isEqualTo(2);
 
-        node.peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(NODE2)));
+        node.peerSets(TwoNodeVote.ATTRIBUTE, TwoNodeVote.released(Members.life(NODE2)));
 
         assertThat(node.see(false).after(60).controller.quorate()).isTrue();
         assertThat(node.steps).isEmpty();
@@ -82,7 +82,7 @@ class OwnVoteTest {
         OneOfTwo node = new OneOfTwo(NODE1, ON, "startup-fencing=" + startupFencing)
                 .peerSets(NodeRecord.SHUTDOWN, "1")
                 .after(5)
-                .peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(NODE2)));
+                .peerSets(TwoNodeVote.ATTRIBUTE, TwoNodeVote.released(Members.life(NODE2)));
         node.operations.clear();
 
         node.restartIn(boot).elect().after(19);
@@ -100,7 +100,7 @@ class OwnVoteTest {
         OneOfTwo node = new OneOfTwo(NODE1, ON)
                 .peerSets(NodeRecord.SHUTDOWN, "1")
                 .after(5)
-                .peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(NODE2)));
+                .peerSets(TwoNodeVote.ATTRIBUTE, TwoNodeVote.released(Members.life(NODE2)));
         for (String boot : List.of("second-boot", "third-boot")) {
             node.restartIn(boot).elect().after(21);
             node.tell(new Event.FencingEnded(node.state.fencings().get(NODE2), Fencing.Outcome.CONFIRMED, ""))
@@ -133,7 +133,7 @@ class OwnVoteTest {
         OneOfTwo node = new OneOfTwo(NODE1, ON)
                 .peerSets(NodeRecord.SHUTDOWN, "1")
                 .after(5)
-                .peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(NODE2)))
+                .peerSets(TwoNodeVote.ATTRIBUTE, TwoNodeVote.released(Members.life(NODE2)))
                 .after(5);
 
         assertThat(node.problems()).contains("if node1 restarts while node2 is shut down");
@@ -144,7 +144,7 @@ class OwnVoteTest {
         OneOfTwo node = new OneOfTwo(NODE1, ON)
                 .peerSets(NodeRecord.SHUTDOWN, "1")
                 .after(5)
-                .peerSets(TwoNodeMode.VOTE, TwoNodeMode.released(Members.life(NODE2)))
+                .peerSets(TwoNodeVote.ATTRIBUTE, TwoNodeVote.released(Members.life(NODE2)))
                 .tell(new Event.DrainSelf())
                 .after(5);
         node.operations.clear();

@@ -19,7 +19,6 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /** Executes the controller's fencing effects with a {@link FencingWorker}. Called on the controller's thread. */
 public final class FencingEffects {
@@ -91,7 +90,7 @@ public final class FencingEffects {
     private Duration delay(Fencing attempt, List<FencingDevices.Device> devices) {
         var demand = state().fencing().demand(attempt.target());
         // The devices' delays decide a fence race. The only voter of two has already won it.
-        boolean won = TwoNodeMode.isActive(state()) && TwoNodeMode.isSoleVoter(state(), attempt.executor());
+        boolean won = state().layout().hasTakenOver(attempt.executor());
         return FencingDelay.of(attempt, demand, won ? List.of() : devices, random);
     }
 

@@ -35,7 +35,6 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /** Polls the links of this node's address resources, publishes the dead ones, and acts on {@link LinkFailover}. */
 final class LinkMonitor {
@@ -78,7 +77,7 @@ final class LinkMonitor {
     /** False if this is one of two nodes, and the device of an address has no carrier right now. */
     boolean canServe() {
         NodeSnapshot snapshot = now.get();
-        return !TwoNodeMode.isActive(snapshot.state())
+        return !snapshot.state().layout().isTwoNodeMode()
                 || links(snapshot, allowedNodes(snapshot)).values().stream()
                         .noneMatch(link -> link.state() == State.NO_CARRIER);
     }

@@ -15,9 +15,7 @@ import org.systole.core.state.EntryCodec;
 import org.systole.core.state.EntryStamp;
 import org.systole.core.state.OutageRecorder;
 import org.systole.core.state.StateCodec;
-import org.systole.core.state.TwoNodeMode;
 import org.systole.core.state.Verdict;
-import org.systole.core.state.VoterSelection;
 import org.systole.core.state.WorkerViewCodec;
 import org.systole.core.worker.ViewReceiver;
 
@@ -102,12 +100,12 @@ public final class LogMachine implements StateMachine, ViewReceiver {
 
     @Override
     public boolean mayLoseVote(NodeId voter) {
-        return TwoNodeMode.mayLoseVote(state, voter) || VoterSelection.isActive(state);
+        return state.layout().mayLoseVote(voter);
     }
 
     @Override
     public boolean allowsTakeover() {
-        return TwoNodeMode.isActive(state);
+        return state.layout().isTwoNodeMode();
     }
 
     @Override

@@ -20,9 +20,22 @@ public record Votes(int present, int expected, Optional<Dispensable> twoNode, Li
         this(present, expected, Optional.empty(), List.of());
     }
 
+    /** How many of this number are more than half. */
+    public static int majorityOf(int all) {
+        return all / 2 + 1;
+    }
+
+    public static boolean isMajority(long count, int all) {
+        return count >= majorityOf(all);
+    }
+
     /** How many make a majority. */
     public int needed() {
-        return expected / 2 + 1;
+        return majorityOf(expected);
+    }
+
+    public boolean hasMajority() {
+        return margin() >= 0;
     }
 
     /** How many more may be lost; below 0 without a majority. */

@@ -125,7 +125,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             if (held.isPresent()) {
                 return refused(held.get());
             }
-            boolean mayBeActive = !unseen || TwoNodeMode.isAwaitedByLastVoter(state, node);
+            boolean mayBeActive = !unseen || state.layout().isAwaitedByLastVoter(node.node());
             // A worker keeps its resources when it is cut off, so it is never assumed to be down.
             boolean dangerous = (mayBeActive && state.isWorker(entry.node()))
                     || (state.fencingEnabled() && (mayBeActive || AppliedOption.STARTUP_FENCING.in(state)));

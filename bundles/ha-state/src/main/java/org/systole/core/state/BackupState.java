@@ -26,7 +26,7 @@ public final class BackupState {
     public static Element of(ClusterState state) {
         ClusterPlugins installed =
                 new ClusterPlugins(state.plugins().installed(), Optional.empty(), List.of(), new TreeMap<>());
-        return Element.of(ELEMENT, "witnesses", EntryCodec.names(state.witnesses()))
+        return Element.of(ELEMENT, "witnesses", EntryCodec.names(state.layout().witnesses()))
                 .with("workers", EntryCodec.names(state.roll().workers()))
                 .with("level", String.valueOf(state.level()))
                 .withChildren(Stream.of(state.secrets().write(), state.users().write(), PluginCodec.write(installed))

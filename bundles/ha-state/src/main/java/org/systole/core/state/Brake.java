@@ -57,11 +57,6 @@ public record Brake(List<Cut> cuts, Release released) {
         return new Brake(List.of(), Release.NEVER);
     }
 
-    /** How many of so many nodes may be down by fencing: as many as a majority can spare, but one in any case. */
-    public static int limit(int nodes) {
-        return Math.max(1, nodes - (nodes / 2 + 1));
-    }
-
     Brake cut(NodeId node, long at) {
         List<Cut> all = new ArrayList<>(since(at));
         all.add(new Cut(node, at));
@@ -109,16 +104,16 @@ public record Brake(List<Cut> cuts, Release released) {
 
     /** Not all nodes vote, and one that is only switched off does not come back. */
     private Optional<String> holdsVoter(NodeId target, ClusterState state, List<NodeId> down, long now) {
-        Collection<NodeId> voters = state.voters();
+        ClusterLayout layout = state.layout();
         if (state.level() < LogLevel.BREAKER_COUNTS_VOTES
-                || !voters.contains(target)
-                || TwoNodeMode.isActive(state)
+                || !layout.isVoter(target)
+                || layout.isTwoNodeMode()
                 || isEnding(state.nodes().values())) {
             return Optional.empty();
         }
         SortedSet<NodeId> lost = new TreeSet<>(down);
-        lost.removeIf(node -> node.equals(target) || !voters.contains(node));
-        int limit = limit(voters.size());
+        lost.removeIf(node -> node.equals(target) || !layout.isVoter(node));
+        int limit = layout.voterFencingLimit();
         if (lost.size() >= limit) {
             return Optional.of(sentence(
                     target,
@@ -126,10 +121,8 @@ public record Brake(List<Cut> cuts, Release released) {
                     limit,
                     now));
         }
-        long remaining = voters.stream()
-                .filter(node -> !node.equals(target) && state.node(node).online())
-                .count();
-        boolean endsQuorum = remaining <= voters.size() / 2
+        boolean endsQuorum = !layout.isMajority(
+                        node -> !node.equals(target) && state.node(node).online())
                 && state.options().fencingAction().equals(FencingOrder.OFF)
                 && (released.at() == 0 || released.at() <= now - SECONDS);
         return endsQuorum
@@ -142,8 +135,7 @@ public record Brake(List<Cut> cuts, Release released) {
 
     private Optional<String> holds(
             NodeId target, ClusterState state, Collection<NodeId> fenced, int pending, long now) {
-        Collection<NodeRecord> nodes = state.nodes().values();
-        if (isEnding(nodes)) {
+        if (isEnding(state.nodes().values())) {
             return Optional.empty();
         }
         // Workers and voters have separate limits.
@@ -151,10 +143,7 @@ public record Brake(List<Cut> cuts, Release released) {
         List<Cut> late = since(now).stream()
                 .filter(cut -> state.isWorker(cut.node()) == worker)
                 .toList();
-        int members = nodes.size() - state.roll().workers().size();
-        int limit = worker
-                ? state.options().workerFencingLimit()
-                : VoterSelection.breaksTies(state) ? members / 2 : limit(members);
+        int limit = state.layout().fencingLimit(target);
         SortedSet<NodeId> down = new TreeSet<>(fenced);
         down.removeIf(node -> state.isWorker(node) != worker);
 

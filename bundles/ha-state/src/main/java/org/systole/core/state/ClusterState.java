@@ -1,7 +1,6 @@
 package org.systole.core.state;
 
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -128,22 +127,13 @@ public record ClusterState(
         return roll.workers().contains(node);
     }
 
-    /** The nodes that only vote, by an operator's decision or by their own declaration. */
-    public List<NodeId> witnesses() {
-        return nodes.values().stream()
-                .filter(node -> node.witness() || roll.witnesses().contains(node.node()))
-                .map(NodeRecord::node)
-                .toList();
-    }
-
     /** The nodes that store the Raft log: all except the workers. */
     public List<NodeId> fullMembers() {
         return nodes.keySet().stream().filter(node -> !isWorker(node)).toList();
     }
 
-    /** The nodes whose votes count, as far as the log has been applied. */
-    public Collection<NodeId> voters() {
-        return roll.called() ? roll.voters() : fullMembers();
+    public ClusterLayout layout() {
+        return new ClusterLayout(this, List.of());
     }
 
     /** Whether a node must have probed the resource, or be down, before it starts elsewhere. */

@@ -317,7 +317,7 @@ public final class LogLevel {
         if (!Turns.of(state.configuration()).reboots().isEmpty()) {
             uses.add(new Use(REBOOT_TURNS, "a turn of systole reboot"));
         }
-        if (TwoNodeMode.isActive(state)) {
+        if (state.layout().isTwoNodeMode()) {
             uses.add(new Use(TWO_NODES, "two-node mode"));
         }
         uses.removeIf(use -> use.level() > state.level());

@@ -29,10 +29,33 @@ final class Membership {
         after = after.withAttribute(NodeRecord.SHUTDOWN, Optional.empty());
         ClusterState next = withoutExecutor(state.withNode(after), entry.node(), entry.at());
         if (!sameBoot || !before.announcedNewIncarnation()) {
-            next = TwoNodeMode.afterStartOf(next, before);
+            next = awaitingPeer(next, before);
         }
         boolean attemptGoesOn = sameBoot && !state.beingSwitchedOff(entry.node());
         return Optional.of(attemptGoesOn ? next : withoutTarget(next, entry.node(), entry.at()));
+    }
+
+    /**
+     * When the last voter of a pair starts, its peer must join or be fenced before any resource starts. The peer may be
+     * active although this log has it down: on an operator's confirmation, or because this log is from a backup.
+     */
+    private static ClusterState awaitingPeer(ClusterState state, NodeRecord beforeStart) {
+        ClusterLayout layout = state.layout();
+        if (!layout.isLastVoterOfPair(beforeStart.node()) || !state.fencingEnabled()) {
+            return state;
+        }
+        NodeRecord peer = layout.peerOf(beforeStart.node());
+        if (state.roll().witnesses().contains(peer.node()) && state.level() >= LogLevel.UNAWAITED_WITNESSES) {
+            return state;
+        }
+        boolean cleanRestart = beforeStart.cause() == StateCause.DRAINED;
+        StateCause cause = StateCause.OTHER;
+        if (cleanRestart && peer.drained() && state.level() >= LogLevel.WAIT_AFTER_CLEAN_STOP) {
+            cause = StateCause.DRAINED;
+        } else if (cleanRestart && state.level() >= LogLevel.CLEAN_RESTARTS) {
+            cause = StateCause.PEER_RESTARTED;
+        }
+        return peer.life() == Life.DOWN ? state.withNode(peer.withLife(Life.UNSEEN, cause.text)) : state;
     }
 
     /**

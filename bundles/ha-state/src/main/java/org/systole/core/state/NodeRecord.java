@@ -120,6 +120,11 @@ public record NodeRecord(
         return life == Life.DOWN && incarnation.isEmpty();
     }
 
+    /** Both nodes of a pair shut down cleanly, and this one has not started yet. It is not fenced for that. */
+    public boolean isAwaitedAfterCleanStop() {
+        return life == Life.UNSEEN && cause() == StateCause.DRAINED;
+    }
+
     /** Whether this node only votes: nothing is ever started there, and it needs no agents. */
     public boolean witness() {
         return capabilities.witness();

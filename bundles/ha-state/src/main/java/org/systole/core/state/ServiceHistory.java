@@ -16,7 +16,7 @@ public record ServiceHistory(boolean serving, long aloneSince, boolean alone) {
 
     /** Takes in the next state, also one that is replayed at a start. */
     public ServiceHistory after(ClusterState state, NodeId self, Incarnation process) {
-        boolean soleVoter = TwoNodeMode.isSoleVoter(state, self);
+        boolean soleVoter = state.layout().isSoleVoter(self);
         boolean nowAlone = soleVoter
                 && state.nodes().values().stream()
                         .allMatch(node -> node.node().equals(self) || node.life() == Life.DOWN);

@@ -22,7 +22,7 @@ public final class WorkerRecords {
         if (state.level() < LogLevel.WORKERS_AND_SCOPES) {
             return Optional.of("workers need version 0.2.0 on all nodes; update them, and start each at least once");
         }
-        if (TwoNodeMode.isPair(state)) {
+        if (state.layout().isPair()) {
             return Optional.of(
                     "two voters cannot lose one of them once there are workers; add a third voter first: systole invite");
         }
@@ -78,9 +78,7 @@ public final class WorkerRecords {
 
     /** After {@code systole give-up}, the log may lack operations that workers have executed. */
     static ClusterState afterVotersChanged(ClusterState state, Set<NodeId> voters) {
-        Collection<NodeId> before = state.roll().called() ? state.roll().voters() : state.fullMembers();
-        long lost = before.stream().filter(voter -> !voters.contains(voter)).count();
-        if (lost < 2) {
+        if (state.layout().countVoters(voter -> !voters.contains(voter)) < 2) {
             return state;
         }
         ClusterState next = state.mapNodes(node -> state.isWorker(node.node()) ? unprobed(state, node) : node);

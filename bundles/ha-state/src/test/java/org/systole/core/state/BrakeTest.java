@@ -125,12 +125,4 @@ class BrakeTest {
         assertThat(cluster.last().accepted()).isTrue();
         assertThat(cluster.state().fencing().brake().released().reason()).isEqualTo("the switch was replaced");
     }
-
-    @Test
-    void oneNodeMayBeFencedInAnyCluster() {
-        assertThat(Brake.limit(2)).isEqualTo(1);
-        assertThat(Brake.limit(3)).isEqualTo(1);
-        assertThat(Brake.limit(5)).isEqualTo(2);
-        assertThat(Brake.limit(16)).isEqualTo(7);
-    }
 }

@@ -67,7 +67,7 @@ class MinimumLevelTest {
                 cluster(StateBuilder.cib().and(backup), "n1", "n2", "n3").state();
 
         assertThat(restored.isWorker(WORKER)).isTrue();
-        assertThat(restored.witnesses()).containsExactly(new NodeId("n3"));
+        assertThat(restored.layout().witnesses()).containsExactly(new NodeId("n3"));
         assertThat(restored.level()).isEqualTo(LogLevel.NEWEST);
     }
 

@@ -169,7 +169,7 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
         return switch (problem.code()) {
             case MAINTENANCE -> Optional.of(
                     subject.map(node -> Order.node(node, "resume")).orElse(Order.cluster("resume")));
-            case NODE_UNCLEAN -> subject.filter(node -> view.votes().margin() >= 0)
+            case NODE_UNCLEAN -> subject.filter(node -> view.votes().hasMajority())
                     .map(node -> Order.node(node, "confirmDown"));
             case NODE_STANDBY -> subject.filter(node -> view.nodes().stream()
                             .anyMatch(shown ->

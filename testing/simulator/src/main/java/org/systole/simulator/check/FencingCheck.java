@@ -141,7 +141,7 @@ public final class FencingCheck implements Check {
 
     /** A node that is cut off from a majority may be reset, or fenced by the majority that forms next. */
     private void suspectMinorities(NodeId failed) {
-        Collection<NodeId> voters = cluster.log.committed().voters();
+        Collection<NodeId> voters = cluster.log.committed().layout().voters();
         boolean gone = cluster.process(failed).isEmpty() || !cluster.machine(failed).power;
         for (NodeId node : cluster.nodes()) {
             long reached = voters.stream()

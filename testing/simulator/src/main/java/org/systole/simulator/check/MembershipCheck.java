@@ -110,7 +110,7 @@ public final class MembershipCheck implements Check {
     /** One that only its own files make a witness, and that was lost before it had published that. */
     private boolean isUnannouncedWitness(NodeId node) {
         ClusterState state = facts.cluster.log.committed();
-        return facts.cluster.isWitness(node) && !state.witnesses().contains(node);
+        return facts.cluster.isWitness(node) && !state.layout().witnesses().contains(node);
     }
 
     /** The exceptions of docs/reference/failure-model.md. */

@@ -6,7 +6,6 @@ import java.util.OptionalLong;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
-import org.systole.core.state.TwoNodeMode;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.NodeProcess;
 import org.systole.simulator.cluster.Observation;
@@ -32,7 +31,7 @@ public final class QuorumLossCheck implements Check {
         if (facts.episode().steps.isEmpty()) {
             boolean healthy = cluster.nodes().size() == 2
                     && facts.members().size() == 2
-                    && cluster.log.committed().voters().size() == 2
+                    && cluster.log.committed().layout().voters().size() == 2
                     && cluster.nodes().stream().allMatch(cluster.devices::canCutPower);
             healthyPairSince = healthy ? OptionalLong.of(cluster.agenda.now()) : OptionalLong.empty();
         }
@@ -79,7 +78,7 @@ public final class QuorumLossCheck implements Check {
         ClusterState state = process.controller().state();
         return !process.isPaused()
                 && !process.controller().quorate()
-                && !TwoNodeMode.isPair(state)
+                && !state.layout().isPair()
                 && state.nodes().size() > 2
                 && !state.isWorker(process.node());
     }

@@ -22,7 +22,6 @@ import org.systole.core.state.DeviceReports;
 import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TwoNodeMode;
 
 /**
  * The switches behind the configured fence devices. A switch executes the commands that it has accepted in their order,
@@ -134,7 +133,7 @@ public final class FenceDevices {
     /** Whether the cluster has a request that the devices cannot fulfil, and so never rests. */
     public boolean keepsFailing() {
         boolean takeoverFails = hasFault()
-                && TwoNodeMode.isActive(cluster.log.committed())
+                && cluster.log.committed().layout().isTwoNodeMode()
                 && cluster.voters().stream()
                         .anyMatch(node -> !cluster.machine(node).outletsOff.isEmpty());
         return takeoverFails
@@ -182,7 +181,7 @@ public final class FenceDevices {
         ClusterState state = cluster.log.committed();
         NodeRecord record = state.node(node);
         return state.options().reliesOnWatchdogs()
-                && !TwoNodeMode.isActive(state)
+                && !state.layout().isTwoNodeMode()
                 && !state.isWorker(node)
                 && record.incarnation()
                         .filter(life -> record.agents().contains(Capabilities.WATCHDOG_BOOT + life.boot()))

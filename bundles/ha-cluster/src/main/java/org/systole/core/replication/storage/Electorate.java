@@ -2,9 +2,10 @@ package org.systole.core.replication.storage;
 
 import java.util.List;
 import org.systole.core.model.Position;
+import org.systole.core.model.Votes;
 
 /**
- * Whose votes count.
+ * Whose votes count in Raft. This list changes when an entry is appended, that of the state only when it is applied.
  *
  * @param since which entry of the log says so; {@link Position#NONE} where the settings do
  */
@@ -14,7 +15,7 @@ public record Electorate(Position since, List<String> names) {
     }
 
     public int majority() {
-        return names.size() / 2 + 1;
+        return Votes.majorityOf(names.size());
     }
 
     /** Whether an entry of the log says so. */

@@ -41,7 +41,7 @@ record ClusterPeers(Supplier<NodeSnapshot> now, Dispatch dispatch) implements Al
     @Override
     public List<NodeId> agentHosts() {
         ClusterState state = now.get().state();
-        List<NodeId> witnesses = state.witnesses();
+        List<NodeId> witnesses = state.layout().witnesses();
         return witnesses.contains(self())
                 ? others().stream()
                         .filter(node -> !witnesses.contains(node))

@@ -51,7 +51,7 @@ final class StandstillNews {
                                 .noneMatch(worker -> now.state().node(worker).online())
                 : now.fullMembers().headMap(now.self()).isEmpty();
         hadQuorum |= now.quorate();
-        without = hadQuorum && first && now.votes().present() < now.votes().needed() ? without + 1 : 0;
+        without = hadQuorum && first && !now.votes().hasMajority() ? without + 1 : 0;
         if (toldLoss ? now.quorate() : without >= LASTING) {
             toldLoss = !toldLoss;
             tell(

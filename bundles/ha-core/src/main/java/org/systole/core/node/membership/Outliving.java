@@ -24,6 +24,7 @@ import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
@@ -187,8 +188,7 @@ public final class Outliving implements NodeServices.Service, LostMajority {
     }
 
     private Collection<NodeId> voters() {
-        ClusterState state = now.get().state();
-        return state.roll().called() ? state.roll().voters() : settings;
+        return ClusterLayout.of(now.get().state(), settings).voters();
     }
 
     /** Why this node does not go on without these; empty if it may. */
@@ -220,7 +220,7 @@ public final class Outliving implements NodeServices.Service, LostMajority {
             return Optional.of("none of " + here + " has a vote. In two-node mode, run 'systole fence confirm' and"
                     + " then 'systole remove' for the lost node");
         }
-        if (seen.votes().margin() >= 0) {
+        if (seen.votes().hasMajority()) {
             return Optional.of(
                     "the cluster has quorum with " + here + ", so remove nodes one at a time: systole remove");
         }

@@ -31,10 +31,10 @@ import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginJar;
 import org.systole.core.registry.PluginCallStatistics;
+import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.Roll;
 import org.systole.support.DaemonThreads;
 
 /** Connects the jar store, the transfer and the reconciler to a running node, and owns the reconciler's thread. */
@@ -235,14 +235,8 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
 
     @Override
     public Stored distribute(PluginJar jar) throws InterruptedException {
-        NodeSnapshot snapshot = now.get();
-        Roll roll = snapshot.state().roll();
-        return transfer.distribute(
-                jar.sha256(),
-                holders -> holders.stream()
-                                .filter(node -> !roll.called() || roll.voters().contains(node))
-                                .count()
-                        >= snapshot.votes().needed());
+        ClusterLayout layout = now.get().state().layout();
+        return transfer.distribute(jar.sha256(), holders -> layout.isMajority(holders::contains));
     }
 
     @Override

@@ -15,7 +15,6 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.TwoNodeMode;
 import org.systole.core.transport.Messenger;
 
 /**
@@ -90,7 +89,8 @@ public final class LeaderRequests {
         boolean mayStartTakeover = asked instanceof Verb.ConfirmDown
                 || (state.options().maintenance()
                         && (asked instanceof Verb.Fence || asked instanceof Verb.ChangeConfiguration));
-        return asked instanceof Verb.ReleaseBrake || (mayStartTakeover && TwoNodeMode.isActive(state))
+        return asked instanceof Verb.ReleaseBrake
+                        || (mayStartTakeover && state.layout().isTwoNodeMode())
                 ? Optional.of(self)
                 : Optional.empty();
     }

@@ -189,7 +189,7 @@ public record NodeSnapshot(
     /** The log still names the previous coordinator right after an election, and while there is no quorum. */
     private Element cib(RenderedCib rendered) {
         Element cib = rendered.of(LastFailures.withoutExpired(displayed, time), quorate);
-        Element current = votes.margin() < 0 || membersMissing ? ObservedStatus.of(cib, state, view) : cib;
+        Element current = !votes.hasMajority() || membersMissing ? ObservedStatus.of(cib, state, view) : cib;
         return quorate && state.coordinator().equals(leadership.leader()) ? current : current.without("dc-uuid");
     }
 

@@ -250,7 +250,8 @@ public final class ChangeCheck implements NodeServices.Service {
             return Map.of();
         }
         Element cib = cib(now);
-        Brain.Edited edited = new PolicyBrain().edit(cib, request, now.state().witnesses());
+        Brain.Edited edited =
+                new PolicyBrain().edit(cib, request, now.state().layout().witnesses());
         boolean same = edited.code() != 0
                 || (secrets.all().isEmpty()
                         && edited.cib().childOrEmpty("configuration").equals(cib.childOrEmpty("configuration")));

@@ -9,7 +9,6 @@ import org.systole.core.node.rpc.RequestTextCheck;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.core.state.TwoNodeMode;
 
 /** Puts a request through the checks of a real one, in the same order, on any node. */
 public record DryRuns(ChangeCheck agents) {
@@ -30,7 +29,7 @@ public record DryRuns(ChangeCheck agents) {
         if (!now.quorate()) {
             // One of two nodes accepts the requests that let it take over.
             String cause = "this node has no quorum, which a change needs";
-            return TwoNodeMode.isPair(now.state())
+            return now.state().layout().isPair()
                     ? new Answer.Done("", List.of(cause))
                     : new Answer.Refused(ExitCode.NO_QUORUM.number(), cause);
         }
