@@ -9,13 +9,11 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Fencing;
-import org.systole.core.state.LogLevel;
 
 /**
  * S13: of N nodes, at most N - majority (one in any case) are down by fencing at a time, and at most twice as many
  * fencings are confirmed within ten minutes, unless an operator lets fencing go on or all nodes are to end. Counted by
- * the entries alone. Once all nodes support it, only running members that the cluster declares lost count.
+ * the entries alone. Only running members that the cluster declares lost count.
  */
 final class BrakeWatch {
     private static final long SECONDS = 600;
@@ -45,17 +43,11 @@ final class BrakeWatch {
         } else if (entry instanceof Entry.Joined e) {
             down.remove(e.node());
             last.remove(e.node());
-        } else if (before.level() >= LogLevel.BREAKER_FOR_RUNNING_NODES) {
-            if (entry instanceof Entry.Lost e
-                    && e.running()
-                    && before.nodes().values().stream().anyMatch(n -> n.online() && !n.draining())) {
-                down.keySet().retainAll(before.nodes().keySet());
-                count(e.node(), e.at(), before);
-            }
-        } else if (entry instanceof Entry.FenceResult e
-                && e.outcome() == Fencing.Outcome.CONFIRMED
-                && before.beingFenced().contains(e.target())) {
-            count(e.target(), e.at(), before);
+        } else if (entry instanceof Entry.Lost e
+                && e.running()
+                && before.nodes().values().stream().anyMatch(n -> n.online() && !n.draining())) {
+            down.keySet().retainAll(before.nodes().keySet());
+            count(e.node(), e.at(), before);
         }
     }
 

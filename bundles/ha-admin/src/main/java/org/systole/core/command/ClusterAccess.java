@@ -98,7 +98,7 @@ public interface ClusterAccess {
         return Clock.systemDefaultZone();
     }
 
-    /** Whether a configuration change can bring secrets. It cannot while a node runs an earlier version. */
+    /** Whether a configuration change can bring secrets. A change of a file cannot. */
     default boolean storesSecretsWithChanges() {
         return false;
     }

@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 /**
  * The plug-ins of all nodes, as commands, MBeans, metrics and the console show them.
  *
- * @param available false while a node of an earlier version keeps the nodes from publishing their plug-ins
  * @param nodes all nodes of the cluster, sorted
  * @param plugins sorted by name
  * @param rollouts the latest ones, oldest first; only the last can be in progress
@@ -15,14 +14,9 @@ import java.util.stream.Stream;
  * @param notes differences that are expected during a rolling upgrade
  */
 public record PluginView(
-        boolean available,
-        List<String> nodes,
-        List<Plugin> plugins,
-        List<Rollout> rollouts,
-        List<String> problems,
-        List<String> notes) {
+        List<String> nodes, List<Plugin> plugins, List<Rollout> rollouts, List<String> problems, List<String> notes) {
     /** Where no node runs, or the caller may read only a part of the configuration. */
-    public static final PluginView NONE = new PluginView(false, List.of(), List.of(), List.of(), List.of());
+    public static final PluginView NONE = new PluginView(List.of(), List.of(), List.of(), List.of());
 
     public PluginView {
         nodes = List.copyOf(nodes);
@@ -32,13 +26,13 @@ public record PluginView(
         notes = List.copyOf(notes);
     }
 
-    public PluginView(
-            boolean available,
-            List<String> nodes,
-            List<Plugin> plugins,
-            List<Rollout> rollouts,
-            List<String> problems) {
-        this(available, nodes, plugins, rollouts, problems, List.of());
+    public PluginView(List<String> nodes, List<Plugin> plugins, List<Rollout> rollouts, List<String> problems) {
+        this(nodes, plugins, rollouts, problems, List.of());
+    }
+
+    /** False for {@link #NONE}, and until the node knows its cluster. */
+    public boolean available() {
+        return !nodes.isEmpty();
     }
 
     public Optional<Plugin> plugin(String name) {

@@ -14,7 +14,6 @@ import org.systole.core.controller.Event.Submission;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LogLevel;
 
 /**
  * Attributes that nodes are to have for this life of theirs. What a node has already costs no entry in the log. A
@@ -107,7 +106,7 @@ final class AttributeChanges {
     }
 
     private void write(List<Change> changes) {
-        if (changes.size() > 1 && known.state.level() >= LogLevel.ATTRIBUTES_TOGETHER) {
+        if (changes.size() > 1) {
             submit(
                     changes,
                     new Entry.SetAttributes(changes.stream().map(this::entry).toList(), known.at()));

@@ -12,7 +12,6 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.state.Admission;
 import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceFacts;
 import org.systole.core.state.ResourceRecord;
@@ -248,8 +247,7 @@ final class CloneNotices {
     /** Gives a notification, or an action that is announced, the lists of its round. */
     Intent withLists(Intent intent) {
         return rounds.values().stream()
-                .filter(round -> round.sends(intent)
-                        || (round.includes(intent) && known.state.level() >= LogLevel.NOTIFICATION_LISTS))
+                .filter(round -> round.sends(intent) || round.includes(intent))
                 .findFirst()
                 .map(round -> intent.withNotificationLists(round.variables))
                 .orElse(intent);

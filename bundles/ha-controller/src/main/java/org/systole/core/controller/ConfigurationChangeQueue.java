@@ -22,9 +22,7 @@ import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.MissingSecrets;
-import org.systole.core.state.OptionCompatibility;
 import org.systole.core.state.RenderedCib;
 import org.systole.core.state.SecretReferences;
 
@@ -80,11 +78,6 @@ final class ConfigurationChangeQueue {
             known.effect(new Effect.Reply(change.ticket(), forbidden.get()));
             return;
         }
-        Optional<String> unsupported = new FeatureLevelGate(known.state.level()).changeConfiguration(change.verb());
-        if (unsupported.isPresent()) {
-            known.effect(NodeController.refuse(change.ticket(), Requests.NOT_NOW, unsupported.get()));
-            return;
-        }
         List<String> members =
                 known.state.nodes().keySet().stream().map(NodeId::value).toList();
         NodeRetention retention = new NodeRetention(before, change.verb().request(), members);
@@ -97,8 +90,7 @@ final class ConfigurationChangeQueue {
             known.effect(NodeController.refuse(change.ticket(), edited.code(), edited.sentence()));
             return;
         }
-        OptionCompatibility.refusal(known.state, edited.cib().childOrEmpty("configuration"), known.at())
-                .or(() -> ForeignNodes.refusal(before, edited.cib(), members))
+        ForeignNodes.refusal(before, edited.cib(), members)
                 .or(() ->
                         MissingSecrets.refusalToRemove(known.state, edited.cib().childOrEmpty("configuration")))
                 .ifPresentOrElse(
@@ -143,10 +135,7 @@ final class ConfigurationChangeQueue {
     /** The patch from the state's configuration to that of the edited CIB. */
     static Element patch(ClusterState state, Element edited) {
         Element base = state.configurationDocument();
-        Element next = changed(base, edited);
-        return state.level() >= LogLevel.TREE_DIGESTS
-                ? CibPatch.withTreeDigest(base, next)
-                : CibPatch.between(base, next);
+        return CibPatch.withTreeDigest(base, changed(base, edited));
     }
 
     /** The stored document after the edit: with the next version, or with a higher one that the edit has set. */

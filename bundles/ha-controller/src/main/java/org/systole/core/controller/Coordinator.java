@@ -21,9 +21,7 @@ import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OptionCompatibility;
 import org.systole.core.state.Return;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.core.transition.Walk;
@@ -236,10 +234,10 @@ final class Coordinator {
         }
     }
 
-    /** What a wrong clock did to the log is undone as soon as every node knows how. */
+    /** Undoes what a wrong clock did to the log. */
     private void setTimeBack() {
         OptionalLong right = known.clock.setBackTo();
-        if (right.isPresent() && !setBackUnderWay && known.state.level() >= LogLevel.TIME) {
+        if (right.isPresent() && !setBackUnderWay) {
             setBackUnderWay = true;
             known.warn("SY-1305 the cluster time in the Raft log is " + (known.state.time() - right.getAsLong())
                     + " s ahead of the nodes' clocks and is set back");
@@ -368,9 +366,7 @@ final class Coordinator {
     }
 
     private void membership(NodeId node, Entry entry) {
-        boolean unsafe = entry instanceof Entry.Lost
-                && OptionCompatibility.wouldSkipFencing(known.state, known.state.node(node));
-        if (!unsafe && membershipUnderWay.add(node)) {
+        if (membershipUnderWay.add(node)) {
             known.submit(entry, s -> {
                 membershipUnderWay.remove(node);
                 if (s.how() == Event.Submission.How.REFUSED) {

@@ -112,11 +112,6 @@ public final class FailoverReadiness {
         return state.node(node).incarnation().filter(any -> state.node(node).online());
     }
 
-    /** The feature level that all nodes support. */
-    public int level() {
-        return state.level();
-    }
-
     /** The plan as the coordinator would execute it: a restart in place does not wait for a fencing. */
     public Plan asExecuted(Plan plan) {
         return HeldFencings.withoutNeedlessWaits(state, plan, node -> false);

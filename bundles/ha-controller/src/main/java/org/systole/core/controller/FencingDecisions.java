@@ -27,7 +27,6 @@ import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.transition.Walk;
 
@@ -361,13 +360,10 @@ final class FencingDecisions {
 
     /**
      * Fabric devices cannot reboot a node. Where a level has other devices too, the executor switches only those on
-     * again; one of an earlier version would switch on all.
+     * again.
      */
     private boolean mustNotReboot(Try next) {
-        List<Device> devices = next.level().devices();
-        return known.state.node(next.executor()).level() < LogLevel.FABRIC_FENCING
-                ? devices.stream().anyMatch(d -> d.staysOff(unfencing.traits(d)))
-                : devices.stream().allMatch(d -> d.leavesPowerOn(unfencing.traits(d)));
+        return next.level().devices().stream().allMatch(d -> d.leavesPowerOn(unfencing.traits(d)));
     }
 
     private void propose(NodeId target, Walk.Fence fence, Try next) {

@@ -31,7 +31,6 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.DeviceReports;
 import org.systole.core.state.DuplicateMachines;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 /** Judges from the configuration and the device checks whether the attempts of a {@link FencingRound} would succeed. */
@@ -182,10 +181,8 @@ public final class FencingReadiness {
             return Optional.of(device + " confirms only after a kernel crash; give it a fencing level of its own");
         }
         NodeRecord node = state.node(executor);
-        boolean lacksStatus = node.level() < LogLevel.PROBLEM_CODES
-                ? FenceAgentClass.lacksStatus(device.type())
-                : !FencingDevices.isSbd(device.type())
-                        && node.capabilities().hasTrait(Trait.CANNOT_BE_READ, device.type());
+        boolean lacksStatus = !FencingDevices.isSbd(device.type())
+                && node.capabilities().hasTrait(Trait.CANNOT_BE_READ, device.type());
         return FenceAgentClass.whyUnconfirmed(device.type(), device.parameters(), lacksStatus)
                 .map(reason -> device.id() + " can never confirm: " + reason)
                 .or(() -> check(device, executor)

@@ -15,7 +15,6 @@ import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.IntentId;
 import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.transition.Walk;
 
@@ -38,9 +37,7 @@ final class InterruptedReboots {
 
     void decide() {
         List<Fencing> history = known.state.fencingHistory();
-        if (history.isEmpty()
-                || known.at() - history.get(history.size() - 1).ended() > LATEST_SECONDS
-                || known.state.level() < LogLevel.INTERRUPTED_REBOOTS) {
+        if (history.isEmpty() || known.at() - history.get(history.size() - 1).ended() > LATEST_SECONDS) {
             settled.clear();
             return;
         }

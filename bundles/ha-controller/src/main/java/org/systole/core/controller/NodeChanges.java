@@ -24,7 +24,6 @@ import org.systole.core.state.Belonging;
 import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
 
@@ -33,9 +32,6 @@ import org.systole.core.state.NodesChanges;
  * time: of one that was added when it is there and has said what it offers, so that it has the log.
  */
 final class NodeChanges {
-    private static final String EARLIER =
-            "a node runs an earlier version that does not support adding or removing nodes; update all"
-                    + " nodes first";
 
     private static final int INVALID_CONFIGURATION = 78;
     private static final long RETRY_MILLIS = 100;
@@ -120,10 +116,6 @@ final class NodeChanges {
 
     /** Only on the coordinator. */
     void change(long ticket, Verb.ChangeNodes verb) {
-        if (known.state.level() < LogLevel.NODES_CHANGE) {
-            known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, EARLIER));
-            return;
-        }
         Optional<String> conflict = NodeNames.conflict(known.state, verb.change());
         if (conflict.isPresent()) {
             known.effect(NodeController.refuse(ticket, INVALID_CONFIGURATION, conflict.get()));
@@ -228,9 +220,7 @@ final class NodeChanges {
 
     /** The first time, the log is told whose votes count: until then the settings of each node say it. */
     private void afterRollCall(long ticket, Runnable next) {
-        if (known.state.level() < LogLevel.VOTERS) {
-            known.effect(NodeController.refuse(ticket, Requests.NOT_NOW, EARLIER));
-        } else if (known.state.roll().called()) {
+        if (known.state.roll().called()) {
             next.run();
         } else {
             count(new TreeSet<>(known.state.fullMembers()), said -> {

@@ -17,7 +17,6 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LastingFailures;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.policy.Action;
@@ -59,10 +58,9 @@ final class NodeShutdowns {
     }
 
     private boolean leavesOnlyUnmanaged(NodeRecord node) {
-        return known.state.level() >= LogLevel.LEFT_RESOURCES
-                && planning.current()
-                        .filter(plan -> leavesOnlyUnmanaged(known.state, node.node(), plan))
-                        .isPresent();
+        return planning.current()
+                .filter(plan -> leavesOnlyUnmanaged(known.state, node.node(), plan))
+                .isPresent();
     }
 
     /** Whether a plan for this state has nothing left to do on the node, because what remains must not be touched. */

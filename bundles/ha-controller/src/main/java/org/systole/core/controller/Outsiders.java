@@ -17,7 +17,6 @@ import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 /** Evaluates the {@link Outsider}s that this voter hears: unregistered workers, and second machines of one name. */
@@ -148,7 +147,6 @@ final class Outsiders {
     private boolean awaitsLog(Sighting sighting) {
         Outsider outsider = sighting.outsider();
         return sighting.confirmed()
-                && known.state.level() >= LogLevel.DUPLICATE_MACHINES
                 && !DuplicateMachines.isListed(known.state, outsider.node(), outsider.machine())
                 && record(sighting)
                         .incarnation()

@@ -5,7 +5,6 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 /** Handles {@code stonith_admin --confirm} on one of two nodes that has no quorum: the node continues alone. */
@@ -69,19 +68,11 @@ final class PeerConfirmation {
         }
     }
 
-    private static String remedy(NodeRecord peer) {
-        if (peer.level() < LogLevel.OUTDATED_LOGS) {
-            return ". Move var/raft away on " + peer.node() + " before you start Systole there";
-        }
-        return peer.level() < LogLevel.SET_ASIDE_LOGS
-                ? ""
-                : ", unless you run 'systole set-aside restore' there when it has returned";
-    }
-
     private void record(Pending request, NodeRecord peer) {
         String done = peer.node() + " is confirmed to be down, and " + known.self() + " continues alone"
                 + (request.gaveUpLog()
-                        ? ". Any change that " + peer.node() + " made alone is lost" + remedy(peer)
+                        ? ". Any change that " + peer.node() + " made alone is lost, unless you run"
+                                + " 'systole set-aside restore' there when it has returned"
                         : "");
         if (peer.isDownAndIdle()) {
             known.effect(new Effect.Reply(request.ticket(), new Answer.Done(done)));

@@ -8,14 +8,10 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Known;
 import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
 
-/**
- * Decides whether a node's new boot proves that its previous boot has ended. Earlier versions do not record their
- * machine, so a clone of such a node's disk has the same UUID as the original.
- */
+/** Decides whether a node's new boot proves that its previous boot has ended. */
 final class RebootEvidence {
     private final Knowledge known;
 
@@ -30,7 +26,6 @@ final class RebootEvidence {
     static boolean isSameMachine(NodeRecord node, Incarnation candidate) {
         return node.incarnation()
                 .filter(recorded -> recorded.uuid().equals(candidate.uuid()))
-                .filter(recorded -> recorded.sameBoot(candidate) || node.level() >= LogLevel.MACHINE_IDENTITY)
                 .isPresent();
     }
 
@@ -45,18 +40,12 @@ final class RebootEvidence {
     }
 
     /**
-     * Whether the candidate may be a clone of a node that still runs resources, so that the node must be fenced first.
-     * When a whole cluster starts, no node has observed another, and none would be left to execute the fencing.
+     * Whether the candidate may be a copy of a worker that still runs resources, so that the worker must be fenced
+     * first. A full copy has the worker's identifiers, and passes for its reboot while the worker is cut off. That
+     * matters for what must not run twice. A worker that cannot be fenced, or not now, has only its reboot to release
+     * them.
      */
     boolean isInconclusive(NodeRecord node, Incarnation candidate) {
-        return mayBeCopiedWorker(node, candidate) || mayBeClonedDisk(node, candidate);
-    }
-
-    /**
-     * A full copy of a worker has its identifiers, and passes for its reboot while the worker is cut off. That matters
-     * for what must not run twice. A worker that cannot be fenced, or not now, has only its reboot to release them.
-     */
-    private boolean mayBeCopiedWorker(NodeRecord node, Incarnation candidate) {
         return known.state.isWorker(node.node())
                 && node.life() != Life.DOWN
                 && node.incarnation()
@@ -86,27 +75,12 @@ final class RebootEvidence {
                         .isPresent();
     }
 
-    private boolean mayBeClonedDisk(NodeRecord node, Incarnation candidate) {
-        return node.incarnation()
-                        .filter(recorded -> recorded.uuid().equals(candidate.uuid()))
-                        .filter(recorded ->
-                                node.life() == Life.UNCLEAN || recorded.boot().equals(observedBoots.get(node.node())))
-                        .isPresent()
-                && !isSameMachine(node, candidate)
-                && node.life() != Life.DOWN
-                && known.state.fencingEnabled()
-                && !node.idle();
-    }
-
     List<String> problems() {
         return known.view.members().entrySet().stream()
                 .filter(member -> known.state.nodes().containsKey(member.getKey()))
                 .filter(member -> isInconclusive(known.state.node(member.getKey()), member.getValue()))
-                .map(member -> member.getKey() + " joins only after it has been fenced: "
-                        + (known.state.isWorker(member.getKey())
-                                ? "it was running resources, and its reboot cannot be told from a copy of its machine."
-                                : "it ran an earlier version, whose reboot cannot be told from a clone of its disk.")
-                        + " If it has rebooted, you can run:"
+                .map(member -> member.getKey() + " joins only after it has been fenced: it was running resources, and"
+                        + " its reboot cannot be told from a copy of its machine. If it has rebooted, you can run:"
                         + " systole fence confirm " + member.getKey())
                 .toList();
     }

@@ -1,7 +1,6 @@
 package org.systole.core.controller;
 
 import java.util.Optional;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.Reprobe;
 
 /** Submits this node's {@link Reprobe} until the state shows it. */
@@ -17,7 +16,7 @@ final class ReprobeRequester {
     }
 
     boolean isPossible() {
-        return known.state.level() >= LogLevel.REPROBE && known.me().mayFence(known.incarnation);
+        return known.me().mayFence(known.incarnation);
     }
 
     /** Returns true once the request has taken effect. Until then, the node must begin no committed operation. */

@@ -58,10 +58,7 @@ final class Requests {
                     known.self() + " is not the coordinator of a cluster with quorum; present: " + known.present()));
             return;
         }
-        verb.accept(new FeatureLevelGate(known.state.level()))
-                .ifPresentOrElse(
-                        reason -> known.effect(NodeController.refuse(ticket, NOT_NOW, reason)),
-                        verb.accept(new Handlers(ticket)));
+        verb.accept(new Handlers(ticket)).run();
     }
 
     /** Selects the handler of a request. Each handler must reply to the ticket, at once or later. */

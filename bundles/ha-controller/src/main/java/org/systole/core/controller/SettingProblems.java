@@ -5,9 +5,8 @@ import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Verifier;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.OptionCompatibility;
 
-/** The status lines for stored settings that are invalid, contradict each other, or are misread by older nodes. */
+/** The status lines for stored settings that are invalid or contradict each other. */
 final class SettingProblems {
     private Element checked;
     private List<String> invalid = List.of();
@@ -25,9 +24,6 @@ final class SettingProblems {
                                     .map(error -> error.sentence() + "; " + error.fix()))
                     .toList();
         }
-        return OptionCompatibility.problem(state)
-                .map(problem ->
-                        Stream.concat(invalid.stream(), Stream.of(problem)).toList())
-                .orElse(invalid);
+        return invalid;
     }
 }

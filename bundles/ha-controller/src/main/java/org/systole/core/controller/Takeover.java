@@ -11,7 +11,6 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeVote;
 import org.systole.core.transition.Walk;
@@ -47,7 +46,7 @@ final class Takeover {
         this.known = known;
         this.fencing = fencing;
         this.view = known.view.number();
-        this.checksFirst = !known.serviceNetworkUp && known.state.level() >= LogLevel.SURVIVOR_RANKING;
+        this.checksFirst = !known.serviceNetworkUp;
         this.notBefore = known.nowMillis
                 + fencing.delay().toMillis()
                 + (expectsQuorum() ? GRACE_MILLIS : 0)

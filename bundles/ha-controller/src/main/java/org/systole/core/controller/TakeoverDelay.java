@@ -16,7 +16,6 @@ import org.systole.core.fencing.config.DeviceOptions;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Known;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
 
@@ -45,24 +44,15 @@ final class TakeoverDelay {
     Duration of(NodeRecord node, boolean serviceNetworkUp) {
         NodeRecord peer = state.layout().peerOf(node.node());
         int rank = ranking().compare(node, peer) > 0 ? 0 : 1;
-        if (state.level() < LogLevel.SURVIVOR_RANKING) {
-            return headStart().multipliedBy(rank);
-        }
         boolean unable = !serviceNetworkUp || (isInStandby(node) && rank > 0);
         return commonDelay().plus(headStart().multipliedBy(rank + (unable ? UNABLE_TO_SERVE : 0L)));
     }
 
     Duration headStart() {
         Duration configured = state.options().priorityFencingDelay();
-        Duration least = configured.isZero() ? defaultHeadStart() : configured;
+        Duration least = configured.isZero() ? sufficientHeadStart() : configured;
         Duration longest = Collections.max(delays(DeviceOptions::longestDelay));
-        return state.level() < LogLevel.SURVIVOR_RANKING
-                ? least
-                : Collections.max(List.of(least, longest.minus(commonDelay())));
-    }
-
-    private Duration defaultHeadStart() {
-        return state.level() < LogLevel.HEAD_START_FOLLOWS_DEADTIME ? DEFAULT_HEAD_START : sufficientHeadStart();
+        return Collections.max(List.of(least, longest.minus(commonDelay())));
     }
 
     private Duration sufficientHeadStart() {
@@ -103,9 +93,6 @@ final class TakeoverDelay {
         Comparator<NodeRecord> priority = Comparator.comparingLong(
                 node -> state.options().priorityFencingDelay().isZero() ? 0 : priority(node));
         Comparator<NodeRecord> name = Comparator.comparing(NodeRecord::node, Comparator.reverseOrder());
-        if (state.level() < LogLevel.SURVIVOR_RANKING) {
-            return stays.thenComparing(priority).thenComparing(name);
-        }
         return stays.thenComparing(node -> !isInStandby(node))
                 .thenComparing(node -> !hasLostAServiceToItsPeer(node))
                 .thenComparing(priority)

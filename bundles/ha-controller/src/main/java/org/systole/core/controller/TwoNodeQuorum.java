@@ -8,7 +8,6 @@ import org.systole.api.model.NodeId;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeVote;
 
@@ -152,14 +151,7 @@ final class TwoNodeQuorum {
 
     Optional<String> problem() {
         if (!isActive()) {
-            boolean tooOld = known.state.nodes().size() == 2
-                    && known.state.roll().workers().isEmpty()
-                    && known.state.options().twoNode()
-                    && known.state.level() < LogLevel.TWO_NODES;
-            return tooOld
-                    ? Optional.of(
-                            "two-node=true takes effect when both nodes have joined with a version that supports it")
-                    : Optional.empty();
+            return Optional.empty();
         }
         NodeId peer = known.peer().node();
         if (isWithoutPeer()) {

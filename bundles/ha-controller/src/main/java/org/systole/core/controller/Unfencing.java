@@ -12,7 +12,6 @@ import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.Intent;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.SwitchedOn;
 
@@ -86,8 +85,7 @@ final class Unfencing {
      * switch the node on, or those that were to do it are gone.
      */
     private boolean isSettled(NodeRecord node, Optional<Demand> demand) {
-        if (known.state.level() < LogLevel.SWITCHED_ON_BY
-                || known.state.fencings().containsKey(node.node())) {
+        if (known.state.fencings().containsKey(node.node())) {
             return false;
         }
         boolean vain = demand.filter(d -> !d.cuts() && d.byCluster()).isPresent();

@@ -16,7 +16,6 @@ import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.state.DeviceReports;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingEffect;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.SwitchedOn;
 
@@ -112,8 +111,7 @@ final class UnfencingDevices {
         return device.id().equals(NodeRecord.WATCHDOG_DEVICE)
                 || !device.leavesPowerOn(traits(device))
                         && known.state.nodes().values().stream()
-                                .anyMatch(node -> node.level() >= LogLevel.FABRIC_FENCING
-                                        && node.capabilities().hasDriver(device.type()));
+                                .anyMatch(node -> node.capabilities().hasDriver(device.type()));
     }
 
     /** Whether the attempt ended a boot. If an earlier version ordered it, the present devices have to show that. */
@@ -141,9 +139,8 @@ final class UnfencingDevices {
                 : List.of();
     }
 
-    /** Whether it is written down which devices switched the node on; earlier versions do not do that. */
+    /** Whether it is written down which devices switched the node on; the first releases did not store that. */
     boolean remembers(NodeRecord node) {
-        return known.state.level() >= LogLevel.SWITCHED_ON_BY
-                && node.attributes().containsKey(SwitchedOn.DEVICES);
+        return node.attributes().containsKey(SwitchedOn.DEVICES);
     }
 }

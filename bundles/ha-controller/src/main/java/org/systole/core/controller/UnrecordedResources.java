@@ -20,8 +20,6 @@ import org.systole.core.state.Intent;
 import org.systole.core.state.IntentId;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.Known;
-import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.ResourceRecord;
 import org.systole.policy.Action;
 
@@ -55,8 +53,7 @@ final class UnrecordedResources {
         if (!activity.unrecorded().isEmpty()
                 && known.quorate()
                 && known.me().isLiving(known.incarnation)
-                && known.nowMillis >= nextProbe
-                && keepsParameters()) {
+                && known.nowMillis >= nextProbe) {
             probe();
         }
         if (!leaves && known.nowMillis >= nextLocalProbe && known.me().isLiving(known.incarnation)) {
@@ -73,14 +70,6 @@ final class UnrecordedResources {
                             .thenComparingLong(ActiveResource::order))
                     .ifPresent(this::stop);
         }
-    }
-
-    /** A new log takes all parameters for the configured ones at the moment when the last voter has reported. */
-    private boolean keepsParameters() {
-        return known.state.level() >= LogLevel.DEFINITIONS
-                || known.state.nodes().values().stream()
-                        .allMatch(node ->
-                                node.life() == Life.DOWN || !node.agents().isEmpty());
     }
 
     private void probe() {

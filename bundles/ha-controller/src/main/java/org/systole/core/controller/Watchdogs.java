@@ -7,7 +7,6 @@ import java.util.OptionalLong;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.NodesChanges;
-import org.systole.core.state.OptionCompatibility;
 
 /**
  * Nodes whose own watchdog resets them when they are alone: where no device confirms, waiting long enough does. The
@@ -51,8 +50,7 @@ final class Watchdogs {
             return ". No watchdog was running on " + target
                     + " when it was last seen, so watchdog fencing is not possible";
         }
-        if (known.state.node(target).capabilities().feedsAlone()
-                || !OptionCompatibility.readsWatchdogTimeout(known.state, target)) {
+        if (known.state.node(target).capabilities().feedsAlone()) {
             return ". Watchdog fencing cannot be used: " + target
                     + " was lost before it received stonith-watchdog-timeout, and may still be feeding its"
                     + " watchdog. Bring the node back, or make sure that it is off and run: systole fence confirm "

@@ -208,9 +208,7 @@ final class Watching {
         return switch (record.known()) {
             case STARTED, FAILED -> whileActive(resource, record, false);
             case PROMOTED, FAILED_PROMOTED -> whileActive(resource, record, true);
-            case STOPPED -> state().level() >= LogLevel.STOPPED_MONITORS
-                    ? known.brain.monitorsWhileStopped(state().view(), resource)
-                    : List.of();
+            case STOPPED -> known.brain.monitorsWhileStopped(state().view(), resource);
             case UNHEARD, UNKNOWN, SENT, ARRIVING, STRAY -> List.of();
         };
     }

@@ -16,7 +16,6 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
 import org.systole.core.state.UnrecordedActivity;
@@ -91,24 +90,11 @@ final class WorkerRegistration {
                 known.submit(
                         new Entry.ChangeNodes(change(), "", "systole node", known.at()), result -> submitting = false);
             }
-        } else if (!unknownVoters().isEmpty()) {
-            holdStartsUntil = known.nowMillis;
         } else if (holdsStarts() && known.nowMillis >= holdStartsUntil) {
             holdStartsUntil = Long.MIN_VALUE;
             return true;
         }
         return false;
-    }
-
-    /** The voters whose version must be known before the declared workers can register. A pair has no workers. */
-    private List<String> unknownVoters() {
-        if (refusal.isEmpty() || known.layout().isPair()) {
-            return List.of();
-        }
-        return known.state.nodes().values().stream()
-                .filter(node -> node.level() == LogLevel.FIRST && node.agents().isEmpty())
-                .map(node -> node.node().value())
-                .toList();
     }
 
     /** A declared worker may still run what another cluster, or another cluster manager, has started. */
@@ -129,16 +115,6 @@ final class WorkerRegistration {
             unjoined().ifPresent(stateProblems::add);
         }
         List<Problem> all = new ArrayList<>(stateProblems);
-        List<String> unknown = unknownVoters();
-        if (!unknown.isEmpty()) {
-            all.add(ProblemCode.RECOVERY_BLOCKED
-                    .of(
-                            "",
-                            "no resource can start until " + NodeRanges.fold(unknown) + " has started once, because the"
-                                    + " configured remote nodes cannot report what they run before that")
-                    .withRemedy("Start it. If the remote nodes run nothing, you can delete them from the"
-                            + " configuration instead."));
-        }
         refusal.ifPresent(
                 reason -> all.add(ProblemCode.SETTINGS.of("", "the configured remote nodes cannot join: " + reason)));
         return all;

@@ -8,7 +8,6 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Intent;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.Unusual;
@@ -28,7 +27,7 @@ public final class Leftovers {
     static List<Intent> probes(ClusterState state, SortedSet<NodeId> present, long at) {
         List<Intent> probes = new ArrayList<>();
         for (NodeRecord node : state.nodes().values()) {
-            if (node.online() && present.contains(node.node()) && stops(node)) {
+            if (node.online() && present.contains(node.node())) {
                 node.resources(Unusual.UNCONFIGURED, state.facts()).forEach((id, record) -> {
                     if (unheard(state, id, record) && record.definition().isPresent()) {
                         probes.add(probe(node, id, at));
@@ -55,29 +54,19 @@ public final class Leftovers {
     public static List<String> problems(ClusterState state) {
         List<String> problems = new ArrayList<>();
         for (NodeRecord node : state.nodes().values()) {
-            node.resources(Unusual.UNCONFIGURED, state.facts())
-                    .forEach((id, record) -> obstacle(state, node, id, record)
-                            .ifPresent(why -> problems.add(id + " may still run on " + node.node() + ": " + why)));
+            node.resources(Unusual.UNCONFIGURED, state.facts()).forEach((id, record) -> obstacle(state, id, record)
+                    .ifPresent(why -> problems.add(id + " may still run on " + node.node() + ": " + why)));
         }
         return problems;
     }
 
     /** Why nothing can be done about a resource that was deleted while it ran; empty for all others. */
-    static Optional<String> obstacle(ClusterState state, NodeRecord node, ResourceId id, ResourceRecord record) {
+    static Optional<String> obstacle(ClusterState state, ResourceId id, ResourceRecord record) {
         boolean left = state.facts().of(id).isEmpty() && record.pending().isEmpty() && !record.certainlyInactive();
         if (left && record.definition().isEmpty()) {
             return Optional.of("it was deleted while it was running, and the parameters that it was started with are"
                     + " unknown; create it again as it was, then delete it");
         }
-        return left && !stops(node)
-                ? Optional.of(
-                        "it was deleted while it was running, and that node's version stops only configured"
-                                + " resources; create it again, stop it, then delete it, or update the node in maintenance mode")
-                : Optional.empty();
-    }
-
-    /** Whether a node can stop what the configuration does not have; one that cannot would be fenced for it. */
-    private static boolean stops(NodeRecord node) {
-        return node.level() >= LogLevel.DEFINITIONS;
+        return Optional.empty();
     }
 }

@@ -20,7 +20,6 @@ import org.systole.core.state.Admission;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Intent;
 import org.systole.core.state.Known;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.Notice;
 import org.systole.core.state.ResourceFacts;
@@ -230,7 +229,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                 return Optional.of(what + " is waiting: the node has not reported its agents");
             }
             Optional<String> lost = Optional.ofNullable(node.resources().get(operation.resource()))
-                    .flatMap(r -> Leftovers.obstacle(state, node, operation.resource(), r));
+                    .flatMap(r -> Leftovers.obstacle(state, operation.resource(), r));
             if (lost.isPresent()) {
                 return lost.map(why -> what + " is blocked: " + why);
             }
@@ -262,7 +261,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                     at,
                     peer(operation),
                     Optional.empty(),
-                    with.filter(w -> takesUp && state.level() >= LogLevel.DEFINITIONS));
+                    with.filter(w -> takesUp));
         }
 
         /** What runs, or may run, is operated as it was started; only what starts or reloads has the configured one. */

@@ -115,22 +115,6 @@ class FabricFencedNodesTest {
     }
 
     @Test
-    void aNodeOfAnEarlierVersionNeedsAConfirmationAfterItsReboot() {
-        CoordinatedCluster cluster = new CoordinatedCluster(CONFIGURATION);
-        NODES.forEach(node ->
-                cluster.offers(node, node.equals(NODE1) ? 3 : LogLevel.NEWEST, Capabilities.word(Trait.UNFENCES, "z")));
-        cluster.confirmFencings().cutOff(NODE1).confirmFencings();
-
-        cluster.members.see(NODE1, new Incarnation(Members.life(NODE1).uuid(), "boot2", 2));
-
-        assertThat(cluster.settle().state().node(NODE1).online()).isFalse();
-
-        cluster.members.apply(new Entry.ConfirmDown(NODE1, "root", 100));
-
-        assertThat(cluster.settle().state().node(NODE1).online()).isTrue();
-    }
-
-    @Test
     void theNodeIsNeitherRemovedNorReplaced() {
         Members members = fencedByFabric().members;
         NodesChange replace = new NodesChange.Replace(NODE1, NODE1, List.of("192.0.2.9"), false);

@@ -120,12 +120,6 @@ class FencingOptionsTest {
         assertThat(cluster.state().node(NODE1).life()).isEqualTo(Life.UNCLEAN);
     }
 
-    @Test
-    void theWatchdogOfAnOlderNodeIsReliedOnOnlyUnderTheNameItKnows() {
-        assertThat(withWatchdog(3, "fencing-watchdog-timeout=30").fencings()).isEmpty();
-        assertThat(withWatchdog(3, "stonith-watchdog-timeout=30").fencings()).hasSize(1);
-    }
-
     @ParameterizedTest
     @CsvSource({"true, UNCLEAN, 1", "false, DOWN, 0"})
     void withoutStartupFencingANodeThatNeverJoinedIsNotFenced(String value, Life life, int attempts) {
@@ -156,31 +150,5 @@ class FencingOptionsTest {
         assertThat(cluster.replace(options("stonith-enabled=false", "fencing-enabled=true")))
                 .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.toString())
                         .contains("conflicting-options", "systole property set fencing-enabled=true"));
-    }
-
-    @Test
-    void besideAnOlderNodeAChangeThatItWouldMisreadIsRefused() {
-        CoordinatedCluster cluster =
-                new CoordinatedCluster(options() + WEB).offers(NODE2, 3).settle();
-
-        assertThat(cluster.replace(EXPIRED_WINDOW))
-                .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.toString())
-                        .contains("stonith-enabled would be misread", "node2"));
-        assertThat(cluster.replace(options("fencing-enabled=true"))).isInstanceOf(Answer.Done.class);
-        assertThat(cluster.offers(NODE2, LogLevel.NEWEST).replace(EXPIRED_WINDOW))
-                .isInstanceOf(Answer.Done.class);
-    }
-
-    @Test
-    void besideAnOlderNodeAStoredOptionThatItMisreadsHoldsRecoveryUntilItIsFixed() {
-        CoordinatedCluster cluster =
-                new CoordinatedCluster(EXPIRED_WINDOW + WEB).offers(NODE2, 3).settle();
-
-        cluster.cutOff(NODE1);
-        assertThat(cluster.running()).containsExactly("web on node1");
-        assertThat(cluster.state().node(NODE1).life()).isEqualTo(Life.ONLINE);
-
-        assertThat(cluster.replace(options("stonith-enabled=true"))).isInstanceOf(Answer.Done.class);
-        assertThat(cluster.fencings()).extracting(Fencing::target).containsExactly(NODE1);
     }
 }

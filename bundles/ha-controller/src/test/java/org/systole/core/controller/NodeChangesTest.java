@@ -302,14 +302,6 @@ class NodeChangesTest {
     }
 
     @Test
-    void anEarlierVersionAmongTheNodesHoldsItBack() {
-        members = new Members(OPTIONS.formatted("false"), LogLevel.WORD + (LogLevel.VOTERS - 1));
-        changes = new NodeChanges(members.known);
-        assertThat(((Answer.Refused) answer(add(NODE4))).sentence()).contains("update all nodes first");
-        assertThat(state().nodes()).hasSize(3);
-    }
-
-    @Test
     void aNameThatIsTakenStaysWhereItIs() {
         NodeRecord before = state().node(NODE2);
         assertThat(((Answer.Refused) answer(add(NODE2))).sentence()).contains("is already a node of this cluster");

@@ -21,7 +21,6 @@ import org.systole.core.state.Admission;
 import org.systole.core.state.Belonging;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 class NodeShutdownsTest {
@@ -103,13 +102,6 @@ class NodeShutdownsTest {
 
         assertThat(shutDown()).isFalse();
         assertThat(cluster.fencings()).hasSize(1);
-    }
-
-    @Test
-    void theNodeWaitsBesideAnEarlierVersion() {
-        cluster.offers(NODE2, LogLevel.LEFT_RESOURCES - 1).replace(resources(service("web") + UNMANAGED));
-
-        assertThat(shutDown()).isFalse();
     }
 
     @Test

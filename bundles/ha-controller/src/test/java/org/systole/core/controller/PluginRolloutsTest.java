@@ -60,9 +60,4 @@ class PluginRolloutsTest {
 
         assertThat(members.effects()).singleElement().asString().contains("SY-2001", "it failed on node1: no");
     }
-
-    @Test
-    void anEarlierVersionRefusesIt() {
-        assertThat(install().accept(new FeatureLevelGate(LogLevel.PLUGINS - 1))).isPresent();
-    }
 }

@@ -6,49 +6,28 @@ import static org.systole.core.controller.Members.NODE1;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LogLevel;
 
 class RebootEvidenceTest {
-    private static final int RELEASED_LEVEL = 3;
     private static final NodeId WORKER = new NodeId("io1");
     private static final Incarnation NEW_BOOT =
             new Incarnation(Members.life(NODE1).uuid(), "boot2", 2);
 
-    private static CoordinatedCluster webOnNode1(int level) {
+    private static CoordinatedCluster webOnNode1() {
         CoordinatedCluster cluster = new CoordinatedCluster(options() + "<resources>" + CoordinatedCluster.DEVICE
                 + CoordinatedCluster.service("web") + "</resources>"
                 + "<constraints><rsc_location id='l' rsc='web' node='node1' score='10'/></constraints>");
-        assertThat(cluster.offers(NODE1, level).settle().running()).containsExactly("web on node1");
+        assertThat(cluster.settle().running()).containsExactly("web on node1");
         cluster.operations.clear();
         return cluster;
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aNewBootOfAnEarlierVersionJoinsOnlyAfterFencing(boolean lostFirst) {
-        CoordinatedCluster cluster = webOnNode1(RELEASED_LEVEL);
-        if (lostFirst) {
-            cluster.cutOff(NODE1);
-        }
-
-        cluster.members.see(NODE1, NEW_BOOT);
-
-        assertThat(cluster.runFor(5).state().node(NODE1).online()).isFalse();
-        assertThat(cluster.operations).contains("reboot node1").noneMatch(one -> one.startsWith("start web"));
-        assertThat(cluster.problems()).anyMatch(problem -> problem.endsWith("systole fence confirm node1"));
-        assertThat(cluster.confirmFencings().state().node(NODE1).isLiving(NEW_BOOT))
-                .isTrue();
-    }
-
     @Test
     void aNewBootOfAnIdentifiedMachineJoinsWithoutFencing() {
-        CoordinatedCluster cluster = webOnNode1(LogLevel.NEWEST);
+        CoordinatedCluster cluster = webOnNode1();
 
         cluster.members.see(NODE1, NEW_BOOT);
 
@@ -88,8 +67,8 @@ class RebootEvidenceTest {
     }
 
     @Test
-    void anUpgradeInTheSameBootNeedsNoFencing() {
-        CoordinatedCluster cluster = webOnNode1(RELEASED_LEVEL);
+    void aRestartInTheSameBootNeedsNoFencing() {
+        CoordinatedCluster cluster = webOnNode1();
         Incarnation restarted =
                 new Incarnation(Members.life(NODE1).uuid(), Members.life(NODE1).boot(), 2);
 
@@ -97,16 +76,5 @@ class RebootEvidenceTest {
 
         assertThat(cluster.settle().state().node(NODE1).isLiving(restarted)).isTrue();
         assertThat(cluster.fencings()).isEmpty();
-    }
-
-    @Test
-    void aClusterThatStartsAsAWholeNeedsNoFencing() {
-        CoordinatedCluster cluster = webOnNode1(RELEASED_LEVEL);
-        cluster.members.see(NODE1, NEW_BOOT);
-
-        new Coordinator(cluster.members.known).decide();
-        cluster.members.effects();
-
-        assertThat(cluster.state().node(NODE1).isLiving(NEW_BOOT)).isTrue();
     }
 }

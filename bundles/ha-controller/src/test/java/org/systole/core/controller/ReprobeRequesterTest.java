@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Known;
-import org.systole.core.state.LogLevel;
 
 class ReprobeRequesterTest {
     private final CoordinatedCluster cluster = new CoordinatedCluster(
@@ -30,15 +29,5 @@ class ReprobeRequesterTest {
         cluster.settle().members.apply(request);
 
         assertThat(web()).isEqualTo(Known.STARTED);
-    }
-
-    @Test
-    void aRequestHasNoEffectBesideAnEarlierVersion() {
-        requester.advance();
-        cluster.offers(Members.NODE1, LogLevel.REPROBE - 1).members.submitted();
-
-        assertThat(web()).isEqualTo(Known.STARTED);
-        assertThat(requester.advance()).isFalse();
-        assertThat(requester.isPossible()).isFalse();
     }
 }

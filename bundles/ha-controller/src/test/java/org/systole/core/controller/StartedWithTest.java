@@ -12,7 +12,6 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
-import org.systole.core.transition.Leftovers;
 
 /** What runs is operated as it was started, whatever somebody does to the configuration meanwhile. */
 class StartedWithTest {
@@ -112,27 +111,6 @@ class StartedWithTest {
         assertThat(household.running()).isEmpty();
         assertThat(household.story).containsExactly("stop a on node1");
         assertThat(household.members.known.state.node(Members.NODE1).idle()).isTrue();
-    }
-
-    /** That node would say that it cannot stop it, and be fenced for it. */
-    @Test
-    void whatIsDeletedOnANodeOfAnEarlierVersionIsStoppedWhenTheNodeIsUpdated() {
-        Household household =
-                new Household(HEAD + primitive("a", "Y", "1") + TAIL.replace("node1", "node2"), "systole:level:1");
-        household.story.clear();
-        household.resources("").calm();
-
-        assertThat(household.story).isEmpty();
-        assertThat(Leftovers.problems(household.members.known.state))
-                .singleElement()
-                .asString()
-                .startsWith("a may still run on node2")
-                .contains("update the node");
-
-        household.says(Members.NODE2, "systole:level:2").calm();
-
-        assertThat(household.story).containsExactly("stop a on node2");
-        assertThat(household.running()).isEmpty();
     }
 
     @Test

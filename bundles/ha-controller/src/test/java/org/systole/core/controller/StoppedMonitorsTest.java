@@ -2,15 +2,9 @@ package org.systole.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
-import org.systole.core.state.Entry;
 import org.systole.core.state.Known;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.OperationRecord.Ended;
 
 /** Monitors with {@code role=Stopped} find what somebody started by hand where the cluster had it stopped. */
@@ -81,19 +75,5 @@ class StoppedMonitorsTest {
         drill.monitor(Members.NODE2, Ended.DONE, Drill.RUNS_NOT);
 
         assertThat(known(drill, Members.NODE2)).isEqualTo(Known.ARRIVING);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void doNotRunWhileANodeWouldTakeWhatTheyFindForAFailure(int level) {
-        Drill drill = calm(Members.NODE1);
-        Entry older = new Entry.Agents(
-                Members.NODE2,
-                Members.life(Members.NODE2),
-                new TreeSet<>(List.of("ocf:x:Y", LogLevel.WORD + level)),
-                100);
-        drill.members.apply(older);
-
-        assertThat(drill.watched()).isEmpty();
     }
 }

@@ -15,7 +15,6 @@ import org.systole.core.model.Position;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LogLevel;
 
 /** The service runs on node2. */
 class TakeoverDelayTest {
@@ -51,12 +50,5 @@ class TakeoverDelayTest {
     void aNodeInStandbyWaitsLongestEvenIfItIsProtected() {
         apply(new Entry.SetAttribute(NODE1, "standby", Optional.of("on"), 100));
         assertThat(seconds(Map.of("pcmk_delay_base", "node1:15s"), false)).containsExactly(45L, 30L);
-    }
-
-    @Test
-    void besideAnEarlierVersionItsRuleApplies() {
-        apply(new Entry.Agents(
-                NODE2, Members.life(NODE2), new TreeSet<>(List.of(LogLevel.WORD + LogLevel.TWO_NODES)), 100));
-        assertThat(seconds(Map.of("pcmk_delay_base", "node2:30s"), false)).containsExactly(0L, 10L);
     }
 }

@@ -2,9 +2,7 @@ package org.systole.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
@@ -35,13 +33,13 @@ class TargetCheckRequestsTest {
     }
 
     @Test
-    void oneEntryAsksAllNodesThatCanAnswerForTheWholeService() {
-        members.apply(new Entry.Agents(
-                Members.NODE2, Members.life(Members.NODE2), new TreeSet<>(List.of(LogLevel.WORD + 5)), 100));
+    void oneEntryAsksAllNodesForTheWholeService() {
+
         ask("web");
         assertThat(members.submitted()).hasSize(1);
         assertThat(request(Members.NODE1).resources()).containsExactly(new ResourceId("shop"));
-        assertThat(new TargetChecks(members.known.state).busy()).containsExactly(Members.NODE1, Members.SELF);
+        assertThat(new TargetChecks(members.known.state).busy())
+                .containsExactly(Members.NODE1, Members.NODE2, Members.SELF);
     }
 
     @Test

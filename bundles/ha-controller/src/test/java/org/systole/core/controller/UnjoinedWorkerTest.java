@@ -10,7 +10,6 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 
 /** A worker is registered with a running cluster, and does not connect. */
 class UnjoinedWorkerTest {
@@ -64,20 +63,6 @@ class UnjoinedWorkerTest {
         CoordinatedCluster cluster = new CoordinatedCluster(DECLARED, Members.NODES.subList(0, 2));
 
         assertThat(cluster.runFor(200).state().isWorker(WORKER)).isTrue();
-        cluster.members.apply(new Entry.ConfirmDown(WORKER, "root", cluster.members.known.at()));
-        assertThat(cluster.runFor(20).running()).anyMatch(service -> service.startsWith("disk"));
-    }
-
-    @Test
-    void beforeLevel7ADeclaredWorkerBlocksStartsWhileAnUnknownVoterPreventsItsRegistration() {
-        CoordinatedCluster cluster =
-                new CoordinatedCluster(DECLARED, Members.NODES.subList(0, 2), LogLevel.ENFORCED_MINIMUM - 1);
-
-        assertThat(cluster.runFor(200).running()).isEmpty();
-        assertThat(cluster.problems()).anyMatch(cause -> cause.contains("no resource can start until node3"));
-
-        assertThat(cluster.joins(Members.NODES.get(2)).runFor(20).state().isWorker(WORKER))
-                .isTrue();
         cluster.members.apply(new Entry.ConfirmDown(WORKER, "root", cluster.members.known.at()));
         assertThat(cluster.runFor(20).running()).anyMatch(service -> service.startsWith("disk"));
     }

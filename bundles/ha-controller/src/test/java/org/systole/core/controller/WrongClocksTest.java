@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LogLevel;
 
 /** One of three nodes once had its clock two days ahead, and the log has been there since. */
 class WrongClocksTest {
@@ -36,18 +35,12 @@ class WrongClocksTest {
     }
 
     @Test
-    void theLogIsSetBackOnceEveryNodeKnowsHow() {
-        offer("ocf:x:Y", LogLevel.WORD + LogLevel.FIRST);
-        assertThat(step(1)).noneMatch(Entry.Barrier.class::isInstance);
-        assertThat(members.known.at()).isEqualTo(AHEAD);
-        step(301);
-        assertThat(members.known.at()).as("time passes all the same").isEqualTo(AHEAD + 300);
-
-        offer("ocf:x:Y", LogLevel.WORD + LogLevel.TIME);
-        assertThat(step(302)).contains(new Entry.Barrier(1, Members.SELF, RIGHT + 302, true));
-        assertThat(members.known.state.time()).isEqualTo(RIGHT + 302);
-        assertThat(step(303)).noneMatch(Entry.Barrier.class::isInstance);
-        assertThat(members.known.at()).isEqualTo(RIGHT + 303);
+    void theLogIsSetBack() {
+        offer("ocf:x:Y");
+        assertThat(step(1)).contains(new Entry.Barrier(1, Members.SELF, RIGHT + 1, true));
+        assertThat(members.known.state.time()).isEqualTo(RIGHT + 1);
+        assertThat(step(2)).noneMatch(Entry.Barrier.class::isInstance);
+        assertThat(members.known.at()).isEqualTo(RIGHT + 2);
     }
 
     @Test

@@ -176,9 +176,6 @@ public final class Join {
     }
 
     private void writeWorkerFiles(JoinWords asked, Element files, NewNode directory) throws Stop {
-        if (!files.name().equals("files")) {
-            throw new Stop(JoinWords.REFUSED, "workers need version 0.2.0 on all nodes; update the cluster first");
-        }
         List<String> keys = Reception.lines(files.childOrEmpty("authkeys"));
         if (asked.workersKey() && keys.stream().noneMatch(line -> line.matches("\\d+ worker .*"))) {
             throw new Stop(

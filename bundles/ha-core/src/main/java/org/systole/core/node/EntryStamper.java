@@ -19,7 +19,6 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryStamp;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.Reprobe;
 
@@ -129,14 +128,11 @@ final class EntryStamper implements Dispatch.Stamper, NodeServices.Service {
     @Override
     public byte[] submitted(Entry entry, byte[] encoded) {
         hasSubmitted = true;
-        return state.level() < LogLevel.OUTAGES ? encoded : EntryStamp.withSilence(encoded, silentMillis(entry));
+        return EntryStamp.withSilence(encoded, silentMillis(entry));
     }
 
     @Override
     public byte[] proposed(byte[] encoded) {
-        if (state.level() < LogLevel.OUTAGES) {
-            return encoded;
-        }
         long now = monotonicMillis();
         OptionalLong offset = clockOffset;
         // Right after a start, cluster time continues from the log, as if the nodes had not been off.

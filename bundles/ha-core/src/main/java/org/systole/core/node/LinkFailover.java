@@ -20,7 +20,6 @@ import org.systole.cib.view.OnFail;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
 import org.systole.core.node.plugin.view.AllowedNodes;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.policy.state.FailCounts;
 
@@ -167,18 +166,13 @@ final class LinkFailover {
                 .flatMap(view -> target(view, resource, BRIEF));
     }
 
-    /** A node of an earlier version reports nothing. It is assumed to have a link only if no other node can report. */
     private Optional<NodeId> target(View view, ResourceId resource, Duration upFor) {
         Optional<Primitive> primitive = view.configuration().primitive(resource).filter(Resource::managed);
         if (primitive.isEmpty() || !hasPassed(view, checkedSince.getOrDefault(resource, view.time()), upFor)) {
             return Optional.empty();
         }
-        List<NodeRecord> others = view.nodes().values().stream()
+        return view.nodes().values().stream()
                 .filter(node -> !node.node().equals(self) && mayRun(view, primitive.get(), node))
-                .toList();
-        boolean someReport = others.stream().anyMatch(node -> node.level() >= LogLevel.DEAD_LINKS);
-        return others.stream()
-                .filter(node -> !someReport || node.level() >= LogLevel.DEAD_LINKS)
                 .map(NodeRecord::node)
                 .filter(node -> Stream.concat(
                                 Stream.ofNullable(lastOffline.get(node)),

@@ -73,7 +73,6 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
-import org.systole.core.state.LogLevel;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
 public final class RunningNode implements ClusterAccess, AutoCloseable {
@@ -270,7 +269,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
 
     @Override
     public boolean storesSecretsWithChanges() {
-        return now().state().level() >= LogLevel.SECRETS_WITH_CHANGES;
+        return true;
     }
 
     @Override

@@ -128,7 +128,7 @@ public final class WorkerRights implements RequestFilter {
 
     /** A lower level would switch off features on all nodes. */
     private static boolean isAcceptable(Entry.Agents entry) {
-        return LogLevel.said(entry.offered()) >= LogLevel.WORKERS_KEY
+        return LogLevel.said(entry.offered()) >= LogLevel.OLDEST_PEER
                 && entry.offered().stream().mapToLong(String::length).sum() <= MAX_CAPABILITY_CHARACTERS;
     }
 

@@ -52,7 +52,6 @@ class FenceDeviceSettingsTest {
     private final List<Request> requests = new CopyOnWriteArrayList<>();
     private final AtomicInteger failures = new AtomicInteger();
     private Set<Trait> traits = Set.of();
-    private int level = LogLevel.NEWEST;
     private Members cluster;
 
     private final class RecordingDriver implements FencingDriver {
@@ -129,7 +128,7 @@ class FenceDeviceSettingsTest {
                 "<crm_config/><resources>" + resources + "</resources>" + otherSections,
                 "stonith:fence_test",
                 "stonith:fence_power",
-                LogLevel.WORD + level);
+                LogLevel.WORD + LogLevel.NEWEST);
     }
 
     /** The coordinator's attempt to fence the node; null if there is none. */
@@ -200,14 +199,6 @@ class FenceDeviceSettingsTest {
     void anOperatorsRebootByAFabricDeviceIsOrderedAsOff() {
         configure(device(parameters(MAP) + PROVIDES), "");
         cluster.apply(new Entry.FenceRequest(NODE2, "reboot", "ana", "a test", 100));
-
-        assertThat(decide(NODE2, "reboot").how()).isEqualTo("off");
-    }
-
-    @Test
-    void anExecutorOfAnEarlierVersionIsNotToldToRebootWithADeviceThatMustStayOff() {
-        level = 3;
-        configure(device(parameters(MAP, "action=off")), "");
 
         assertThat(decide(NODE2, "reboot").how()).isEqualTo("off");
     }

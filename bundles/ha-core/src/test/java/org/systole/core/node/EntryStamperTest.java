@@ -63,17 +63,17 @@ class EntryStamperTest {
         };
         stamper = new EntryStamper(
                 SELF, base, membership, resource -> OptionalLong.empty(), this::nanos, () -> EPOCH + millis);
-        stamper.applied(state(LogLevel.OUTAGES));
+        stamper.applied(state());
     }
 
     private long nanos() {
         return millis * 1_000_000;
     }
 
-    private static ClusterState state(int level) {
+    private static ClusterState state() {
         Element cib = Element.of("cib").and(Element.of("configuration"));
         ClusterState state = ClusterState.empty();
-        TreeSet<String> words = new TreeSet<>(List.of(LogLevel.WORD + level));
+        TreeSet<String> words = new TreeSet<>(List.of(LogLevel.WORD + LogLevel.NEWEST));
         for (Entry entry : List.of(
                 new Entry.Barrier(1, SELF, 100),
                 new Entry.Seed("id", cib, List.of(SELF, PEER), 100),
@@ -129,15 +129,5 @@ class EntryStamperTest {
 
         assertThat(stamp(new Reprobe(SELF, FIRST, 1).entry(100)).silentMillis()).isEqualTo(30_000);
         assertThat(stamp(LOST).silentMillis()).isEqualTo(30_000);
-    }
-
-    @Test
-    void anEarlierVersionGetsNoStamps() {
-        heard.heard(PEER, FIRST, nanos());
-        stepAt(3000, true);
-        stamper.applied(state(LogLevel.OUTAGES - 1));
-        byte[] plain = EntryCodec.encode(LOST);
-
-        assertThat(stamper.proposed(stamper.submitted(LOST, plain))).isEqualTo(plain);
     }
 }

@@ -51,7 +51,6 @@ class LinkFailoverTest {
         final SortedMap<String, String> attributes = new TreeMap<>();
         final SortedMap<ResourceId, ResourceRecord> resources = new TreeMap<>();
         Life life = Life.ONLINE;
-        int level = LogLevel.NEWEST;
         boolean carrier = true;
 
         Node(String name) {
@@ -60,7 +59,7 @@ class LinkFailoverTest {
 
         NodeRecord record() {
             SortedMap<String, String> all = new TreeMap<>(attributes);
-            if (!carrier && published && level >= LogLevel.DEAD_LINKS) {
+            if (!carrier && published) {
                 all.put(LinkFailover.ATTRIBUTE, "another address");
             }
             return new NodeRecord(
@@ -72,7 +71,7 @@ class LinkFailoverTest {
                     resources,
                     all,
                     Capabilities.of(new TreeSet<>()),
-                    level,
+                    LogLevel.NEWEST,
                     FencingEffect.UNKNOWN,
                     LastFailures.NONE);
         }
@@ -202,19 +201,6 @@ class LinkFailoverTest {
         pass(60);
 
         assertThat(targets).isEmpty();
-    }
-
-    @Test
-    void aNodeOfAnEarlierVersionCountsOnlyIfNoOtherCanReport() {
-        n2.level = LogLevel.DEAD_LINKS - 1;
-        n1.carrier = false;
-        n3.carrier = false;
-        pass(60);
-        assertThat(targets).isEmpty();
-
-        n3.life = Life.DOWN;
-        pass(1);
-        assertThat(targets).containsExactly("n2");
     }
 
     private void failDuringALoss() {

@@ -264,6 +264,9 @@ public final class LogLevel {
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 
+    /** The level of release 0.3.0, the oldest that this version runs beside. */
+    public static final int OLDEST_PEER = 6;
+
     private LogLevel() {}
 
     /** Something of an operator's making that only nodes of this level can keep. */

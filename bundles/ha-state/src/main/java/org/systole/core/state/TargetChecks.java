@@ -40,9 +40,9 @@ public final class TargetChecks {
         }
     }
 
-    /** Whether the node is online, can run resources, and has a version that checks them. */
+    /** Whether the node is online and can run resources. */
     public static boolean takesPart(NodeRecord node) {
-        return node.online() && !node.witness() && node.level() >= LogLevel.FAILOVER_CHECKS;
+        return node.online() && !node.witness();
     }
 
     /** The node's encoded report. */
@@ -101,22 +101,6 @@ public final class TargetChecks {
         return reports.get(finding.node()).status(finding.resource()).equals(Optional.of(Status.UNCONFIRMED))
                 && referenceNode(finding.resource()).isPresent()
                 && !reference(finding.resource()).equals(Optional.of(Status.REFERENCE_NOT_PASSED));
-    }
-
-    /** Such a coordinator cannot decode a request for checks. */
-    public boolean hasEarlierCoordinator() {
-        return state.coordinator()
-                .map(state::node)
-                .filter(node -> !node.agents().isEmpty() && node.level() < LogLevel.FAILOVER_CHECKS)
-                .isPresent();
-    }
-
-    /** The online nodes that run an earlier version, and check nothing. */
-    public List<NodeId> unsupported() {
-        return state.nodes().values().stream()
-                .filter(node -> node.online() && !node.witness() && !takesPart(node))
-                .map(NodeRecord::node)
-                .toList();
     }
 
     /** By node, then primitive. */

@@ -72,7 +72,7 @@ function problems(view) {
 }
 
 function plugins(view, inspection) {
-  if (!view.available) return [el("p", {}, "Plug-ins are listed once every node has joined with this version of Systole.")];
+  if (!view.available) return [el("p", {}, "Plug-ins are listed once this node has joined its cluster.")];
   const items = (all) => some(all, ITEMS, (shown) => el("div", {}, shown.map((item) => el("div", {}, item))));
   const isShipped = (plugin) => plugin.copies.length > 0 && plugin.copies.every((copy) => copy.origin === "shipped");
   const ownFirst = [...view.plugins].sort((a, b) => isShipped(a) - isShipped(b));

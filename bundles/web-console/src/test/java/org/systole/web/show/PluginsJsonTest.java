@@ -19,7 +19,6 @@ class PluginsJsonTest {
                 List.of(copy),
                 new PluginView.Dependents(List.of(), List.of("night"), List.of()));
         return new PluginView(
-                true,
                 List.of("node1", "node2"),
                 List.of(plugin),
                 List.of(new PluginView.Rollout("id", "demo", true, false, "on node2")),

@@ -42,7 +42,6 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
-import org.systole.core.state.LogLevel;
 
 /** What the commands see of one process: the product's request path and checks, on the virtual clock. */
 public final class SimulatedAccess implements ClusterAccess {
@@ -234,7 +233,7 @@ public final class SimulatedAccess implements ClusterAccess {
 
     @Override
     public boolean storesSecretsWithChanges() {
-        return now().state().level() >= LogLevel.SECRETS_WITH_CHANGES;
+        return true;
     }
 
     @Override

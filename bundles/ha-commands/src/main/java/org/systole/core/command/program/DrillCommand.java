@@ -21,7 +21,6 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.DrillConstraint;
-import org.systole.core.state.LogLevel;
 
 /** {@code systole drill}: everything up to the first change. {@link DrillRun} does the rest. */
 record DrillCommand(Session session) {
@@ -141,10 +140,6 @@ record DrillCommand(Session session) {
             throw new Refusal(
                     ExitCode.NO_QUORUM,
                     "Nothing was changed: " + now.self() + " is not a member of a cluster with quorum.");
-        }
-        if (readiness.level() < LogLevel.DRILLS) {
-            throw unsafe("a node runs an earlier version, which would not end an interrupted drill. Finish the upgrade"
-                    + " of all nodes first.");
         }
         Instant start = session.clock().instant();
         return new DrillConstraint(

@@ -30,9 +30,8 @@ final class FailoverCheck {
      * The checks of the requested services that did not pass.
      *
      * @param outstanding the nodes that have not finished in time
-     * @param unsupported the nodes that run an earlier version, and were not checked
      */
-    record Result(List<Finding> findings, SortedSet<NodeId> outstanding, List<NodeId> unsupported) {
+    record Result(List<Finding> findings, SortedSet<NodeId> outstanding) {
         /** Without those that prove nothing. */
         List<Finding> failed() {
             return findings.stream().filter(Finding::failed).toList();
@@ -58,18 +57,13 @@ final class FailoverCheck {
             configured.need(name);
         }
         List<ResourceId> resources = names.stream().map(ResourceId::new).toList();
-        if (hasEarlierCoordinator(session)) {
-            throw new Refusal(
-                    ExitCode.ERROR,
-                    "The coordinator runs an earlier version, which cannot request this check; update it first.");
-        }
         ExitCode code = session.submit(new Verb.CheckTargets(resources, session.origin()));
         return session.words().has("dry-run") ? code : print(session, await(session, resources, patience));
     }
 
     /** Requests the checks of these services before a planned move, because the last results can be an hour old. */
     static Request request(Session session, List<ResourceId> services) {
-        if (services.isEmpty() || hasEarlierCoordinator(session)) {
+        if (services.isEmpty()) {
             return Request.NOT_MADE;
         }
         Answer answer = session.cluster()
@@ -100,10 +94,6 @@ final class FailoverCheck {
                 .toList();
     }
 
-    private static boolean hasEarlierCoordinator(Session session) {
-        return session.snapshot().status().readiness().targetChecks().hasEarlierCoordinator();
-    }
-
     private static Result result(Snapshot now, List<ResourceId> resources) {
         TargetChecks checks = now.status().readiness().targetChecks();
         List<ResourceId> services =
@@ -113,7 +103,7 @@ final class FailoverCheck {
                 .toList();
         SortedSet<NodeId> outstanding = checks.busy();
         findings.stream().filter(checks::isBeingConfirmed).forEach(finding -> outstanding.add(finding.node()));
-        return new Result(findings, outstanding, checks.unsupported());
+        return new Result(findings, outstanding);
     }
 
     private static ExitCode print(Session session, Result result) {
@@ -123,14 +113,11 @@ final class FailoverCheck {
                 "service resource node failed reason",
                 f -> List.of(f.service().value(), f.resource().value(), f.node().value(), f.failed(), f.reason()));
         session.data("outstanding", names(result.outstanding()));
-        session.data("unsupported", names(result.unsupported()));
+        session.data("unsupported", List.of()); // scripts for version 0.3.0 may read this key
         result.findings().stream()
                 .sorted(Comparator.comparing(finding -> !finding.failed()))
                 .forEach(f -> session.println((f.failed() ? "FAILED        " : "inconclusive  ") + f.resource() + " on "
                         + f.node() + f.detail()));
-        if (!result.unsupported().isEmpty()) {
-            session.warn("Warning: an earlier version, which checks nothing, runs on " + list(result.unsupported()));
-        }
         if (!result.outstanding().isEmpty()) {
             session.warn("The checks on " + list(result.outstanding()) + " have not finished, and continue. To wait"
                     + " longer, use --timeout.");

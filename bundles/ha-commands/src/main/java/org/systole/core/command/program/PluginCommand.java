@@ -33,15 +33,10 @@ final class PluginCommand {
     static PluginView view(Session session) throws Refusal {
         session.cibToPlan(); // the view names resources, so it requires read access to all of them
         PluginView view = session.snapshot().plugins();
-        if (view.nodes().isEmpty()) {
+        if (!view.available()) {
             throw new Refusal(ExitCode.NOT_CONNECTED, "This requires a running node that has joined its cluster.");
         }
-        if (!view.available()) {
-            throw new Refusal(
-                    ExitCode.UNIMPLEMENTED,
-                    "A node runs an earlier version, or has never joined, so the nodes do not publish their plug-ins;"
-                            + " start or update all nodes first.");
-        }
+
         return view;
     }
 

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
@@ -19,7 +18,6 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.session.Session;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.TargetChecks;
 import org.systole.core.status.RebootDomains;
 import org.systole.core.status.StatusModel;
@@ -96,12 +94,6 @@ final class RebootReadiness {
 
     /** Why waiting would not help. */
     Optional<String> refusal() {
-        Optional<NodeId> older = now.agents().keySet().stream()
-                .filter(node -> LogLevel.said(now.agents().get(node)) < LogLevel.REBOOT_TURNS)
-                .findFirst();
-        if (older.isPresent()) {
-            return Optional.of(older.get() + " runs an earlier version, which does not take turns. Upgrade it first");
-        }
         Set<String> workers = WorkerDeclarations.registered(now.cib());
         long voters = now.report().nodes().size() - (long) workers.size();
         boolean twoNode = workers.isEmpty()

@@ -31,7 +31,6 @@ import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.DrillConstraint;
-import org.systole.core.state.LogLevel;
 import org.systole.core.status.StatusModel.Forecast;
 import org.systole.policy.Plan;
 
@@ -187,7 +186,7 @@ final class Status {
         snapshot.present().forEach(node -> text.append(restartNote(node)));
         snapshot.plugins().notes().forEach(note -> text.append("NOTE   " + note + "\n"));
         text.append(folded ? "NOTE   this is a summary; for everything, run: systole status --full\n" : "");
-        return text.append(upgradeNote()).toString();
+        return text.toString();
     }
 
     private static <T, K> Map<K, List<T>> grouped(Collection<T> values, Function<T, K> key) {
@@ -235,20 +234,6 @@ final class Status {
             text.append("NOTE   " + (failures.size() - shown) + " earlier failures are listed by: systole history\n");
         }
         return failures.isEmpty() ? "" : text + "NOTE   to clear failures, run: systole resource cleanup RESOURCE\n";
-    }
-
-    /** A note and not a problem, because a rolling upgrade waits for HEALTHY after each node. */
-    private String upgradeNote() {
-        List<String> outdated = snapshot.agents().entrySet().stream()
-                .filter(node -> LogLevel.said(node.getValue()) < LogLevel.ENCRYPTED_DATAGRAMS)
-                .map(node -> node.getKey().value())
-                .toList();
-        boolean mixed =
-                !outdated.isEmpty() && outdated.size() < snapshot.agents().size();
-        return mixed
-                ? "NOTE   the cluster network uses the old wire format, because an earlier version runs on "
-                        + String.join(", ", outdated) + "\n"
-                : "";
     }
 
     /** A note and not a problem, because a rolling restart waits for HEALTHY while other nodes are still due. */

@@ -52,7 +52,6 @@ final class PluginInbox {
     private final Map<Path, Seen> seen = new HashMap<>();
     private final Map<Path, String> reasons = new HashMap<>();
     private SortedMap<Path, String> reported = new TreeMap<>();
-    private boolean warned;
 
     /** @param administrators the operating system's users who may install plug-ins */
     PluginInbox(
@@ -136,11 +135,6 @@ final class PluginInbox {
 
     private boolean isClusterReady() {
         ClusterAccess.Snapshot snapshot = cluster.snapshot();
-        boolean unsupported = snapshot.quorate() && !snapshot.plugins().available();
-        if (unsupported && !warned) {
-            log.warn("SY-2007 The files in {} wait until every node has joined with this version.", directory);
-        }
-        warned = unsupported;
         return snapshot.quorate()
                 && snapshot.plugins().available()
                 && snapshot.plugins().rolloutInProgress().isEmpty();

@@ -245,17 +245,6 @@ class FailoverCheckTest {
     }
 
     @Test
-    void namesTheNodesOfAnEarlierVersionAndSendsNothingToSuchACoordinator() {
-        setLevel(TARGET, 5);
-        assertThat(check()).isEqualTo(ExitCode.OK);
-        assertThat(terminal.err()).contains("an earlier version, which checks nothing, runs on node2");
-        setLevel(COORDINATOR, 5);
-        assertThat(check()).isEqualTo(ExitCode.ERROR);
-        assertThat(terminal.err()).contains("The coordinator runs an earlier version");
-        assertThat(asked).hasSize(1);
-    }
-
-    @Test
     void refusesAnUnknownName() {
         assertThat(check("")).isEqualTo(ExitCode.NO_SUCH_OBJECT);
         assertThat(check("shopp")).isEqualTo(ExitCode.NO_SUCH_OBJECT);

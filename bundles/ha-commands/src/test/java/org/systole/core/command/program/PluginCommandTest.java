@@ -185,7 +185,7 @@ class PluginCommandTest {
         cluster.rollouts.add(new PluginView.Rollout("other", "demo", true, false, "busy"));
         assertThat(run("plugin install a.jar")).isEqualTo(ExitCode.OLD);
         cluster.available = false;
-        assertThat(run("plugin install a.jar")).isEqualTo(ExitCode.UNIMPLEMENTED);
+        assertThat(run("plugin install a.jar")).isEqualTo(ExitCode.NOT_CONNECTED);
 
         assertThat(cluster.requests).isEmpty();
     }

@@ -7,10 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -33,7 +30,6 @@ import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.model.Role;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
-import org.systole.core.state.LogLevel;
 import org.systole.core.status.PlacementForecast;
 
 /** The node's decisions, as node1. Nothing here runs a program: only the client script does. */
@@ -295,19 +291,6 @@ class RebootStepTest {
         assertThat(systole("reboot-step " + caller + " start waiting 0 node2")).isEqualTo(ExitCode.USAGE);
         assertThat(systole("reboot node2 --dry-run")).isEqualTo(ExitCode.USAGE);
         assertThat(systole("reboot")).isEqualTo(ExitCode.USAGE);
-
-        Snapshot s = cluster.snapshot();
-        cluster.with(new Snapshot(
-                s.self(),
-                s.cib(),
-                s.leadership(),
-                true,
-                s.present(),
-                s.plan(),
-                new TreeMap<>(Map.of(new NodeId("node3"), new TreeSet<>(Set.of(LogLevel.WORD + 5)))),
-                List.of(),
-                List.of()));
-        assertThat(step("start")).contains("node3 runs an earlier version");
 
         use(2, "", "");
         assertThat(step("start")).contains("would lose its quorum", "two-node=true");

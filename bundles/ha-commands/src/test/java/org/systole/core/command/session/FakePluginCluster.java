@@ -70,8 +70,7 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
                         copy("node3", "unresolved", "needs x")),
                 new PluginView.Dependents(List.of("web"), List.of("pager"), List.of()));
         PluginView view = new PluginView(
-                available,
-                List.of("node1", "node2", "node3", "node4"),
+                available ? List.of("node1", "node2", "node3", "node4") : List.of(),
                 Stream.concat(Stream.of(demo), others.stream()).toList(),
                 rollouts,
                 List.of("demo differs"));

@@ -34,7 +34,6 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.SecretReferences;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
@@ -130,13 +129,12 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
         return !state.configuration().childOrEmpty("alerts").children().isEmpty();
     }
 
-    /** An entry was applied; only queues. A coordinator of an earlier version does not say what it has told. */
+    /** An entry was applied; only queues.  */
     public void applied(Position position, long time, ClusterState before, ClusterState after) {
         if (!hasAlerts(before) && !hasAlerts(after)) {
             return;
         }
-        boolean keeps = (after.level() >= LogLevel.ALERT_MARKS || leads(position.term()))
-                && !after.isWorker(now.get().self());
+        boolean keeps = !after.isWorker(now.get().self());
         AlertAgentEvents forAgents = new AlertAgentEvents(before, after, position, preciseTime(time));
         thread.execute(() -> {
             announceOperations(forAgents, after);
@@ -212,7 +210,7 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
 
     /** To each node that lacks the newest marks, one message at a time. Who does not answer is asked again. */
     private void passOn() {
-        if (asked < 0 || now.get().state().level() < LogLevel.ALERT_MARKS) {
+        if (asked < 0) {
             return;
         }
         String marks = worker.marks();

@@ -9,15 +9,10 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.snapshot.NodeSnapshot;
-import org.systole.core.state.ClusterState;
-import org.systole.core.state.LogLevel;
-import org.systole.core.state.NodeRecord;
 import org.systole.core.state.SecretReferences;
 
 /** The cluster of a running node, for {@link AlertForwarding}. */
 record ClusterPeers(Supplier<NodeSnapshot> now, Dispatch dispatch) implements AlertForwarding.Peers {
-    /** The first feature level whose nodes answer {@link AlertForwarding#KIND}. */
-    private static final int FIRST_LEVEL = 4;
 
     @Override
     public NodeId self() {
@@ -34,25 +29,15 @@ record ClusterPeers(Supplier<NodeSnapshot> now, Dispatch dispatch) implements Al
         NodeSnapshot present = now.get();
         return present.fullMembers().keySet().stream()
                 .filter(node -> !node.equals(present.self()))
-                .filter(node -> !isOlder(present.state().node(node)))
                 .toList();
     }
 
     @Override
     public List<NodeId> agentHosts() {
-        ClusterState state = now.get().state();
-        List<NodeId> witnesses = state.layout().witnesses();
+        List<NodeId> witnesses = now.get().state().layout().witnesses();
         return witnesses.contains(self())
-                ? others().stream()
-                        .filter(node -> !witnesses.contains(node))
-                        .filter(node -> state.node(node).level() >= LogLevel.UNFENCED_WITNESSES)
-                        .toList()
+                ? others().stream().filter(node -> !witnesses.contains(node)).toList()
                 : List.of();
-    }
-
-    /** A node that has not published its level yet is asked. */
-    private static boolean isOlder(NodeRecord node) {
-        return !node.agents().isEmpty() && node.level() < FIRST_LEVEL;
     }
 
     @Override

@@ -19,7 +19,6 @@ import org.systole.core.model.Problem;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.SecretReferences;
 
 /**
@@ -52,9 +51,8 @@ public final class ProblemAlerts implements NodeServices.Service {
 
     void check() {
         NodeSnapshot snapshot = now.get();
-        // Quorum has its own events, and an earlier version could not deliver these for the coordinator.
+        // Quorum has its own events.
         if (!snapshot.quorate()
-                || snapshot.state().level() < LogLevel.PROBLEM_CODES
                 || snapshot.state()
                         .configuration()
                         .childOrEmpty("alerts")

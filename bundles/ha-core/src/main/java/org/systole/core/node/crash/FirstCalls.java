@@ -11,7 +11,6 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.registry.CallTarget;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 /**
@@ -82,7 +81,6 @@ final class FirstCalls {
         return now.fullMembers().keySet().stream()
                 .map(now.state()::node)
                 .filter(node -> node.online()
-                        && node.level() >= LogLevel.PLUGIN_CRASHES
                         && AgentTemplate.covers(node.agents(), call.type())
                         && now.state().scopeOf(new ResourceId(call.subject())).test(node.node()))
                 .map(NodeRecord::node)

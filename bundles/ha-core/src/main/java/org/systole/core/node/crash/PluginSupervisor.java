@@ -34,7 +34,6 @@ import org.systole.core.registry.PluginCall;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.LogLevel;
 import org.systole.core.status.PluginCrash;
 import org.systole.core.status.PluginCrash.Evidence;
 
@@ -227,9 +226,7 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
     private CallReporter.Recipients recipients() {
         NodeSnapshot snapshot = now.get();
         Map<NodeId, Incarnation> others = snapshot.fullMembers();
-        others.keySet()
-                .removeIf(node -> node.equals(snapshot.self())
-                        || snapshot.state().node(node).level() < LogLevel.PLUGIN_CRASHES);
+        others.remove(snapshot.self());
         return new CallReporter.Recipients(link.incarnation(), others);
     }
 
@@ -272,7 +269,7 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
     private CompletableFuture<?> store() {
         NodeSnapshot snapshot = now.get();
         ClusterState state = snapshot.state();
-        if (!snapshot.quorate() || !snapshot.leadership().self() || state.level() < LogLevel.PLUGIN_CRASHES) {
+        if (!snapshot.quorate() || !snapshot.leadership().self()) {
             return CompletableFuture.completedFuture(null);
         }
         List<PluginCrash> wanted = records.wanted(state, rules());

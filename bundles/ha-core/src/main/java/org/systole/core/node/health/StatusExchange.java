@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -35,7 +34,6 @@ import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Life;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.thread.EssentialThread;
 import org.systole.support.PeriodicExecutor;
@@ -164,19 +162,12 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
         return !hasJoined(snapshot, snapshot.self()) || !withoutReport(snapshot).isEmpty();
     }
 
-    /** The online members of which no recent report is known. Released versions neither send nor forward reports. */
+    /** The online members of which no recent report is known.  */
     private synchronized List<String> withoutReport(NodeSnapshot snapshot) {
-        Predicate<NodeId> released =
-                node -> !snapshot.state().node(node).agents().isEmpty()
-                        && !exchangesStatus(snapshot.state().node(node));
-        if (snapshot.leadership().leader().filter(released).isPresent()) {
-            return List.of();
-        }
         Set<NodeId> reported = reports.all(snapshot.view().members()).keySet();
         return (snapshot.leadership().self() ? snapshot.view().members() : snapshot.fullMembers())
                 .keySet().stream()
-                        .filter(node ->
-                                !node.equals(snapshot.self()) && !reported.contains(node) && !released.test(node))
+                        .filter(node -> !node.equals(snapshot.self()) && !reported.contains(node))
                         .filter(node -> snapshot.state().node(node).life() == Life.ONLINE)
                         .map(NodeId::value)
                         .toList();
@@ -213,7 +204,7 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
     }
 
     private static boolean exchangesStatus(NodeRecord node) {
-        return node.level() >= LogLevel.STATUS_REPORTS && !node.agents().isEmpty();
+        return !node.agents().isEmpty();
     }
 
     private synchronized Optional<Event> checkMembers(NodeSnapshot snapshot) {

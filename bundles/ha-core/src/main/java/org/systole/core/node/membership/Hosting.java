@@ -20,8 +20,6 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.settings.WorkerKey;
-import org.systole.core.state.ClusterState;
-import org.systole.core.state.LogLevel;
 import org.systole.core.transport.Ports;
 
 /** Lets machines join at this node, one at a time. */
@@ -57,10 +55,6 @@ public final class Hosting implements NodeServices.Service, Invitations, AutoClo
         if (!now.get().quorate()) {
             throw new Refused("this node has no quorum, so the cluster cannot add a node");
         }
-        if (now.get().state().level() < LogLevel.VOTERS) {
-            throw new Refused(
-                    "a node runs an earlier version that does not support adding nodes; update all nodes first");
-        }
         if (settings.primaryNetwork() != 0) {
             throw new Refused("this node started without the first network; use another node, or restart this one");
         }
@@ -85,10 +79,6 @@ public final class Hosting implements NodeServices.Service, Invitations, AutoClo
             throw new Refused("the voters derive the workers' key; run this command on one of "
                     + now.get().state().fullMembers());
         }
-        if (!isSupported(now.get().state())) {
-            throw new Refused(
-                    "the workers' key needs version 0.3.0 on all voters; update them, and start each at least once");
-        }
         Optional<String> unsupported = WorkerKey.unsupportedReason();
         if (unsupported.isPresent()) {
             throw new Refused(unsupported.get());
@@ -99,12 +89,6 @@ public final class Hosting implements NodeServices.Service, Invitations, AutoClo
             throw new Refused("the workers' key would reveal the cluster key: " + weak.get());
         }
         return WorkerKey.file(ring);
-    }
-
-    private static boolean isSupported(ClusterState state) {
-        return state.seeded()
-                && state.fullMembers().stream()
-                        .allMatch(voter -> state.node(voter).level() >= LogLevel.WORKERS_KEY);
     }
 
     @Override

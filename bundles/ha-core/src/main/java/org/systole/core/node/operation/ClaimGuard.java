@@ -26,7 +26,6 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.ExclusiveClaims;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.ResourceRecord;
 
 /**
@@ -54,7 +53,7 @@ public final class ClaimGuard implements OperationGuard {
     @Override
     public Result run(ResourceAgent agent, Request request, AgentCall call)
             throws InterruptedException, DeferredException {
-        if (!(agent instanceof ExclusiveAccess exclusive) || state.get().level() < LogLevel.EXCLUSIVE_CLAIMS) {
+        if (!(agent instanceof ExclusiveAccess exclusive)) {
             return call.run();
         }
         if (request.operation() != Operation.MONITOR || request.probe()) {

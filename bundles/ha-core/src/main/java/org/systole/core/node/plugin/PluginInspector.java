@@ -58,8 +58,7 @@ final class PluginInspector implements AutoCloseable {
             byte[] xml = response.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return Xml.parseStored("the response of " + node, new String(xml, UTF_8));
         } catch (ExecutionException e) {
-            String cause = Dispatch.messageOf(e.getCause());
-            throw new IOException(cause.contains("request of unknown kind") ? "it runs an earlier version" : cause, e);
+            throw new IOException(Dispatch.messageOf(e.getCause()), e);
         } catch (TimeoutException e) {
             throw new IOException("it did not respond within " + TIMEOUT.toSeconds() + " s", e);
         } catch (Xml.Malformed e) {

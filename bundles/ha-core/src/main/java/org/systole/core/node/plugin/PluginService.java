@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +33,6 @@ import org.systole.core.registry.PluginCallStatistics;
 import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LogLevel;
 import org.systole.support.DaemonThreads;
 
 /** Connects the jar store, the transfer and the reconciler to a running node, and owns the reconciler's thread. */
@@ -154,10 +152,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
         NodeSnapshot snapshot = now.get();
         ClusterState state = snapshot.state();
         Incarnation incarnation = snapshot.view().members().get(snapshot.self());
-        if (!snapshot.quorate()
-                || incarnation == null
-                || !state.followsRollouts(snapshot.self(), incarnation)
-                || state.level() < LogLevel.PLUGINS) {
+        if (!snapshot.quorate() || incarnation == null || !state.followsRollouts(snapshot.self(), incarnation)) {
             return false;
         }
         // The first inventory hashes every jar. No resource waits for it unless there are cluster-wide plug-ins.
@@ -172,8 +167,8 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
             prunedAt = time;
             store.prune(state.plugins().checksums(), time);
         }
-        // An earlier version would display their checksums.
-        reconciler.setLocalSettings(state.level() >= LogLevel.PLUGIN_SETTINGS ? launcher.localSettings() : List.of());
+
+        reconciler.setLocalSettings(launcher.localSettings());
         return reconciler.reconcile(state.plugins(), incarnation);
     }
 
@@ -227,9 +222,6 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
 
     @Override
     public byte[] packageSettings(String fileName, byte[] content) throws IOException {
-        if (now.get().state().level() < LogLevel.PLUGIN_SETTINGS) {
-            throw new IOException("cannot be installed while a node runs an earlier version; update all nodes first");
-        }
         return launcher.packageSettings(fileName, content);
     }
 

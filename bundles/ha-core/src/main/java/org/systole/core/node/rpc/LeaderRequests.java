@@ -2,8 +2,6 @@ package org.systole.core.node.rpc;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -14,7 +12,6 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.LogLevel;
 import org.systole.core.transport.Messenger;
 
 /**
@@ -56,10 +53,10 @@ public final class LeaderRequests {
         Request request = new Request(verb, timeout);
         timer.limit(request.answer, timeout, request::timeOut);
         request.attempt();
-        return isUnprotectedIncrement(verb) ? request.answer.thenApply(LeaderRequests::warned) : request.answer;
+        return request.answer;
     }
 
-    /** See {@link org.systole.core.command.ClusterAccess#catchUp}. A leader of version 0.2.0 cannot be asked. */
+    /** See {@link org.systole.core.command.ClusterAccess#catchUp}.  */
     public CompletableFuture<Boolean> catchUp(Duration timeout) {
         Optional<NodeId> leader = now.get().leadership().leader();
         if (leader.isEmpty() || leader.get().equals(self)) {
@@ -75,13 +72,6 @@ public final class LeaderRequests {
         return ByteBuffer.allocate(Long.BYTES).putLong(own.shown().index()).array();
     }
 
-    private boolean isUnprotectedIncrement(Verb verb) {
-        Verb asked = verb instanceof Verb.OnBehalf other ? other.verb() : verb;
-        return asked instanceof Verb.SetTransientAttribute set
-                && set.increment().isPresent()
-                && now.get().state().level() < LogLevel.INCREMENTS;
-    }
-
     /** This node itself takes the requests that can help it to recover. */
     private Optional<NodeId> handlerWithoutQuorum(Verb verb) {
         Verb asked = verb instanceof Verb.OnBehalf other ? other.verb() : verb;
@@ -93,15 +83,6 @@ public final class LeaderRequests {
                         || (mayStartTakeover && state.layout().isTwoNodeMode())
                 ? Optional.of(self)
                 : Optional.empty();
-    }
-
-    private static Answer warned(Answer answer) {
-        if (!(answer instanceof Answer.Done done)) {
-            return answer;
-        }
-        List<String> warnings = new ArrayList<>(done.warnings());
-        warnings.add("a node runs an earlier version, so concurrent increments can overwrite each other; update it");
-        return new Answer.Done(done.sentence(), warnings);
     }
 
     /** One request on its way; guarded by itself. */
@@ -142,11 +123,6 @@ public final class LeaderRequests {
         private CompletableFuture<Answer> send(NodeId leader) {
             if (leader.equals(self)) {
                 return here.apply(verb);
-            }
-            Optional<Answer> refusal =
-                    VersionChangeGuard.refusal(verb, now.get().state(), leader);
-            if (refusal.isPresent()) {
-                return CompletableFuture.completedFuture(refusal.get());
             }
             OwnChanges.Shown before = own.shown();
             Duration left = Duration.ofNanos(Math.max(1_000_000, end - timer.nanoTime()));

@@ -22,7 +22,7 @@ public final class RequestTextCheck {
                 && asked instanceof Verb.ChangeConfiguration change
                 && change.request()
                         .payload()
-                        .filter(level < LogLevel.SECRETS ? Secrets::hasStars : Secrets::hasStarsInsideValues)
+                        .filter(Secrets::hasStarsInsideValues)
                         .isPresent()) {
             return Optional.of(new Answer.Refused(
                     LeaderRequests.NOT_NOW,

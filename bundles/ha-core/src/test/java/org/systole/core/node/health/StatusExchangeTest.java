@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -101,12 +100,12 @@ class StatusExchangeTest {
         }
     }
 
-    private void form(Map<NodeId, Integer> olderLevels) {
+    private void form() {
         List<Entry> entries = new ArrayList<>(List.of(
                 new Entry.Barrier(1, leader.name, 100),
                 new Entry.Seed("id", Element.of("cib").and(Element.of("configuration")), NAMES, 100)));
         for (NodeId name : NAMES) {
-            String level = LogLevel.WORD + olderLevels.getOrDefault(name, LogLevel.NEWEST);
+            String level = LogLevel.WORD + LogLevel.NEWEST;
             entries.add(new Entry.Joined(1, name, LIFE, 100));
             entries.add(new Entry.Agents(name, LIFE, new TreeSet<>(List.of(level)), 100));
         }
@@ -133,7 +132,7 @@ class StatusExchangeTest {
 
     @Test
     void aProblemIsShownOnceOnEveryNodeWhileItLasts() {
-        form(Map.of());
+        form();
         second.problems.add("bad <bundle>");
         third.problems.add("bad <bundle>");
         leader.problems.add("disk full");
@@ -152,7 +151,7 @@ class StatusExchangeTest {
 
     @Test
     void aMemberThatHasLeftTheViewIsAProblemBeforeItIsDeclaredLost() {
-        form(Map.of());
+        form();
         rounds(2);
 
         third.inView = false;
@@ -163,7 +162,7 @@ class StatusExchangeTest {
 
     @Test
     void bothEndsNoticeMissingReports() {
-        form(Map.of());
+        form();
         second.connected = false;
 
         rounds(MemberProgress.MAX_ROUNDS);
@@ -178,7 +177,7 @@ class StatusExchangeTest {
 
     @Test
     void aBlockedControllerOfTheLeaderIsShownOnTheMembers() {
-        form(Map.of());
+        form();
         leader.frozen = leader.snapshot();
 
         rounds(MemberProgress.MAX_ROUNDS + 1);
@@ -187,31 +186,8 @@ class StatusExchangeTest {
     }
 
     @Test
-    void aMemberOfAReleasedVersionNeedNotReport() {
-        form(Map.of(second.name, 3));
-        second.connected = false;
-
-        rounds(2 * MemberProgress.MAX_ROUNDS);
-
-        assertThat(events).isEmpty();
-        assertThat(leader.shown()).isEmpty();
-        assertThat(third.shown()).isEmpty();
-    }
-
-    @Test
-    void aLeaderOfAReleasedVersionNeedNotAnswer() {
-        form(Map.of(leader.name, 3));
-        second.connected = false;
-
-        rounds(2 * MemberProgress.MAX_ROUNDS);
-
-        assertThat(doubtsOf(second)).isEmpty();
-        assertThat(second.shown()).isEmpty();
-    }
-
-    @Test
     void aRestartedNodeDoesNotTrustItsStateBeforeItHasJoined() {
-        form(Map.of());
+        form();
         second.incarnation = new Incarnation("uuid", "next boot", 2);
 
         assertThat(second.shown()).singleElement().asString().startsWith("n2 has not joined the cluster yet");
@@ -223,7 +199,7 @@ class StatusExchangeTest {
 
     @Test
     void noNodeIsHealthyBeforeEveryMemberHasReported() {
-        form(Map.of());
+        form();
         assertThat(leader.shown()).singleElement().asString().startsWith("n1 has no recent status report of n2, n3");
         third.connected = false;
 
@@ -238,7 +214,7 @@ class StatusExchangeTest {
 
     @Test
     void retriesFetchMissingReportsBetweenRounds() {
-        form(Map.of());
+        form();
         second.connected = false;
         for (int attempt = 0; attempt < 2 * MemberProgress.MAX_ROUNDS; attempt++) {
             second.exchange.retry();
@@ -256,7 +232,7 @@ class StatusExchangeTest {
 
     @Test
     void anElectionNeitherHidesAProblemNorCausesOne() {
-        form(Map.of());
+        form();
         third.problems.add("disk full");
         rounds(2);
 
@@ -271,7 +247,7 @@ class StatusExchangeTest {
 
     @Test
     void aNodeThatWasPausedDoesNotTrustItsOldReports() {
-        form(Map.of());
+        form();
         rounds(2);
 
         nanos += RecentReports.MAX_AGE.toNanos();
@@ -281,7 +257,7 @@ class StatusExchangeTest {
 
     @Test
     void repeatedElectionsDoNotHideASilentMember() {
-        form(Map.of());
+        form();
         rounds(2);
         third.connected = false;
 
@@ -295,7 +271,7 @@ class StatusExchangeTest {
 
     @Test
     void anAnswerThatWaitedDuringAPauseIsNoFreshEvidence() {
-        form(Map.of());
+        form();
         rounds(2);
         second.delivery = new CompletableFuture<>();
         rounds(1);
@@ -308,7 +284,7 @@ class StatusExchangeTest {
 
     @Test
     void aMemberThatAdvancesButStaysFarBehindIsAProblemOnEveryNode() {
-        form(Map.of());
+        form();
         leader.applied = 1000;
         second.applied = 1000;
 
@@ -328,7 +304,7 @@ class StatusExchangeTest {
 
     @Test
     void repeatedElectionsDoNotHideAMemberThatDoesNotFollowTheLog() {
-        form(Map.of());
+        form();
         leader.applied = 1000;
         second.applied = 1000;
 
@@ -344,7 +320,7 @@ class StatusExchangeTest {
 
     @Test
     void aReportOfAnEarlierIncarnationIsNoEvidence() {
-        form(Map.of());
+        form();
         rounds(2);
 
         third.connected = false;
@@ -372,7 +348,7 @@ class StatusExchangeTest {
 
     @Test
     void aMemberWithoutAnAnswerDoubtsItsMembershipAtOnce() {
-        form(Map.of());
+        form();
         rounds(3);
         assertThat(nodes).allMatch(node -> doubtsOf(node).isEmpty());
 
@@ -385,7 +361,7 @@ class StatusExchangeTest {
 
     @Test
     void aLostMemberGetsNoAnswer() {
-        form(Map.of());
+        form();
         second.frozen = second.snapshot();
         Entry lost = new Entry.Lost(1, second.name, Optional.of(LIFE), "does not keep up", 100, true);
         state = Applier.apply(state, new Position(1, 1), lost).state();
@@ -397,7 +373,7 @@ class StatusExchangeTest {
 
     @Test
     void aLeaderToWhichNobodyReportsDoubtsItsMembership() {
-        form(Map.of());
+        form();
         rounds(1);
         second.connected = false;
         third.connected = false;
@@ -411,7 +387,7 @@ class StatusExchangeTest {
 
     @Test
     void aRebootedMemberIsAProblemOnEveryNodeUntilItsJoinIsRecorded() {
-        form(Map.of());
+        form();
         third.incarnation = new Incarnation("uuid", "next boot", 2);
         rounds(2);
         assertThat(nodes).allSatisfy(node -> assertThat(node.shown())

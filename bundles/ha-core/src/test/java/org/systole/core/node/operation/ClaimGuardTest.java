@@ -175,15 +175,12 @@ class ClaimGuardTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"disk A", ""})
-    void identifiesARunningResourceOnceAfterAnUpgrade(String identity) throws Exception {
+    void identifiesARunningResourceWithoutAClaimOnce(String identity) throws Exception {
         agent.identity = Checked.of(identity);
         probe(DISK, SELF, 0);
-        publishLevel(PEER, LogLevel.EXCLUSIVE_CLAIMS - 1);
-        run(Operation.MONITOR);
-        publishLevel(PEER, LogLevel.NEWEST);
         run(Operation.MONITOR);
         run(Operation.MONITOR);
-        assertThat(agent.calls).containsExactly("monitor", "monitor", "identify", "monitor");
+        assertThat(agent.calls).containsExactly("monitor", "identify", "monitor");
         assertThat(isClaimed()).isEqualTo(!identity.isEmpty());
     }
 }

@@ -1,22 +1,17 @@
 package org.systole.core.node.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.model.NodeId;
 import org.systole.boot.PluginDetails;
 import org.systole.cib.Element;
-import org.systole.core.node.rpc.Dispatch;
-import org.systole.core.node.service.NodeServices;
 import org.systole.core.registry.PluginCallStatistics;
 
 /** Also covers {@link PluginDescription}. */
@@ -86,16 +81,5 @@ class PluginInspectorTest {
                 .containsEntry("mean_ms", "25")
                 .containsEntry("max_ms", "70")
                 .containsEntry("last_error", "1970-01-01T00:00:01Z threw AssertionError");
-    }
-
-    @Test
-    void aNodeThatDoesNotKnowTheRequestRunsAnEarlierVersion() {
-        NodeServices earlier = new NodeServices(N2);
-        CompletableFuture<byte[]> refusal = earlier.answer(N1, new byte[] {Dispatch.INSPECT});
-        try (PluginInspector local = asking((node, request, timeout) -> refusal)) {
-            assertThatThrownBy(() -> local.describe(N2, "demo"))
-                    .isInstanceOf(IOException.class)
-                    .hasMessage("it runs an earlier version");
-        }
     }
 }

@@ -290,19 +290,6 @@ class TargetCheckerTest {
     }
 
     @Test
-    void nobodyWaitsForANodeOfAnEarlierVersion() {
-        webOnN1(resources(WEB));
-        cluster.setLevel(N1, 5);
-        fails("n2 web", "no image");
-        cluster.request("1");
-        cluster.advance(10);
-        TargetChecks checks = new TargetChecks(cluster.state);
-        assertThat(checks.busy()).isEmpty();
-        assertThat(checks.unsupported()).containsExactly(N1);
-        assertThat(checks.findings()).hasSize(1).noneMatch(found -> found.failed() || checks.isBeingConfirmed(found));
-    }
-
-    @Test
     void theCallsFollowTheChangeOrTheRequestAmongManyResources() {
         String others = IntStream.range(0, 2000)
                 .mapToObj(i -> primitive("r" + i, AGENT))

@@ -15,7 +15,6 @@ import org.systole.core.plugin.PluginFile;
 import org.systole.core.plugin.PluginJar;
 import org.systole.core.plugin.Rollout;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 /** Builds the {@link PluginView} of a state, and reuses it while its inputs stay the same. Not thread-safe. */
@@ -38,8 +37,8 @@ public final class PluginViews {
                 .toList();
         // Compared instead of the nodes' attributes, which change with every failure.
         List<String> missing = users.missingOn(online);
-        List<Object> current = new ArrayList<>(
-                List.of(uses, state.plugins(), state.level(), state.nodes().keySet(), missing));
+        List<Object> current =
+                new ArrayList<>(List.of(uses, state.plugins(), state.nodes().keySet(), missing));
         online.forEach(node -> current.add(List.of(node.node(), node.incarnation())));
         if (!current.equals(inputs)) {
             inputs = current;
@@ -93,12 +92,7 @@ public final class PluginViews {
                 .forEach(problems::add);
         List<String> nodes = state.nodes().keySet().stream().map(NodeId::value).toList();
         return new PluginView(
-                state.level() >= LogLevel.PLUGINS,
-                nodes,
-                all,
-                rollouts(plugins),
-                problems,
-                VersionDifferences.upgradeNote(shippedDifferences.size()));
+                nodes, all, rollouts(plugins), problems, VersionDifferences.upgradeNote(shippedDifferences.size()));
     }
 
     /** Among the shipped plug-ins, native agents replace scripts on purpose. */
