@@ -24,4 +24,9 @@ public final class Values {
     public static boolean isId(String text) {
         return NCNAME.matcher(text).matches();
     }
+
+    /** Replaces each character that cannot be part of an XML id. */
+    public static String toId(String text) {
+        return text.replaceAll("[^A-Za-z0-9_.-]", ".");
+    }
 }

@@ -10,7 +10,6 @@ import org.systole.cib.Element;
 import org.systole.cib.IdScope;
 import org.systole.cib.verify.Values;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.session.Pairs;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 
@@ -76,7 +75,7 @@ public final class Draft {
 
     /** Reserves an unused id that resembles the given text. */
     String generateId(String text) {
-        String base = Pairs.xmlId(text).replaceFirst("^\\.", "_");
+        String base = Values.toId(text).replaceFirst("^\\.", "_");
         String id = base;
         for (int suffix = 2; !usedIds.add(id); suffix++) {
             id = base + "-" + suffix;

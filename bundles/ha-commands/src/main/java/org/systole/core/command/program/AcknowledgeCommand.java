@@ -8,10 +8,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.CibRequest;
-import org.systole.cib.Element;
 import org.systole.cib.settings.Literals;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.session.Pairs;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.DidYouMean;
@@ -106,13 +104,11 @@ final class AcknowledgeCommand {
     }
 
     private static ExitCode store(Session session, Stream<Acknowledgement> entries) throws Refusal {
-        Pairs options = new Pairs(
-                session.cib().childOrEmpty("configuration").childOrEmpty("crm_config"),
-                "cluster_property_set",
-                "cib-bootstrap-options");
         String value = entries.map(Acknowledgement::toString).collect(Collectors.joining(" "));
         return session.change(
                 CibRequest.Operation.MODIFY_OR_CREATE,
-                Element.of("crm_config").and(options.setting(Acknowledgement.OPTION, value)));
+                PairSelection.ofSection(session, "crm_config", Acknowledgement.OPTION, PairFilter.NONE)
+                        .withinGeneralSets()
+                        .payload(value));
     }
 }

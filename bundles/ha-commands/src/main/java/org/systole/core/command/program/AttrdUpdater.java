@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.Increment;
 import org.systole.cib.settings.Literals;
@@ -15,7 +14,6 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.ChangeSubmitter;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
@@ -77,7 +75,7 @@ final class AttrdUpdater implements Command {
         String node = words.value("node")
                 .filter(n -> !n.isEmpty())
                 .orElse(session.snapshot().self().value());
-        NodeId of = new NodeId(new ResourceTree(session.cib()).node(node).attribute("uname", node));
+        NodeId of = session.node(node);
         if (task.equals("query")) {
             return query(session, of);
         }
@@ -118,7 +116,7 @@ final class AttrdUpdater implements Command {
     private static List<String> names(Session session, NodeId node) throws UsageError {
         Parsed words = session.words();
         if (words.has("pattern")) {
-            Pattern pattern = pattern(words.need("pattern"));
+            Pattern pattern = NodeAttributes.pattern(words);
             return of(session, node).keySet().stream()
                     .filter(name -> words.has("query") || !NodeRecord.isClusters(name))
                     .filter(name -> pattern.matcher(shown(name)).find())
@@ -129,14 +127,6 @@ final class AttrdUpdater implements Command {
         boolean hidden = session.cluster().attributes().values().stream()
                 .anyMatch(all -> all.containsKey(NodeRecord.PRIVATE + name));
         return List.of(hidden || words.has("private") && !known ? NodeRecord.PRIVATE + name : name);
-    }
-
-    private static Pattern pattern(String text) throws UsageError {
-        try {
-            return Pattern.compile(text);
-        } catch (PatternSyntaxException e) {
-            throw new UsageError("--pattern " + text + " is not a valid regular expression: " + e.getDescription());
-        }
     }
 
     private static String shown(String name) {

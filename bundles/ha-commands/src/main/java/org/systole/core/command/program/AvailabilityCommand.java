@@ -38,7 +38,7 @@ final class AvailabilityCommand {
     AvailabilityCommand(Session session) {
         this.session = session;
         this.history = session.snapshot().outages();
-        this.show = FencingHistory.show(session);
+        this.show = session.show();
         this.now = show.now().toEpochMilli();
     }
 

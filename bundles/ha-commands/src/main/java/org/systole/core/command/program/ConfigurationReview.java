@@ -123,7 +123,7 @@ public final class ConfigurationReview {
     }
 
     private List<Finding> found(Snapshot now, Element after) {
-        List<org.systole.cib.verify.Finding> all = new ArrayList<>(Verifier.verify(after, CrmVerify.known(now)));
+        List<org.systole.cib.verify.Finding> all = new ArrayList<>(Verifier.verify(after, Verification.known(now)));
         if (all.stream().noneMatch(org.systole.cib.verify.Finding::isError)) {
             all.addAll(FencingParameterRule.findings(after, cluster.fencing()::metadata));
         }

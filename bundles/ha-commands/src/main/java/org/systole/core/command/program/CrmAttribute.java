@@ -2,7 +2,6 @@ package org.systole.core.command.program;
 
 import java.util.List;
 import java.util.Optional;
-import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
@@ -126,31 +125,24 @@ final class CrmAttribute implements Command {
     private static ExitCode ofCluster(Session session, String section) throws Refusal, UsageError {
         Parsed words = session.words();
         String name = words.need("name");
-        Element holder = session.cib().childOrEmpty("configuration").childOrEmpty(section);
-        boolean options = section.equals("crm_config");
-        String set = options ? "cluster_property_set" : "meta_attributes";
-        String setId = options ? "cib-bootstrap-options" : section + "-options";
-        PairSelection selection = new PairSelection(session, holder, set, setId, name);
+        PairSelection selection = PairSelection.ofSection(session, section, name, filter(session));
         if (words.has("update")) {
-            if (selection.updateAsAgent(words.value("update").orElse(""))) {
-                return ExitCode.OK;
-            }
-            return new PairUpdate(
-                            session,
-                            Operation.MODIFY_OR_CREATE,
-                            selection.setter().andThen(Element.of(section)::and))
-                    .submit(words.value("update").orElse(""), selection.value());
+            return selection.set(words.value("update").orElse(""));
         }
-        if (!words.has("delete")) {
-            return print(session, section, selection);
-        }
-        Optional<Element> pair = selection.pair();
-        if (pair.isEmpty()) {
-            return session.unchanged("There is no '" + name + "' in " + section + "; nothing to do.");
-        }
-        ExitCode code = session.change(
-                Operation.DELETE, Element.of("nvpair", "id", pair.get().id()));
-        session.done("Deleted " + section + " option: id=" + pair.get().id() + " name=" + name);
-        return code;
+        return words.has("delete")
+                ? selection.delete(section + " option", "There is no '" + name + "' in " + section)
+                : print(session, section, selection);
+    }
+
+    /** Reads {@code --set-name} and the id of a pair. MBeans and the console cannot name a set. */
+    static PairFilter filter(Session session) {
+        Parsed words = session.words();
+        String program = session.program().equals("crm_resource") ? "crm_resource" : "crm_attribute";
+        return new PairFilter(
+                words.value("set-name"),
+                words.value("nvpair").or(() -> words.value("id")),
+                session.terminal().way().matches("socket|file")
+                        ? Optional.of(program + " --set-name")
+                        : Optional.empty());
     }
 }

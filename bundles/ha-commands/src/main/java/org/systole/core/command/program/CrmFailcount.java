@@ -11,7 +11,6 @@ import org.systole.cib.view.Score;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
@@ -54,17 +53,14 @@ final class CrmFailcount implements Command {
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
         String resource = words.need("resource");
-        String name = words.value("node")
-                .or(() -> words.value("uname"))
-                .orElse(session.snapshot().self().value());
-        NodeId node = new NodeId(new ResourceTree(session.cib()).node(name).attribute("uname", name));
+        NodeId node = session.node(NodeAttributes.node(session));
         if (!words.value("update").orElse("0").equals("0")) {
             throw new UsageError("a fail count can only be set to 0");
         }
         if (words.has("delete") || words.has("update")) {
             return session.submit(new Verb.CleanUp(new ResourceId(resource), Optional.of(node), session.origin()));
         }
-        String counted = "fail-count-" + resource + FailedOperation.named(words);
+        String counted = "fail-count-" + resource + CrmResource.operation(words).suffix(session);
         SortedMap<String, String> attributes = session.cluster().attributes().getOrDefault(node, new TreeMap<>());
         int count = attributes.entrySet().stream()
                 .filter(a -> a.getKey().equals(counted) || a.getKey().startsWith(counted + "#"))

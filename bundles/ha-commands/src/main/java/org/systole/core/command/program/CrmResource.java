@@ -7,11 +7,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.systole.cib.CibRequest;
+import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.program.ResourceParameter.Kind;
+import org.systole.core.command.program.ResourceRepair.Extent;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Option;
+import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
@@ -43,23 +49,28 @@ final class CrmResource implements Command {
         TASKS.put("list-ocf-alternatives", AgentQueries::alternatives);
         TASKS.put("list-options", OptionListing::ofResources);
         TASKS.put("show-metadata", AgentQueries::metadata);
-        TASKS.put("why", Why::resources);
-        TASKS.put("set-parameter", ResourceParameters::set);
-        TASKS.put("get-parameter", ResourceParameters::get);
-        TASKS.put("delete-parameter", ResourceParameters::delete);
-        TASKS.put("get-property", ResourceProperties::get);
-        TASKS.put("set-property", ResourceProperties::set);
-        TASKS.put("move", ResourceMoves::move);
-        TASKS.put("ban", ResourceMoves::ban);
-        TASKS.put("clear", ResourceMoves::clear);
-        TASKS.put("cleanup", ResourceRepair::cleanUp);
-        TASKS.put("refresh", ResourceRepair::refresh);
-        TASKS.put("restart", ResourceRestart::restart);
+        TASKS.put("why", s -> Why.resources(s, s.words().value("resource"), node(s)));
+        TASKS.put("set-parameter", CrmResource::setParameter);
+        TASKS.put("get-parameter", CrmResource::getParameter);
+        TASKS.put("delete-parameter", CrmResource::deleteParameter);
+        TASKS.put("get-property", CrmResource::getProperty);
+        TASKS.put("set-property", CrmResource::setProperty);
+        TASKS.put("move", s -> moves(s).move(node(s), s.isForced()));
+        TASKS.put("ban", s -> moves(s).ban(node(s)));
+        TASKS.put("clear", CrmResource::clear);
+        TASKS.put("cleanup", s -> cleanUp(s, s.isForced() ? Extent.ALL : Extent.FAILED));
+        TASKS.put("refresh", s -> cleanUp(s, Extent.ALL));
+        TASKS.put("restart", s -> ResourceRestart.restart(s, s.words().need("resource"), node(s)));
 
         TASKS.put("stack", ConstraintStack::print);
         TASKS.put("digests", ParameterDigests::print);
-        TASKS.put("delete", ResourceRemoval::delete);
-        TASKS.put("fail", ResourceRepair::fail);
+        TASKS.put("delete", CrmResource::delete);
+        TASKS.put(
+                "fail",
+                s -> ResourceRepair.fail(
+                        s,
+                        s.words().need("resource"),
+                        node(s).orElseThrow(() -> new UsageError("--node is required"))));
         AgentCalls.TASKS.keySet().forEach(task -> TASKS.put(task, session -> AgentCalls.run(session, task)));
     }
 
@@ -189,5 +200,100 @@ final class CrmResource implements Command {
     /** The node named, or empty. */
     static Optional<String> node(Session session) {
         return session.words().value("node").or(() -> session.words().value("host-uname"));
+    }
+
+    private static ResourceMoves moves(Session session) throws UsageError {
+        Parsed words = session.words();
+        return new ResourceMoves(
+                session, words.need("resource"), words.has("promoted") || words.has("master"), words.value("lifetime"));
+    }
+
+    private static ExitCode clear(Session session) throws Refusal, UsageError {
+        Parsed words = session.words();
+        if (!words.has("resource") && !words.has("expired")) {
+            throw new UsageError("--resource is required");
+        }
+        return ResourceMoves.clear(
+                session, words.value("resource"), node(session), words.has("expired"), session.isForced());
+    }
+
+    private static ExitCode cleanUp(Session session, Extent extent) throws Refusal, UsageError {
+        Parsed words = session.words();
+        return ResourceRepair.cleanUp(session, words.value("resource"), node(session), operation(words), extent);
+    }
+
+    static FailedOperation operation(Parsed words) throws UsageError {
+        return new FailedOperation(words.nonEmpty("operation"), words.value("interval"));
+    }
+
+    private static ResourceParameter parameter(Session session, String id, String option) throws Refusal, UsageError {
+        Parsed words = session.words();
+        Kind kind = words.has("utilization") ? Kind.UTILIZATION : words.has("meta") ? Kind.META : Kind.BY_NAME;
+        return new ResourceParameter(session, id, kind, words.need(option), CrmAttribute.filter(session));
+    }
+
+    private static ExitCode setParameter(Session session) throws Refusal, UsageError {
+        Parsed words = session.words();
+        if (words.has("nvpair") && !words.has("resource")) {
+            return new PairById(session, words.need("nvpair")).set(words.need("parameter-value"));
+        }
+        String named = words.need("resource");
+        for (String id : words.has("recursive") ? ResourceParameter.withDependents(session, named) : List.of(named)) {
+            parameter(session, id, "set-parameter")
+                    .set(words.value("parameter-value")
+                            .orElseThrow(() -> new UsageError("--set-parameter needs a value: add -v VALUE")));
+        }
+        return ExitCode.OK;
+    }
+
+    private static ExitCode getParameter(Session session) throws Refusal, UsageError {
+        session.println(parameter(session, session.words().need("resource"), "get-parameter")
+                .effective());
+        return ExitCode.OK;
+    }
+
+    private static ExitCode deleteParameter(Session session) throws Refusal, UsageError {
+        Parsed words = session.words();
+        return words.has("nvpair") && !words.has("resource")
+                ? new PairById(session, words.need("nvpair")).delete()
+                : parameter(session, words.need("resource"), "delete-parameter").delete();
+    }
+
+    private static Element resource(Session session) throws Refusal, UsageError {
+        return new ResourceTree(session.cib()).resource(session.words().need("resource"));
+    }
+
+    private static ExitCode getProperty(Session session) throws Refusal, UsageError {
+        resource(session).attribute(session.words().need("get-property")).ifPresent(session::println);
+        return ExitCode.OK;
+    }
+
+    private static ExitCode setProperty(Session session) throws Refusal, UsageError {
+        Element resource = resource(session);
+        String name = session.words().need("set-property");
+        if (!name.matches("class|provider|type|template|description")) {
+            throw new UsageError("--set-property takes class, provider, type, template or description");
+        }
+        return session.change(
+                CibRequest.Operation.MODIFY,
+                Element.of(
+                        resource.name(),
+                        "id",
+                        resource.id(),
+                        name,
+                        session.words().need("parameter-value")));
+    }
+
+    private static ExitCode delete(Session session) throws Refusal, UsageError {
+        String id = session.words().need("resource");
+        Element resource = new ResourceTree(session.cib()).resource(id);
+        String type = session.words()
+                .value("resource-type")
+                .orElseThrow(() -> new UsageError("specify the type of " + id + ": -t " + resource.name()));
+        if (!type.equals(resource.name())) {
+            session.remark(id + " is not a " + type + " but a " + resource.name() + "; nothing was deleted.");
+            return ExitCode.OK;
+        }
+        return session.delete(resource.name(), resource.id());
     }
 }

@@ -71,10 +71,7 @@ final class CrmSimulate implements Command {
         if (sources > 1) {
             throw new UsageError("specify only one of: -L, -x FILE, -p");
         }
-        if (words.has("xml-file") || words.has("xml-pipe")) {
-            return SimulateInput.read(session.terminal(), words.has("xml-pipe") ? "-" : words.need("xml-file"));
-        }
-        return session.cibToPlan();
+        return SimulateInput.read(session, words.has("xml-pipe") ? Optional.of("-") : words.nonEmpty("xml-file"));
     }
 
     private static String text(Session session, SimulateReport report, String format) {

@@ -48,18 +48,17 @@ final class CrmStandby implements Command {
         if (!words.operands().isEmpty()) {
             throw new UsageError("unexpected argument '" + words.operands().get(0) + "'; specify the node with -N");
         }
-        String name = words.value("node")
-                .or(() -> words.value("uname"))
-                .orElse(session.snapshot().self().value());
+        NodeAttribute standby = NodeAttributes.attribute(session, "standby");
         if (words.has("update")) {
-            return new NodeAttribute(session, name, "standby").set(checked(words.need("update")), reboot(words));
+            return standby.set(checked(words.need("update")), NodeAttributes.untilReboot(words, "forever"));
         }
+        boolean reboot = NodeAttributes.untilReboot(words, "forever");
         if (words.has("delete")) {
             return words.has("lifetime")
-                    ? new NodeAttribute(session, name, "standby").forget(reboot(words))
-                    : NodeAttribute.online(session, name);
+                    ? standby.forget(reboot)
+                    : NodeAttribute.online(session, NodeAttributes.node(session), CrmAttribute.filter(session));
         }
-        return query(session, name);
+        return query(session, standby, reboot);
     }
 
     private static String checked(String value) throws UsageError {
@@ -69,18 +68,7 @@ final class CrmStandby implements Command {
         throw new UsageError("'" + value + "' is neither on (true) nor off (false)");
     }
 
-    /** Whether the setting ends with the next reboot. */
-    private static boolean reboot(Parsed words) throws UsageError {
-        String lifetime = words.value("lifetime").orElse("forever");
-        if (!lifetime.equals("reboot") && !lifetime.equals("forever")) {
-            throw new UsageError("lifetime '" + lifetime + "' is neither reboot nor forever");
-        }
-        return lifetime.equals("reboot");
-    }
-
-    private static ExitCode query(Session session, String name) throws Refusal, UsageError {
-        NodeAttribute standby = new NodeAttribute(session, name, "standby");
-        boolean reboot = reboot(session.words());
+    private static ExitCode query(Session session, NodeAttribute standby, boolean reboot) throws Refusal {
         if (!reboot && !standby.selection().matches().isEmpty()) {
             return CrmAttribute.print(session, "nodes", standby.selection());
         }

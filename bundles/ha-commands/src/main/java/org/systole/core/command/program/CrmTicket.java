@@ -1,15 +1,12 @@
 package org.systole.core.command.program;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.systole.cib.Element;
-import org.systole.cib.change.TicketChange;
-import org.systole.cib.view.TicketLease;
+import org.systole.cib.Xml;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
@@ -18,13 +15,9 @@ import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
-import org.systole.core.request.Verb;
-import org.systole.support.Booleans;
 
 /** {@code crm_ticket}: the tickets by which one of several sites may run something. */
 final class CrmTicket implements Command {
-    /** A smaller difference between two clocks may be due to rounding. */
-    private static final long MIN_OFFSET_SECONDS = 2;
 
     @Override
     public Syntax syntax() {
@@ -66,14 +59,18 @@ final class CrmTicket implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
+        Tickets tickets = new Tickets(session);
         if (words.has("info") || words.has("details") || words.has("raw")) {
-            return new TicketList(session).print();
+            for (Element ticket : tickets.known(words.value("ticket"))) {
+                session.println(words.has("raw") ? ticket.id() : tickets.line(ticket, words.has("details")));
+            }
+            return ExitCode.OK;
         }
         if (words.has("query-xml")) {
-            return new TicketList(session).xml();
+            return xml(session, words.value("ticket"));
         }
         if (words.has("constraints")) {
-            return new TicketList(session).constraints();
+            return constraints(session, words.value("ticket"));
         }
         boolean change = List.of("grant", "revoke", "standby", "activate", "set-attr", "delete-attr").stream()
                 .anyMatch(words::has);
@@ -83,72 +80,16 @@ final class CrmTicket implements Command {
         String ticket = words.need("ticket");
         if (words.has("get-attr")) {
             String name = words.need("get-attr");
-            session.println(TicketList.state(session, ticket)
+            session.println(tickets.state(ticket)
                     .flatMap(t -> t.attribute(name))
                     .or(() -> words.value("default"))
                     .orElseThrow(() ->
                             new Refusal(ExitCode.NO_SUCH_OBJECT, "ticket " + ticket + " has no attribute " + name)));
             return ExitCode.OK;
         }
-        return words.has("cleanup") ? forget(session, ticket) : change(session, ticket);
-    }
-
-    private static ExitCode forget(Session session, String ticket) throws Refusal {
-        Optional<Element> state = TicketList.state(session, ticket);
-        if (state.isEmpty()) {
-            if (!session.words().has("force")) {
-                throw TicketList.noTicket(ticket);
-            }
-            return ExitCode.OK;
-        }
-        if (TicketList.isTrue(state.get(), TicketList.GRANTED)) {
-            force(
-                    session,
-                    "Resources that depend on ticket " + ticket + " will be handled according to their loss-policy");
-        }
-        ExitCode code = session.submit(new Verb.ChangeTicket(
-                new TicketChange(ticket, new TreeMap<>(), new TreeSet<>(), true), session.origin()));
-        if (!session.words().has("dry-run")) {
-            session.println("Cleaned up " + ticket);
-        }
-        return code;
-    }
-
-    private static ExitCode change(Session session, String ticket) throws Refusal, UsageError {
-        SortedMap<String, String> set = wanted(session.words());
-        TreeSet<String> removed = new TreeSet<>(session.words().values("delete-attr"));
-        if (Booleans.isTrue(set.getOrDefault(TicketList.GRANTED, ""))) {
-            force(session, "This cluster cannot verify whether another site holds ticket " + ticket);
-        } else if (set.containsKey(TicketList.GRANTED) || removed.contains(TicketList.GRANTED)) {
-            force(
-                    session,
-                    "Resources that depend on ticket " + ticket
-                            + " will be handled according to their loss-policy; systole ticket standby stops them cleanly");
-        }
-        Element before = TicketList.state(session, ticket).orElse(Element.of("ticket_state", "id", ticket));
-        if (Booleans.isTrue(set.getOrDefault(TicketList.GRANTED, ""))
-                && !TicketList.isTrue(before, TicketList.GRANTED)) {
-            set.put(
-                    TicketList.LAST_GRANTED,
-                    String.valueOf(session.clock().instant().getEpochSecond()));
-        }
-        if (Booleans.isTrue(set.getOrDefault(TicketList.GRANTED, "")) && !set.containsKey(TicketLease.EXPIRES)) {
-            removed.add(TicketLease.EXPIRES); // a grant that bypasses booth is not limited by its lease
-        }
-        // booth has computed the expiry time from this machine's clock.
-        long offset = Duration.between(session.machineTime(), session.clock().instant())
-                .toSeconds();
-        if (set.containsKey(TicketLease.EXPIRES) && Math.abs(offset) >= MIN_OFFSET_SECONDS) {
-            set.put(TicketLease.CLOCK_OFFSET, String.valueOf(offset));
-        } else if (set.containsKey(TicketLease.EXPIRES) || removed.contains(TicketLease.EXPIRES)) {
-            removed.add(TicketLease.CLOCK_OFFSET);
-        }
-        set.entrySet().removeIf(e -> e.getValue().equals(before.attribute(e.getKey(), null)));
-        removed.removeIf(name -> before.attribute(name).isEmpty());
-        if (set.isEmpty() && removed.isEmpty()) {
-            return ExitCode.OK;
-        }
-        return session.submit(new Verb.ChangeTicket(new TicketChange(ticket, set, removed, false), session.origin()));
+        return words.has("cleanup")
+                ? tickets.forget(ticket)
+                : tickets.change(ticket, wanted(words), words.values("delete-attr"));
     }
 
     private static SortedMap<String, String> wanted(Parsed words) throws UsageError {
@@ -167,20 +108,40 @@ final class CrmTicket implements Command {
         }
         Map.of("grant", "true", "revoke", "false").forEach((option, value) -> {
             if (words.has(option)) {
-                set.put(TicketList.GRANTED, value);
+                set.put(Tickets.GRANTED, value);
             }
         });
         Map.of("standby", "true", "activate", "false").forEach((option, value) -> {
             if (words.has(option)) {
-                set.put(TicketList.STANDBY, value);
+                set.put(Tickets.STANDBY, value);
             }
         });
         return set;
     }
 
-    private static void force(Session session, String why) throws Refusal {
-        if (!session.words().has("force")) {
-            throw new Refusal(ExitCode.NOT_ALLOWED, why + ". Repeat with --force to proceed.");
+    private static ExitCode xml(Session session, Optional<String> asked) throws Refusal {
+        Element found = asked.isPresent()
+                ? new Tickets(session).state(asked.get()).orElseThrow(() -> Tickets.noTicket(asked.get()))
+                : session.cib()
+                        .childOrEmpty("status")
+                        .child("tickets")
+                        .orElseThrow(() -> new Refusal(ExitCode.NO_SUCH_OBJECT, "no ticket state is recorded"));
+        session.print("State XML:\n\n" + Xml.print(found));
+        return ExitCode.OK;
+    }
+
+    private static ExitCode constraints(Session session, Optional<String> asked) throws Refusal {
+        List<Element> found = new Tickets(session)
+                .needing().stream()
+                        .filter(c -> asked.isEmpty() || asked.get().equals(c.attribute("ticket", "")))
+                        .toList();
+        if (found.isEmpty()) {
+            throw new Refusal(
+                    ExitCode.NO_SUCH_OBJECT,
+                    "no constraint depends on " + asked.map(t -> "ticket " + t).orElse("a ticket"));
         }
+        session.println("Constraints XML:\n");
+        found.forEach(c -> session.print(Xml.print(c)));
+        return ExitCode.OK;
     }
 }

@@ -62,8 +62,7 @@ final class Crmadmin implements Command {
                     quiet
                             ? "running"
                             : "Status of pacemakerd: 'Pacemaker is running' (last updated "
-                                    + FencingHistory.show(session)
-                                            .time(session.clock().instant()) + ")");
+                                    + session.show().time(session.clock().instant()) + ")");
         }
         return ExitCode.OK;
     }

@@ -29,7 +29,7 @@ final class Diagnosis {
                     .forEach(s -> found.add("cannot " + Steps.text(s) + ": " + s.blocked()));
             found.addAll(plan.warnings());
         });
-        CrmVerify.live(session).stream()
+        Verification.live(session).stream()
                 .filter(f -> f.severity() != Finding.Severity.INFO)
                 .map(Finding::toString)
                 .forEach(found::add);

@@ -41,9 +41,7 @@ final class DrillReport {
         print(summary + ".");
         Map<String, Object> way = Json.object("node", node);
         outage.ifPresent(found -> {
-            OutageText.lines(found, FencingHistory.show(session)).stream()
-                    .skip(1)
-                    .forEach(this::print);
+            OutageText.lines(found, session.show()).stream().skip(1).forEach(this::print);
             way.put("outage", OutageData.of(found, 0));
         });
         checkGap.ifPresent(gap -> {

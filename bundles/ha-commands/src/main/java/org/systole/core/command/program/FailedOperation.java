@@ -6,27 +6,25 @@ import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.cib.settings.Literals;
 import org.systole.core.command.session.Session;
-import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 
-/** The operation that {@code --operation} and {@code --interval} name, in the words of fail counts. */
-final class FailedOperation {
-    private FailedOperation() {}
-
-    /** Such as {@code #monitor_10000}; empty where none is named. */
-    static String named(Parsed words) throws UsageError {
-        if (!words.has("operation")) {
+/** Selects the failures of one operation. Without an action, it selects all. */
+record FailedOperation(Optional<String> action, Optional<String> interval) {
+    /** The end of the name of its fail count, such as {@code #monitor_10000}; empty without an action. */
+    String suffix(Session session) throws UsageError {
+        if (action.isEmpty()) {
             return "";
         }
-        String interval = words.value("interval").orElse("0");
-        Duration span = Literals.duration(interval)
-                .orElseThrow(() -> new UsageError("--interval " + interval + " is not a duration such as 10s"));
-        return "#" + words.need("operation") + "_" + span.toMillis();
+        String time = interval.orElse("0");
+        Duration span = Literals.duration(time)
+                .orElseThrow(() -> new UsageError(
+                        session.wording("--interval ", "interval=") + time + " is not a duration such as 10s"));
+        return "#" + action.get() + "_" + span.toMillis();
     }
 
-    /** Of these resources those with such a failure on the node, or on any; all where no operation is named. */
-    static List<String> only(Session session, Optional<NodeId> node, List<String> resources) throws UsageError {
-        String operation = named(session.words());
+    /** Those of the resources that have such a failure on the node, or on any node. */
+    List<String> only(Session session, Optional<NodeId> node, List<String> resources) throws UsageError {
+        String operation = suffix(session);
         return operation.isEmpty()
                 ? resources
                 : resources.stream()

@@ -14,6 +14,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Option;
+import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
@@ -28,12 +29,12 @@ final class FenceSubcommands {
         table.accept(
                 change("fence NODE", "power-cycle a node at once, without a shutdown", OPERATOR, NO_WAIT)
                         .withDetails("It waits up to 120 s for the result.\n"),
-                s -> new FencingOrders(s).order(node(s, 1), "reboot"));
-        table.accept(change("fence reboot NODE", "the same as fence NODE", OPERATOR, NO_WAIT), s -> new FencingOrders(s)
-                .order(node(s, 2), "reboot"));
+                s -> order(s, 1, "reboot"));
+        table.accept(
+                change("fence reboot NODE", "the same as fence NODE", OPERATOR, NO_WAIT), s -> order(s, 2, "reboot"));
         table.accept(
                 change("fence off NODE", "power off a node at once, and leave it off", OPERATOR, NO_WAIT),
-                s -> new FencingOrders(s).order(node(s, 2), "off"));
+                s -> order(s, 2, "off"));
         table.accept(
                 change(
                                 "fence on NODE",
@@ -42,7 +43,7 @@ final class FenceSubcommands {
                                 NO_WAIT,
                                 Option.flag(' ', "rebooted", "state that the node has rebooted since it was fenced"))
                         .withDetails("After a fabric fencing, it needs --rebooted.\n"),
-                s -> new FencingOrders(s).order(node(s, 2), "on"));
+                s -> order(s, 2, "on"));
         table.accept(
                 change(
                                 "fence confirm NODE",
@@ -65,7 +66,7 @@ final class FenceSubcommands {
     }
 
     private static ExitCode confirm(Session session) throws Refusal, UsageError {
-        NodeId node = node(session, 2);
+        NodeId node = session.node(session.words().operand(2, "the node"));
         if (session.words().has("dry-run")) {
             session.warn("Warning: " + danger(node.value()));
         } else if (!session.words().has("is-off")) {
@@ -101,11 +102,14 @@ final class FenceSubcommands {
         return FencingHistory.history(session, node);
     }
 
-    private static Optional<NodeId> optionalNode(Session session) throws Refusal, UsageError {
-        return session.words().operands().size() > 2 ? Optional.of(node(session, 2)) : Optional.empty();
+    private static ExitCode order(Session session, int operand, String how) throws Refusal, UsageError {
+        Parsed words = session.words();
+        NodeId node = session.node(words.operand(operand, "the node"));
+        return new FencingOrders(session)
+                .order(node, how, session.reason(), 0, words.has("rebooted"), !words.has("no-wait"));
     }
 
-    private static NodeId node(Session session, int operand) throws Refusal, UsageError {
-        return StonithAdmin.node(session, session.words().operand(operand, "the node"));
+    private static Optional<NodeId> optionalNode(Session session) throws Refusal {
+        return session.node(session.words().operands().stream().skip(2).findFirst());
     }
 }

@@ -1,7 +1,6 @@
 package org.systole.core.command.program;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,29 +27,26 @@ final class FencingOrders {
         this.session = session;
     }
 
-    /** @param how off, reboot or on */
-    ExitCode order(NodeId node, String how) throws Refusal, UsageError {
-        long delay = delay();
+    /**
+     * Requests a fencing or an unfencing.
+     *
+     * @param how off, reboot or on
+     * @param delay seconds in addition to the delays of the devices; -1 disables all delays
+     * @param rebooted whether the caller states that the node has rebooted since its fencing
+     * @param waits whether to wait for the result
+     */
+    ExitCode order(NodeId node, String how, Optional<String> why, long delay, boolean rebooted, boolean waits)
+            throws Refusal, UsageError {
         Duration patience = session.patience(PATIENCE.plusSeconds(Math.max(0, delay)));
-        Optional<FencingRecord> recent = recent(node, how);
-        if (recent.isPresent()) {
-            session.println(node + " was already fenced at "
-                    + Instant.ofEpochSecond(recent.get().ended()) + ", which is within --tolerance");
-            return ExitCode.OK;
-        }
         List<FencingRecord> before = ended(node, how);
         boolean endsWithJoin = how.equals("off") && !isMember(node);
-        String reason = session.words()
-                .value("reason")
-                .or(() -> session.words().value("tag"))
-                .orElse("requested by " + session.terminal().user());
-        Verb request = new Verb.Fence(
-                node, how, reason, session.origin(), delay, session.words().has("rebooted"));
+        String reason = why.orElse("requested by " + session.terminal().user());
+        Verb request = new Verb.Fence(node, how, reason, session.origin(), delay, rebooted);
         session.submit(request);
-        if (session.words().has("dry-run") && !how.equals("on")) {
+        if (session.isDryRun() && !how.equals("on")) {
             warnIfImpossible(node);
         }
-        if (session.words().has("dry-run") || session.words().has("no-wait")) {
+        if (session.isDryRun() || !waits) {
             return ExitCode.OK;
         }
         FencingRecord result = await(node, how, before, patience, endsWithJoin);
@@ -112,33 +108,7 @@ final class FencingOrders {
                 .filter(f -> !f.outcome().equals("pending"))
                 .reduce((a, b) -> b)
                 .filter(f -> !isEnd(f, node))
-                .map(f -> "latest attempt: " + FencingHistory.line(f, FencingHistory.show(session)));
-    }
-
-    private long delay() throws UsageError {
-        String delay = session.words().value("delay").orElse("0");
-        if (!delay.matches("-1|[0-9]{1,4}s?")) {
-            throw new UsageError("--delay " + delay
-                    + " is not a number of seconds from 0 to 9999; -1 disables"
-                    + " all delays, including those of the devices");
-        }
-        return Long.parseLong(delay.replace("s", ""));
-    }
-
-    /** An equivalent fencing that succeeded not longer ago than {@code --tolerance} says. */
-    private Optional<FencingRecord> recent(NodeId node, String how) throws UsageError {
-        String tolerance = session.words().value("tolerance").orElse("0");
-        if (!tolerance.matches("[0-9]{1,6}s?")) {
-            throw new UsageError("--tolerance " + tolerance + " is not a number of seconds");
-        }
-        long since = session.clock().instant().getEpochSecond() - Long.parseLong(tolerance.replace("s", ""));
-        return session.snapshot().fencing().stream()
-                .filter(f -> f.target().equals(node))
-                // Fabric devices carry a reboot out as off.
-                .filter(f ->
-                        f.how().equals(how) || (how.equals("reboot") && f.how().equals("off")))
-                .filter(f -> f.outcome().equals("confirmed") && f.ended() > since)
-                .reduce((a, b) -> b);
+                .map(f -> "latest attempt: " + FencingHistory.line(f, session.show()));
     }
 
     private static boolean isEnd(FencingRecord f, NodeId node) {
@@ -160,7 +130,7 @@ final class FencingOrders {
                 seen.addAll(ended);
             } else if (!ended.isEmpty()) {
                 FencingRecord last = ended.get(ended.size() - 1);
-                session.println(FencingHistory.line(last, FencingHistory.show(session)));
+                session.println(FencingHistory.line(last, session.show()));
                 return last;
             }
             if (joined) {
@@ -174,7 +144,7 @@ final class FencingOrders {
         String last = session.snapshot().fencing().stream()
                 .filter(f -> f.target().equals(node))
                 .reduce((a, b) -> b)
-                .map(f -> "latest attempt: " + FencingHistory.line(f, FencingHistory.show(session)))
+                .map(f -> "latest attempt: " + FencingHistory.line(f, session.show()))
                 .orElse("no attempt was made");
         String problems = String.join("\n", Problem.causes(session.snapshot().problems()));
         throw new Refusal(

@@ -18,7 +18,6 @@ import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.Option;
-import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;
 
@@ -47,7 +46,8 @@ final class MaintenanceSubcommands {
                                 """
     It waits up to 120 s. If the resource would move back without the constraint, it reports where to.
     """),
-                PlannedMove::run);
+                s -> PlannedMove.run(
+                        s, s.words().operand(1, "the resource"), s.words().operand(2, "the target node")));
         table.accept(
                 change("rebalance", "move resources back to their preferred nodes, one at a time", OPERATOR)
                         .withDetails(
@@ -58,9 +58,10 @@ final class MaintenanceSubcommands {
                 s -> new RebalanceCommand(s).run());
         table.accept(
                 change("standby NODE", "move all resources off a node", OPERATOR),
-                s -> NodeSubcommands.standby(s, true));
+                s -> new NodeAttribute(s, s.words().operand(1, "the node"), "standby").set("on", false));
         table.accept(
-                change("online NODE", "end the standby of a node", OPERATOR), s -> NodeSubcommands.standby(s, false));
+                change("online NODE", "end the standby of a node", OPERATOR),
+                s -> NodeAttribute.online(s, s.words().operand(1, "the node"), PairFilter.NONE));
         table.accept(
                 change(
                                 "drain NODE",
@@ -102,11 +103,11 @@ final class MaintenanceSubcommands {
     }
 
     private static ExitCode set(Session session, boolean on) throws Refusal, UsageError {
-        Parsed options = new Parsed(session.words().options(), List.of());
+
         String value = String.valueOf(on);
         if (session.words().operands().size() == 2) {
-            return new CrmAttribute()
-                    .run(session.with(options.with("name", "maintenance-mode").with("update", value)));
+            return PairSelection.ofSection(session, "crm_config", "maintenance-mode", PairFilter.NONE)
+                    .set(value);
         }
         String target = session.words().operand(2, "the node or resource");
         String name = target.replaceFirst("^(node|resource)=", "");
@@ -117,10 +118,8 @@ final class MaintenanceSubcommands {
             }
             return attribute.set(value, false);
         }
-        return ResourceParameters.set(session.with(options.with("resource", name)
-                .with("meta", "")
-                .with("set-parameter", "maintenance")
-                .with("parameter-value", value)));
+        return new ResourceParameter(session, name, ResourceParameter.Kind.META, "maintenance", PairFilter.NONE)
+                .set(value);
     }
 
     private static boolean isNode(Session session, String name) throws Refusal, UsageError {

@@ -4,14 +4,13 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
-import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.change.Increment;
+import org.systole.cib.verify.Values;
 import org.systole.cib.view.Turns;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.CallerEnvironment;
 import org.systole.core.command.session.ChangeSubmitter;
-import org.systole.core.command.session.Pairs;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -22,36 +21,28 @@ final class NodeAttribute {
     private final Session session;
     private final Element node;
     private final String name;
-
-    /** {@code instance_attributes}, or {@code utilization}. */
-    private final String set;
+    private final PairSelection selection;
 
     NodeAttribute(Session session, String node, String name) throws Refusal {
-        this(session, new ResourceTree(session.cib()).node(node), name, "instance_attributes");
+        this(session, node, name, false, PairFilter.NONE);
     }
 
-    private NodeAttribute(Session session, Element node, String name, String set) {
+    /** @param utilization whether it is a capacity of the node */
+    NodeAttribute(Session session, String node, String name, boolean utilization, PairFilter filter) throws Refusal {
         this.session = session;
-        this.node = node;
+        this.node = new ResourceTree(session.cib()).node(node);
         this.name = name;
-        this.set = set;
+        String id = "nodes-" + Values.toId(this.node.id());
+        this.selection = utilization
+                ? new PairSelection(session, this.node, "utilization", id + "-utilization", name, filter)
+                : new PairSelection(session, this.node, "instance_attributes", id, name, filter);
     }
 
-    /** What the node has of something, or another attribute of it. */
-    NodeAttribute named(String other, boolean utilization) {
-        return new NodeAttribute(session, node, other, utilization ? "utilization" : "instance_attributes");
-    }
-
-    /** Sets standby; off is written down too, so that it wins over a default. */
-    static ExitCode standby(Session session, String node, boolean on, boolean untilReboot) throws Refusal {
-        return new NodeAttribute(session, node, "standby").set(on ? "on" : "off", untilReboot);
-    }
-
-    /** Takes back standby of either lifetime. */
-    static ExitCode online(Session session, String node) throws Refusal {
-        NodeAttribute standby = new NodeAttribute(session, node, "standby");
+    /** Ends the node's standby, whichever lifetime it has. */
+    static ExitCode online(Session session, String node, PairFilter filter) throws Refusal {
+        NodeAttribute standby = new NodeAttribute(session, node, "standby", false, filter);
         boolean untilReboot = standby.transientValue().isPresent();
-        boolean isSet = standby.permanent().isPresent() || untilReboot;
+        boolean isSet = standby.selection.value().isPresent() || untilReboot;
         if (Turns.of(session.cib().childOrEmpty("configuration"))
                 .ofNode(standby.uname())
                 .isPresent()) {
@@ -66,20 +57,15 @@ final class NodeAttribute {
             return session.unchanged("Node " + standby.uname() + " is not in standby; nothing to do.");
         }
         ExitCode code = untilReboot ? standby.forget(true) : ExitCode.OK;
-        return standby.permanent().isPresent() ? standby.forget(false) : code;
+        return standby.selection.value().isPresent() ? standby.forget(false) : code;
     }
 
-    String uname() {
+    private String uname() {
         return node.attribute("uname", node.id());
     }
 
     PairSelection selection() {
-        String id = "nodes-" + Pairs.xmlId(node.id());
-        return new PairSelection(session, node, set, set.equals("utilization") ? id + "-utilization" : id, name);
-    }
-
-    Optional<String> permanent() throws Refusal {
-        return selection().value();
+        return selection;
     }
 
     Optional<String> transientValue() {
@@ -92,9 +78,8 @@ final class NodeAttribute {
         if (untilReboot) {
             return transientValues();
         }
-        node.children(set)
-                .filter(one ->
-                        session.words().value("set-name").orElse(one.id()).equals(one.id()))
+        node.children(selection.kind())
+                .filter(selection.filter()::accepts)
                 .flatMap(one -> one.children("nvpair"))
                 .forEach(p -> all.putIfAbsent(p.attribute("name", ""), p.attribute("value", "")));
         return all;
@@ -106,37 +91,21 @@ final class NodeAttribute {
 
     /** Sets the attribute to a value, or applies an {@link Increment} to it. */
     ExitCode set(String asked, boolean untilReboot) throws Refusal {
-        if (untilReboot) {
-            return change(Optional.of(Increment.resolve(asked, transientValue())), Increment.parse(asked));
-        }
-        if (selection().updateAsAgent(asked)) {
-            return ExitCode.OK;
-        }
-        return new PairUpdate(
-                        session,
-                        Operation.MODIFY_OR_CREATE,
-                        selection().setter().andThen(Element.of("node", "id", node.id())::and))
-                .submit(asked, permanent());
+        return untilReboot
+                ? change(Optional.of(Increment.resolve(asked, transientValue())), Increment.parse(asked))
+                : selection.set(asked);
     }
 
     ExitCode forget(boolean untilReboot) throws Refusal {
-        if (untilReboot) {
-            return change(Optional.empty(), Optional.empty());
-        }
-        Optional<Element> pair = selection().pair();
-        if (pair.isEmpty()) {
-            return session.unchanged("Node " + uname() + " has no permanent attribute '" + name + "'; nothing to do.");
-        }
-        ExitCode code = session.change(
-                Operation.DELETE, Element.of("nvpair", "id", pair.get().id()));
-        session.done("Deleted nodes attribute: id=" + pair.get().id() + " name=" + name);
-        return code;
+        return untilReboot
+                ? change(Optional.empty(), Optional.empty())
+                : selection.delete("nodes attribute", "Node " + uname() + " has no permanent attribute '" + name + "'");
     }
 
     /** An agent has its node see to it; anybody else wants to know what came of it. */
     private ExitCode change(Optional<String> value, Optional<Increment> increment) throws Refusal {
         NodeId of = new NodeId(uname());
-        boolean agent = !session.words().has("dry-run")
+        boolean agent = !session.isDryRun()
                 && CallerEnvironment.resource(session.terminal()).isPresent();
         return agent
                 ? new ChangeSubmitter(session)

@@ -24,11 +24,7 @@ final class NodeAttributes {
     NodeAttributes(Session session, String lifetime) throws UsageError {
         this.session = session;
         this.words = session.words();
-        String asked = words.value("lifetime").orElse(lifetime);
-        if (!asked.equals("reboot") && !asked.equals("forever")) {
-            throw new UsageError("lifetime '" + asked + "' is neither reboot nor forever");
-        }
-        this.untilReboot = asked.equals("reboot");
+        this.untilReboot = untilReboot(words, lifetime);
         this.scope = untilReboot ? "status" : "nodes";
     }
 
@@ -43,11 +39,34 @@ final class NodeAttributes {
         return new NodeAttributes(session, "reboot").run("master-" + of);
     }
 
-    private NodeAttribute attribute(String name) throws Refusal {
-        String node = words.value("node")
+    static boolean untilReboot(Parsed words, String defaultLifetime) throws UsageError {
+        String asked = words.value("lifetime").orElse(defaultLifetime);
+        if (!asked.equals("reboot") && !asked.equals("forever")) {
+            throw new UsageError("lifetime '" + asked + "' is neither reboot nor forever");
+        }
+        return asked.equals("reboot");
+    }
+
+    /** The node that the command line names, or else the local one. */
+    static String node(Session session) {
+        Parsed words = session.words();
+        return words.value("node")
                 .or(() -> words.value("uname"))
                 .orElse(session.snapshot().self().value());
-        return new NodeAttribute(session, node, "").named(name, words.has("utilization"));
+    }
+
+    static Pattern pattern(Parsed words) throws UsageError {
+        try {
+            return Pattern.compile(words.need("pattern"));
+        } catch (PatternSyntaxException e) {
+            throw new UsageError(
+                    "--pattern " + e.getPattern() + " is not a valid regular expression: " + e.getDescription());
+        }
+    }
+
+    static NodeAttribute attribute(Session session, String name) throws Refusal {
+        return new NodeAttribute(
+                session, node(session), name, session.words().has("utilization"), CrmAttribute.filter(session));
     }
 
     /** With the attributes that the command line names. */
@@ -63,7 +82,7 @@ final class NodeAttributes {
     }
 
     private ExitCode run(String name) throws Refusal {
-        NodeAttribute attribute = attribute(name);
+        NodeAttribute attribute = attribute(session, name);
         if (words.has("update")) {
             return attribute.set(words.value("update").orElse(""), untilReboot);
         }
@@ -79,13 +98,7 @@ final class NodeAttributes {
         if (changes && !untilReboot) {
             throw new UsageError("--pattern can change only transient attributes; add -l reboot");
         }
-        List<String> names;
-        try {
-            names = names(Pattern.compile(words.need("pattern")), changes);
-        } catch (PatternSyntaxException e) {
-            throw new UsageError(
-                    "--pattern " + e.getPattern() + " is not a valid regular expression: " + e.getDescription());
-        }
+        List<String> names = names(pattern(words), changes);
         if (!changes) {
             return print(names);
         }
@@ -96,7 +109,7 @@ final class NodeAttributes {
     }
 
     private List<String> names(Pattern pattern, boolean changes) throws Refusal {
-        return attribute("").all(untilReboot).keySet().stream()
+        return attribute(session, "").all(untilReboot).keySet().stream()
                 .filter(name -> !name.startsWith(NodeRecord.PRIVATE))
                 .filter(name -> !changes || !NodeRecord.isClusters(name))
                 .filter(name -> pattern.matcher(name).find())
@@ -107,7 +120,7 @@ final class NodeAttributes {
         if (names.isEmpty()) {
             throw new Refusal(ExitCode.NO_SUCH_OBJECT, "The node has no such attribute in " + scope + ".");
         }
-        SortedMap<String, String> values = attribute("").all(untilReboot);
+        SortedMap<String, String> values = attribute(session, "").all(untilReboot);
         for (String name : names) {
             CrmAttribute.print(session, scope, name, Optional.of(values.getOrDefault(name, "")));
         }

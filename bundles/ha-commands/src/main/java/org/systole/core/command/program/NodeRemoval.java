@@ -3,11 +3,9 @@ package org.systole.core.command.program;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
-import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
@@ -32,7 +30,7 @@ final class NodeRemoval {
         of(session, node);
         if (clean) {
             for (Element one : naming) {
-                session.change(Operation.DELETE, Element.of(one.name(), "id", one.id()));
+                session.delete(one.name(), one.id());
             }
         }
         return ExitCode.OK;
@@ -40,8 +38,7 @@ final class NodeRemoval {
 
     /** The node of this name, which is known to run nothing. */
     static NodeId certainlyOff(Session session, String name) throws Refusal {
-        Element node = new ResourceTree(session.cib()).node(name);
-        NodeId uname = new NodeId(node.attribute("uname", node.id()));
+        NodeId uname = session.node(name);
         if (session.snapshot().present().contains(uname)) {
             throw new Refusal(ExitCode.UNSAFE, uname + " is still a member; drain it first: systole drain " + uname);
         }

@@ -8,7 +8,6 @@ import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Answer;
@@ -18,21 +17,12 @@ import org.systole.core.request.Verb;
 final class NodeSubcommands {
     private NodeSubcommands() {}
 
-    static ExitCode standby(Session session, boolean on) throws Refusal, UsageError {
-        String node = session.words().operand(1, "the node");
-        if (on) {
-            return NodeAttribute.standby(session, node, true, false);
-        }
-        return NodeAttribute.online(session, node);
-    }
-
     static ExitCode drain(Session session) throws Refusal, UsageError {
         if (session.words().has("all")) {
             return drainAll(session);
         }
         String name = session.words().operand(1, "the node (or --all)");
-        String node = new ResourceTree(session.cib()).node(name).attribute("uname", name);
-        return session.submit(new Verb.Drain(new NodeId(node), session.origin()));
+        return session.submit(new Verb.Drain(session.node(name), session.origin()));
     }
 
     /** The cluster acts on these requests together; the node that is asked comes last, as it passes them on. */

@@ -28,7 +28,7 @@ final class OperationListing {
 
     private OperationListing(Session session) {
         this.session = session;
-        this.show = ResourceQueries.show(session);
+        this.show = session.show();
         this.xml = ResourceQueries.wantsXml(session);
     }
 

@@ -41,14 +41,8 @@ final class PairById {
 
     ExitCode print() throws Refusal {
         Element pair = pair();
-        String name = pair.attribute("name", "");
-        String value = pair.attribute("value", "");
-        session.answer(
-                session.words().has("quiet")
-                        ? value
-                        : "scope=" + section() + " id=" + id + " name=" + name + " value=" + value,
-                Element.of("attribute", "name", name, "value", value, "scope", section()));
-        return ExitCode.OK;
+        return CrmAttribute.print(
+                session, section(), pair.attribute("name", ""), Optional.of(pair.attribute("value", "")));
     }
 
     ExitCode set(String value) throws Refusal {
@@ -60,6 +54,6 @@ final class PairById {
         if (found().isEmpty()) {
             return session.unchanged("The configuration has no nvpair with the id '" + id + "'; nothing to do.");
         }
-        return session.change(Operation.DELETE, Element.of("nvpair", "id", id));
+        return session.delete("nvpair", id);
     }
 }

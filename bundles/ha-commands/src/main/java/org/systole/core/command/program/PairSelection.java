@@ -4,40 +4,72 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.change.Authorship;
 import org.systole.cib.change.Increment;
 import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.SettingsTable;
+import org.systole.cib.verify.Values;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.CallerEnvironment;
-import org.systole.core.command.session.Pairs;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 
 /**
- * The {@code nvpair} of an object that a command means, given its name, {@code --set-name} and an XML id.
+ * Reads, sets and deletes one {@code nvpair} of an object or a section of the configuration.
  *
  * @param kind the element name of the sets
  * @param defaultSet the id of the set for a new pair
  */
-record PairSelection(Session session, Element owner, String kind, String defaultSet, String name) {
-    private Optional<String> setName() {
-        return session.words().value("set-name");
+record PairSelection(Session session, Element owner, String kind, String defaultSet, String name, PairFilter filter) {
+    /** A cluster option, or a default for resources or operations. */
+    static PairSelection ofSection(Session session, String section, String name, PairFilter filter) {
+        Element owner = session.cib().childOrEmpty("configuration").childOrEmpty(section);
+        return section.equals("crm_config")
+                ? new PairSelection(session, owner, "cluster_property_set", "cib-bootstrap-options", name, filter)
+                : new PairSelection(session, owner, "meta_attributes", section + "-options", name, filter);
     }
 
-    private Optional<String> pairId() {
-        return session.words().value("nvpair").or(() -> session.words().value("id"));
+    static PairSelection ofResource(Session session, Element resource, String kind, String name, PairFilter filter) {
+        return new PairSelection(session, resource, kind, resource.id() + "-" + kind, name, filter);
+    }
+
+    /** The owner's sets without a rule, or all if each has one. */
+    List<Element> generalSets() {
+        List<Element> general =
+                owner.children(kind).filter(set -> set.child("rule").isEmpty()).toList();
+        return general.isEmpty() ? owner.children(kind).toList() : general;
+    }
+
+    /** Selects the first of these sets that has the name, or else the first, so that a change adds no set. */
+    PairSelection within(List<Element> sets) {
+        String id = Stream.concat(
+                        sets.stream().filter(set -> pairsIn(set).findAny().isPresent()), sets.stream())
+                .map(Element::id)
+                .findFirst()
+                .filter(found -> !found.isEmpty())
+                .orElse(defaultSet);
+        return new PairSelection(
+                session, owner, kind, id, name, new PairFilter(Optional.of(id), Optional.empty(), Optional.empty()));
+    }
+
+    PairSelection withinGeneralSets() {
+        return within(generalSets());
+    }
+
+    private Stream<Element> pairsIn(Element set) {
+        return set.children("nvpair")
+                .filter(pair -> pair.attribute("name", "").equals(name)
+                        && filter.id().orElse(pair.id()).equals(pair.id()));
     }
 
     /** Each match, as its set with only the rule and that pair. */
     List<Element> matches() {
         return owner.children(kind)
-                .filter(set -> setName().orElse(set.id()).equals(set.id()))
-                .flatMap(set -> set.children("nvpair")
-                        .filter(pair -> pair.attribute("name", "").equals(name)
-                                && pairId().orElse(pair.id()).equals(pair.id()))
+                .filter(filter::accepts)
+                .flatMap(set -> pairsIn(set)
                         .map(pair ->
                                 set.withChildren(set.children("rule").toList()).and(pair)))
                 .toList();
@@ -45,18 +77,16 @@ record PairSelection(Session session, Element owner, String kind, String default
 
     private Optional<Element> match() throws Refusal {
         List<Element> matches = matches();
-        // systole commands, MBeans and the console cannot name a set, and mean the one that always applies.
-        if (session.program().equals("systole") || !session.terminal().way().matches("socket|file")) {
+        if (filter.setOption().isEmpty()) {
             return matches.stream()
-                    .filter(set -> setName().isPresent() || set.child("rule").isEmpty())
+                    .filter(set -> filter.set().isPresent() || set.child("rule").isEmpty())
                     .findFirst();
         }
         if (matches.size() > 1) {
             throw new Refusal(
                     ExitCode.MULTIPLE,
                     "Several sets have '" + name + "'; select one with "
-                            + (session.program().equals("crm_resource") ? "crm_resource" : "crm_attribute")
-                            + " --set-name: "
+                            + filter.setOption().get() + ": "
                             + matches.stream().map(Element::id).collect(Collectors.joining(", ")) + ".");
         }
         return matches.stream().findFirst();
@@ -73,14 +103,49 @@ record PairSelection(Session session, Element owner, String kind, String default
     /** For a value, the set with the pair in it, as the payload of a change. */
     Function<String, Element> setter() throws Refusal {
         Optional<Element> match = match();
-        String set = match.map(Element::id).or(this::setName).orElse(defaultSet);
+        String set = match.map(Element::id).or(filter::set).orElse(defaultSet);
         String id = pair().map(Element::id)
-                .or(this::pairId)
-                .orElseGet(() -> set + "-" + Pairs.xmlId(name) + (isRecordedByAgent() ? Authorship.AGENT_SUFFIX : ""));
-        if (setName().isEmpty() && match.flatMap(found -> found.child("rule")).isPresent()) {
+                .or(filter::id)
+                .orElseGet(() -> set + "-" + Values.toId(name) + (isRecordedByAgent() ? Authorship.AGENT_SUFFIX : ""));
+        if (filter.set().isEmpty()
+                && match.flatMap(found -> found.child("rule")).isPresent()) {
             session.warn("Warning: " + name + " is in the set " + set + ", which applies only while its rule holds.");
         }
         return value -> Element.of(kind, "id", set).and(Element.of("nvpair", "id", id, "name", name, "value", value));
+    }
+
+    /** Wraps a set in its owner, as the payload of a change. */
+    private Element inOwner(Element set) {
+        return (owner.id().isEmpty() ? Element.of(owner.name()) : Element.of(owner.name(), "id", owner.id())).and(set);
+    }
+
+    /** Sets the pair to a value, or applies an {@link Increment} to it. */
+    ExitCode set(String asked) throws Refusal {
+        return updateAsAgent(asked)
+                ? ExitCode.OK
+                : new PairUpdate(session, Operation.MODIFY_OR_CREATE, setter().andThen(this::inOwner))
+                        .submit(asked, value());
+    }
+
+    /** The payload of a change that sets the pair to exactly this value. */
+    Element payload(String value) throws Refusal {
+        return inOwner(setter().apply(value));
+    }
+
+    /**
+     * Deletes the pair.
+     *
+     * @param label what the report of the deletion calls it
+     * @param absent the message if it does not exist
+     */
+    ExitCode delete(String label, String absent) throws Refusal {
+        Optional<Element> pair = pair();
+        if (pair.isEmpty()) {
+            return session.unchanged(absent + "; nothing to do.");
+        }
+        session.delete("nvpair", pair.get().id());
+        session.done("Deleted " + label + ": id=" + pair.get().id() + " name=" + name);
+        return ExitCode.OK;
     }
 
     /**
@@ -116,7 +181,7 @@ record PairSelection(Session session, Element owner, String kind, String default
                 || (kind.equals("cluster_property_set")
                         && SettingsTable.find(Scope.CLUSTER, name).isPresent());
         return !instruction
-                && pairId().isEmpty()
+                && filter.id().isEmpty()
                 && CallerEnvironment.resource(session.terminal()).isPresent();
     }
 }

@@ -2,14 +2,12 @@ package org.systole.core.command.program;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
@@ -35,27 +33,23 @@ final class PlannedMove {
         this.session = session;
         this.id = id;
         this.node = node;
-        this.constraint = ResourceMoves.PREFER + id;
+        this.constraint = ResourceMoves.preferenceId(id);
     }
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
-        String id = session.words().operand(1, "the resource");
-        String name = session.words().operand(2, "the target node");
-        ResourceTree tree = new ResourceTree(session.cib());
-        tree.need(id);
-        return new PlannedMove(session, id, tree.node(name).attribute("uname", name)).run();
+    static ExitCode run(Session session, String id, String node) throws Refusal, UsageError {
+        new ResourceTree(session.cib()).need(id);
+        return new PlannedMove(session, id, session.node(node).value()).run();
     }
 
     static Element preference(String id, String node) {
-        return Element.of(
-                "rsc_location", "id", ResourceMoves.PREFER + id, "rsc", id, "node", node, "score", "INFINITY");
+        return ResourceMoves.constraint(ResourceMoves.preferenceId(id), id, node, "INFINITY");
     }
 
     ExitCode run() throws Refusal, UsageError {
-        if (ResourceMoves.runningOn(session, id).equals(List.of(node))) {
+        List<String> places = ResourceMoves.runningOn(session, id);
+        if (places.equals(List.of(node))) {
             return session.unchanged(id + " is already on " + node + "; nothing to do.");
         }
-        List<String> places = ResourceMoves.runningOn(session, id);
         Element top = new ResourceTree(session.cib()).need(id).get(0);
         if (places.size() > 1 && top.name().matches("clone|master")) {
             throw new Refusal(
@@ -68,7 +62,7 @@ final class PlannedMove {
         warnIfNotPlanned();
         ResourceMoves.allow(session, id, node);
         ResourceMoves.put(session, preference(id, node));
-        if (session.words().has("dry-run")) {
+        if (session.isDryRun()) {
             return ExitCode.OK;
         }
         waitUntilThere();
@@ -79,14 +73,14 @@ final class PlannedMove {
                     + ", so the constraint is kept. To remove it: systole resource clear " + id);
             return ExitCode.OK;
         }
-        session.change(Operation.DELETE, "", Optional.of(Element.of("rsc_location", "id", constraint)));
+        session.delete("rsc_location", constraint);
         session.println("It stays there without a constraint, so the temporary constraint was removed.");
         return ExitCode.OK;
     }
 
     private void warnOfMissingAgents() throws Refusal {
         SortedSet<String> offered = session.snapshot().agents().getOrDefault(new NodeId(node), new TreeSet<>());
-        ResourceQueries.instances(session, id).stream()
+        ResourceMoves.instances(session, id).stream()
                 .map(instance -> instance.agent())
                 .distinct()
                 .filter(agent -> !offered.isEmpty() && !AgentTemplate.covers(offered, agent))
@@ -96,7 +90,7 @@ final class PlannedMove {
 
     /** Otherwise the command would wait without a word for a start that the scheduler does not plan. */
     private void warnIfNotPlanned() throws Refusal {
-        String ban = ResourceMoves.BAN + id + "-on-" + node;
+        String ban = ResourceMoves.banId(id, node);
         Plan plan = planWith(constraints -> constraints
                 .mapChildren(c -> c.id().equals(constraint) || c.id().equals(ban) ? null : c)
                 .and(preference(id, node)));
@@ -137,7 +131,7 @@ final class PlannedMove {
     /** The constraint would send the resource back to the faulty node whenever its failure expires. */
     private void cancelIfFailedThere() throws Refusal {
         if (failedThere) {
-            session.change(Operation.DELETE, Element.of("rsc_location", "id", constraint));
+            session.delete("rsc_location", constraint);
             throw new Refusal(
                     ExitCode.TIMEOUT,
                     id + " has failed on " + node + ", so the move was cancelled; see systole why " + id);
@@ -146,7 +140,7 @@ final class PlannedMove {
 
     /** Everything of the resource that is active is there, something is, and nothing is left to do for it. */
     private boolean there() throws Refusal {
-        boolean everythingThere = ResourceQueries.instances(session, id).stream()
+        boolean everythingThere = ResourceMoves.instances(session, id).stream()
                 .allMatch(i -> i.disabled()
                         || i.places().size() == 1
                                 && i.places().get(0).node().equals(node)

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Pvfs2Server;
@@ -57,13 +56,13 @@ record RebalanceCommand(Session session) {
         try {
             new PlannedMove(session, id, node).run();
         } catch (Refusal e) {
-            String constraint = ResourceMoves.PREFER + id;
+            String constraint = ResourceMoves.preferenceId(id);
             if (e.code() != ExitCode.TIMEOUT
                     || !ResourceMoves.leftBy(session.cib(), id, Optional.of(node))
                             .contains(constraint)) {
                 throw e;
             }
-            session.change(CibRequest.Operation.DELETE, Element.of("rsc_location", "id", constraint));
+            session.delete("rsc_location", constraint);
             throw new Refusal(
                     e.code(),
                     id + " did not reach " + node + " in time, so the move was cancelled; see systole why " + id);

@@ -35,7 +35,7 @@ final class ReportStory {
 
     static String of(Session session, Wanted wanted, SortedMap<NodeId, Part> parts) {
         ReportStory story = new ReportStory(session, wanted);
-        Show show = FencingHistory.show(session);
+        Show show = session.show();
         story.page
                 .append("Cluster report from ")
                 .append(show.time(wanted.from().getEpochSecond()))

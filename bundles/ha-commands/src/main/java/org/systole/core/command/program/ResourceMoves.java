@@ -8,87 +8,93 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
+import org.systole.cib.report.ClusterReport.Instance;
+import org.systole.cib.report.ClusterReport.Place;
 import org.systole.cib.view.Validity;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
-import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.state.DrillConstraint;
 
-/** Moves by location constraints whose ids say where they come from, so that they can be found and removed. */
-final class ResourceMoves {
-    static final String PREFER = "cli-prefer-";
-    static final String BAN = "cli-ban-";
+/**
+ * Moves and bans a resource with location constraints. Their ids show their origin, so that they can be cleared.
+ *
+ * @param promoted whether a constraint applies only to the promoted role
+ * @param lifetime how long a constraint applies, as an ISO 8601 duration
+ */
+record ResourceMoves(Session session, String id, boolean promoted, Optional<String> lifetime) {
+    private static final String PREFER = "cli-prefer-";
+    private static final String BAN = "cli-ban-";
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'").withZone(ZoneOffset.UTC);
 
-    private ResourceMoves() {}
+    static String preferenceId(String resource) {
+        return PREFER + resource;
+    }
 
-    static ExitCode move(Session session) throws Refusal, UsageError {
-        Parsed words = session.words();
-        String id = words.need("resource");
-        ResourceTree tree = new ResourceTree(session.cib());
-        tree.need(id);
-        Optional<String> to = CrmResource.node(session);
-        if (to.isEmpty()) {
-            return ban(session);
+    static String banId(String resource, String node) {
+        return BAN + resource + "-on-" + node;
+    }
+
+    static Element constraint(String constraint, String resource, String node, String score) {
+        return Element.of("rsc_location", "id", constraint, "rsc", resource, "node", node, "score", score);
+    }
+
+    /**
+     * Moves the resource to a node, or away from its current one.
+     *
+     * @param force whether to pin it if it is already there, and to ban the node that it leaves
+     */
+    ExitCode move(Optional<String> target, boolean force) throws Refusal, UsageError {
+        if (target.isEmpty()) {
+            return ban(target);
         }
-        String node = tree.node(to.get()).attribute("uname", to.get());
-        List<String> now = nodesInRole(session, id);
-        if (now.equals(List.of(node)) && !words.has("force")) {
-            throw new Refusal(ExitCode.EXISTS, "'" + id + "' is already on " + node + "; use --force to pin it there.");
+        List<String> now = nodesInRole();
+        String node = session.node(target.get()).value();
+        if (now.equals(List.of(node)) && !force) {
+            throw new Refusal(
+                    ExitCode.EXISTS,
+                    "'" + id + "' is already on " + node
+                            + session.wording(
+                                    "; use --force to pin it there.",
+                                    "; use systole constraint location to pin it there."));
         }
+        Element constraint = location(preferenceId(id), node, "INFINITY");
         allow(session, id, node);
-        Element constraint = location(PREFER + id, id, node, "INFINITY", session);
-        ExitCode code = put(session, constraint);
-        notice(session, "It prefers " + node + " with score INFINITY" + until(words, id));
-        if (session.program().equals("crm_resource") && words.has("force") && now.size() == 1 && !now.contains(node)) {
-            return ban(session, id, now.get(0));
-        }
-        return code;
+        put(session, constraint);
+        notice("It prefers " + node + " with score INFINITY");
+        return force && now.size() == 1 && !now.contains(node) ? ban(Optional.of(now.get(0))) : ExitCode.OK;
     }
 
-    /** Ends what an earlier call keeps the resource off the node with: it would not move there otherwise. */
+    /** Removes an earlier ban from the node, which would prevent a move there. */
     static void allow(Session session, String id, String node) throws Refusal {
-        String ban = BAN + id + "-on-" + node;
-        if (!session.words().has("dry-run")
-                && leftBy(session.cib(), id, Optional.of(node)).contains(ban)) {
-            session.change(Operation.DELETE, Element.of("rsc_location", "id", ban));
+        if (!session.isDryRun() && leftBy(session.cib(), id, Optional.of(node)).contains(banId(id, node))) {
+            session.delete("rsc_location", banId(id, node));
         }
     }
 
-    static ExitCode ban(Session session) throws Refusal, UsageError {
-        Parsed words = session.words();
-        String id = words.need("resource");
-        ResourceTree tree = new ResourceTree(session.cib());
-        tree.need(id);
-        Optional<String> given = CrmResource.node(session);
-        String node;
-        if (given.isPresent()) {
-            node = tree.node(given.get()).attribute("uname", given.get());
-        } else {
-            List<String> now = nodesInRole(session, id);
-            if (now.size() != 1) {
-                throw new Refusal(
-                        ExitCode.USAGE,
-                        "'" + id + "' runs on " + (now.isEmpty() ? "no node" : String.join(" and ", now))
-                                + "; specify the node to leave with -N.");
-            }
-            node = now.get(0);
+    /** Keeps the resource off a node; by default, off its current one. */
+    ExitCode ban(Optional<String> given) throws Refusal, UsageError {
+        new ResourceTree(session.cib()).need(id);
+        List<String> nodes =
+                given.isPresent() ? List.of(session.node(given.get()).value()) : nodesInRole();
+        if (nodes.size() != 1) {
+            throw new Refusal(
+                    ExitCode.USAGE,
+                    "'" + id + "' runs on " + (nodes.isEmpty() ? "no node" : String.join(" and ", nodes))
+                            + "; specify the node to leave"
+                            + session.wording(" with -N.", ": systole resource ban " + id + " NODE"));
         }
-        return ban(session, id, node);
-    }
-
-    private static ExitCode ban(Session session, String id, String node) throws Refusal, UsageError {
-        Element constraint = location(BAN + id + "-on-" + node, id, node, "-INFINITY", session);
-        ExitCode code = put(session, constraint);
-        notice(session, "It cannot run on " + node + ", even if that is the last node," + until(session.words(), id));
-        return code;
+        String node = nodes.get(0);
+        put(session, location(banId(id, node), node, "-INFINITY"));
+        notice("It cannot run on " + node + ", even if that is the last node,");
+        return ExitCode.OK;
     }
 
     /** Adds the constraint, or puts it in place of the one an earlier call left under the same id. */
@@ -103,48 +109,47 @@ final class ResourceMoves {
                 : session.change(Operation.CREATE, "/cib/configuration/constraints", Optional.of(constraint));
     }
 
-    private static String until(Parsed words, String id) {
-        return words.value("lifetime")
-                .map(l -> " for " + l + ", or until: systole resource clear " + id)
-                .orElse(" until the constraint is removed: systole resource clear " + id);
-    }
-
-    private static void notice(Session session, String text) {
-        if (!session.words().has("dry-run") && !session.words().has("quiet")) {
-            session.remark(text);
+    private void notice(String effect) {
+        if (!session.isDryRun() && !session.isQuiet()) {
+            session.remark(effect
+                    + lifetime.map(time -> " for " + time + ", or until").orElse(" until the constraint is removed")
+                    + ": systole resource clear " + id);
         }
     }
 
-    /** With {@code --promoted}, only the nodes of the promoted instances. */
-    private static List<String> nodesInRole(Session session, String id) throws Refusal {
-        return session.words().has("promoted") || session.words().has("master")
-                ? ResourceQueries.instances(session, id).stream()
-                        .flatMap(i -> i.places().stream())
-                        .filter(p -> p.role().equals("Promoted"))
-                        .map(p -> p.node())
-                        .distinct()
-                        .toList()
-                : runningOn(session, id);
+    private List<String> nodesInRole() throws Refusal {
+        return nodes(session, id, place -> !promoted || place.role().equals("Promoted"));
     }
 
-    /** The nodes the resource is active on. */
+    /** The nodes on which the resource is active. */
     static List<String> runningOn(Session session, String id) throws Refusal {
-        return ResourceQueries.instances(session, id).stream()
-                .flatMap(i -> i.places().stream())
-                .map(p -> p.node())
+        return nodes(session, id, place -> true);
+    }
+
+    private static List<String> nodes(Session session, String id, Predicate<Place> which) throws Refusal {
+        return instances(session, id).stream()
+                .flatMap(instance -> instance.places().stream())
+                .filter(which)
+                .map(Place::node)
                 .distinct()
                 .sorted()
                 .toList();
     }
 
-    private static Element location(String constraint, String id, String node, String score, Session session)
-            throws UsageError {
-        Parsed words = session.words();
+    /** Instances of the resource an operator named: its members if it is a group or clone. */
+    static List<Instance> instances(Session session, String id) throws Refusal {
+        Element resource = new ResourceTree(session.cib()).resource(id);
+        List<String> members = ResourceTree.primitivesIn(resource);
+        return session.snapshot().report().instances().stream()
+                .filter(i -> i.id().equals(id) || members.contains(i.id().replaceFirst(":[0-9]+$", "")))
+                .toList();
+    }
+
+    private Element location(String constraint, String node, String score) throws UsageError {
         Element location = Element.of("rsc_location", "id", constraint, "rsc", id);
-        if (words.has("promoted") || words.has("master")) {
+        if (promoted) {
             location = location.with("role", "Promoted");
         }
-        Optional<String> lifetime = words.value("lifetime");
         if (lifetime.isEmpty()) {
             location = location.with("role", location.attribute("role", "Started"));
             return location.with("node", node).with("score", score);
@@ -160,7 +165,7 @@ final class ResourceMoves {
     }
 
     /** ISO 8601, such as {@code PT30M} or {@code P1D}; a bare {@code 30M} means minutes. */
-    private static Instant end(Instant now, String lifetime) throws UsageError {
+    private Instant end(Instant now, String lifetime) throws UsageError {
         String text = lifetime.startsWith("P") ? lifetime : "PT" + lifetime;
         try {
             int time = text.indexOf('T');
@@ -169,24 +174,26 @@ final class ResourceMoves {
                     ? now.atZone(ZoneOffset.UTC).plus(Period.parse(text)).toInstant()
                     : now.plus(Duration.parse(text));
         } catch (DateTimeException e) {
-            throw new UsageError(
-                    "--lifetime '" + lifetime + "' is not an ISO 8601 duration such as PT30M, PT2H or P1D");
+            throw new UsageError(session.wording("--lifetime", "lifetime") + " '" + lifetime
+                    + "' is not an ISO 8601 duration such as PT30M, PT2H or P1D");
         }
     }
 
-    static ExitCode clear(Session session) throws Refusal, UsageError {
-        boolean expired = session.words().has("expired");
-        Optional<String> id = session.words().value("resource");
-        if (id.isEmpty() && !expired) {
-            session.words().need("resource");
-        }
+    /**
+     * Removes the constraints of moves and bans, of one resource or of all.
+     *
+     * @param expired whether to remove only those whose lifetime has ended
+     * @param force whether to remove a preference for another node than the given one too
+     */
+    static ExitCode clear(Session session, Optional<String> id, Optional<String> node, boolean expired, boolean force)
+            throws Refusal {
         if (id.isPresent()) {
             new ResourceTree(session.cib()).need(id.get());
         }
-        Optional<String> node = CrmResource.node(session);
+
         Instant now = session.clock().instant();
-        Stream<Element> forced = left(session.cib(), id, Optional.empty())
-                .filter(c -> session.words().has("force") && c.id().startsWith(PREFER));
+        Stream<Element> forced =
+                left(session.cib(), id, Optional.empty()).filter(c -> force && c.id().startsWith(PREFER));
         List<String> ids = Stream.concat(left(session.cib(), id, node), forced)
                 .distinct()
                 .filter(c -> !expired || Validity.hasEnded(c, now))
@@ -196,8 +203,9 @@ final class ResourceMoves {
             new ResourceTree(session.cib()).node(node.get());
         }
         if (ids.isEmpty()) {
-            return session.unchanged("No " + (expired ? "expired " : "") + "constraint from --move or --ban refers to "
-                    + id.orElse("a resource") + node.map(n -> " and " + n).orElse("") + "; nothing to do.");
+            return session.unchanged("No " + (expired ? "expired " : "") + "constraint from "
+                    + session.wording("--move or --ban", "a move or ban") + " refers to " + id.orElse("a resource")
+                    + node.map(n -> " and " + n).orElse("") + "; nothing to do.");
         }
         String xpath = "/cib/configuration/constraints/rsc_location["
                 + String.join(" or ", ids.stream().map(i -> "@id='" + i + "'").toList()) + "]";

@@ -10,7 +10,6 @@ import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ResourceText;
-import org.systole.cib.report.Show;
 import org.systole.cib.report.XmlReport;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
@@ -24,7 +23,7 @@ final class ResourceQueries {
 
     static ExitCode list(Session session) {
         if (wantsXml(session)) {
-            session.answer(XmlReport.resources(session.snapshot().report(), show(session)));
+            session.answer(XmlReport.resources(session.snapshot().report(), session.show()));
             return ExitCode.OK;
         }
         List<ClusterReport.Item> resources = session.snapshot().report().resources();
@@ -40,10 +39,6 @@ final class ResourceQueries {
         return session.words().value("output-as").orElse("").equals("xml");
     }
 
-    static Show show(Session session) {
-        return new Show(Set.of(), session.clock().instant(), session.clock().getZone());
-    }
-
     static ExitCode listRaw(Session session) {
         session.snapshot().report().instances().stream()
                 .map(Instance::id)
@@ -52,18 +47,9 @@ final class ResourceQueries {
         return ExitCode.OK;
     }
 
-    /** Instances of the resource an operator named: its members if it is a group or clone. */
-    static List<Instance> instances(Session session, String id) throws Refusal {
-        Element resource = new ResourceTree(session.cib()).resource(id);
-        List<String> members = ResourceTree.primitivesIn(resource);
-        return session.snapshot().report().instances().stream()
-                .filter(i -> i.id().equals(id) || members.contains(i.id().replaceFirst(":[0-9]+$", "")))
-                .toList();
-    }
-
     static ExitCode locate(Session session) throws Refusal, UsageError {
         String id = session.words().need("resource");
-        List<Instance> instances = instances(session, id);
+        List<Instance> instances = ResourceMoves.instances(session, id);
         Map<String, String> nodes = new TreeMap<>();
         for (Instance instance : instances) {
             instance.places().forEach(p -> nodes.putIfAbsent(p.node(), p.role().equals("Promoted") ? " Promoted" : ""));

@@ -24,22 +24,16 @@ final class ResourceRepair {
 
     private ResourceRepair() {}
 
-    /** Forgets failures of the resource named, or of all that have any. */
-    static ExitCode cleanUp(Session session) throws Refusal, UsageError {
-        return forget(session, false);
+    /** Which resources have their recorded state cleared, so that they are probed again. */
+    enum Extent {
+        FAILED,
+        ALL,
+        /** All but those with a failure that waits for an operator. */
+        ALL_BUT_HELD
     }
 
-    /** Forgets all that is known, so that the resources are probed anew. */
-    static ExitCode refresh(Session session) throws Refusal, UsageError {
-        return forget(session, true);
-    }
-
-    /** Says that a resource has failed, though no monitor has found that. */
-    static ExitCode fail(Session session) throws Refusal, UsageError {
-        String id = session.words().need("resource");
-        String name = CrmResource.node(session)
-                .orElseThrow(() -> new UsageError(
-                        session.program().equals("systole") ? "the node is missing" : "--node is required"));
+    /** Marks a primitive as failed, although no monitor has found a failure. */
+    static ExitCode fail(Session session, String id, String node) throws Refusal {
         ResourceTree tree = new ResourceTree(session.cib());
         List<String> members = ResourceTree.primitivesIn(tree.resource(id));
         if (!members.contains(id)) {
@@ -48,31 +42,31 @@ final class ResourceRepair {
                     "Only a primitive can be marked as failed. Name a member of " + id + ": "
                             + String.join(", ", members));
         }
-        NodeId node = new NodeId(tree.node(name).attribute("uname", name));
-        return session.submit(new Verb.Fail(new ResourceId(id), node, session.origin()));
+        return session.submit(new Verb.Fail(new ResourceId(id), session.node(node), session.origin()));
     }
 
-    private static ExitCode forget(Session session, boolean everything) throws Refusal, UsageError {
-        Optional<String> name = CrmResource.node(session);
-        ResourceTree tree = new ResourceTree(session.cib());
-        Optional<NodeId> node = Optional.empty();
-        if (name.isPresent()) {
-            node = Optional.of(new NodeId(tree.node(name.get()).attribute("uname", name.get())));
-        }
-        List<String> targets = FailedOperation.only(session, node, targets(session, tree, everything));
+    /** Clears the recorded state of one resource or of all, on one node or on all. */
+    static ExitCode cleanUp(
+            Session session,
+            Optional<String> resource,
+            Optional<String> nodeName,
+            FailedOperation operation,
+            Extent extent)
+            throws Refusal, UsageError {
+        Optional<NodeId> node = session.node(nodeName);
+        List<String> targets = operation.only(session, node, targets(session, resource, extent));
         if (targets.isEmpty()) {
             session.requireCurrentState();
-            session.println((session.words().has("resource") ? "It has no" : "No resource has")
+            session.println((resource.isPresent() ? "It has no" : "No resource has")
                     + " recorded failures; nothing to clean up. To probe again anyway, run: systole resource refresh");
             return ExitCode.OK;
         }
-        // crm_resource --refresh is defined as a cleanup of all that it names.
-        boolean keepsFailures = everything && session.program().equals("systole");
+
         List<String> lasting = session.snapshot().withLastingFailure(node);
         List<String> held = targets.stream()
-                .filter(target -> keepsFailures && lasting.contains(target))
+                .filter(target -> extent == Extent.ALL_BUT_HELD && lasting.contains(target))
                 .toList();
-        if (!held.isEmpty() && session.words().has("resource")) {
+        if (!held.isEmpty() && resource.isPresent()) {
             throw new Refusal(ExitCode.UNSAFE, notRefreshed(held.get(0)));
         }
         for (String target : targets) {
@@ -90,12 +84,12 @@ final class ResourceRepair {
                 + " that nothing of it is left running, and then run: systole resource cleanup " + resource;
     }
 
-    private static List<String> targets(Session session, ResourceTree tree, boolean everything) throws Refusal {
-        Optional<String> given = session.words().value("resource");
+    private static List<String> targets(Session session, Optional<String> given, Extent extent) throws Refusal {
+        ResourceTree tree = new ResourceTree(session.cib());
         List<String> asked = given.isPresent()
                 ? ResourceTree.primitivesIn(ResourceTree.last(tree.needAny(given.get())))
                 : tree.primitives();
-        if (everything || session.words().has("force")) {
+        if (extent != Extent.FAILED) {
             return asked;
         }
         TreeSet<String> failed = failed(session.snapshot().report());

@@ -1,12 +1,13 @@
 package org.systole.core.command.program;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.session.Pairs;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -16,12 +17,11 @@ import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.OutageRecord;
 
 /**
- * {@code crm_resource --restart}: has the cluster stop the resource, with all that depends on it, and start it again.
+ * Has the cluster stop the resource, with all that depends on it, and start it again.
  * Whatever happens between, the resource is asked for again as it was before.
  */
 final class ResourceRestart {
-    private static final String ROLE = "target-role";
-    private static final String SET = "meta_attributes";
+
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
     private final Session session;
@@ -34,14 +34,11 @@ final class ResourceRestart {
         this.end = session.nanoTime() + patience.toNanos();
     }
 
-    static ExitCode restart(Session session) throws Refusal, UsageError {
-        String id = session.words().need("resource");
+    /** With a node, it restarts only the instances of a clone that run there. */
+    static ExitCode restart(Session session, String id, Optional<String> nodeName) throws Refusal, UsageError {
         ResourceTree tree = new ResourceTree(session.cib());
         Element resource = tree.resource(id);
-        Optional<String> node = CrmResource.node(session);
-        if (node.isPresent()) {
-            node = Optional.of(tree.node(node.get()).attribute("uname", node.get()));
-        }
+        Optional<String> node = session.node(nodeName).map(NodeId::value);
         List<String> places = ResourceMoves.runningOn(session, id);
         if (node.map(name -> !places.contains(name)).orElse(places.isEmpty())) {
             throw new Refusal(
@@ -68,13 +65,11 @@ final class ResourceRestart {
 
     /** Restarts the instances of a clone or bundle on one node, with a ban that is removed once they have stopped. */
     private ExitCode runOn(Element top, String node) throws Refusal {
-        Element ban = Element.of("rsc_location", "id", ResourceMoves.BAN + top.id() + "-on-" + node + "-restart")
-                .with("rsc", top.id())
-                .with("node", node)
-                .with("score", "-INFINITY");
+        Element ban =
+                ResourceMoves.constraint(ResourceMoves.banId(top.id(), node) + "-restart", top.id(), node, "-INFINITY");
         long up = up();
         ResourceMoves.put(session, ban);
-        if (session.words().has("dry-run")) {
+        if (session.isDryRun()) {
             return ExitCode.OK;
         }
         try {
@@ -90,14 +85,17 @@ final class ResourceRestart {
 
     private ExitCode run(Element resource) throws Refusal {
         // A member's own role would override that of its group or clone.
-        List<Element> members = resource.descendants()
-                .filter(member -> !member.id().equals(id) && member.name().matches("primitive|group"))
-                .filter(member -> !role(member).value(ROLE).orElse("Stopped").equalsIgnoreCase("Stopped"))
-                .toList();
+        List<Element> members = new ArrayList<>();
+        for (Element member : resource.descendants().skip(1).toList()) {
+            if (member.name().matches("primitive|group")
+                    && !role(member).value().orElse("Stopped").equalsIgnoreCase("Stopped")) {
+                members.add(member);
+            }
+        }
         List<String> places = ResourceMoves.runningOn(session, id);
         long up = up();
         ask(resource, "Stopped", true);
-        if (session.words().has("dry-run")) {
+        if (session.isDryRun()) {
             return ExitCode.OK;
         }
         try {
@@ -117,19 +115,18 @@ final class ResourceRestart {
         return ExitCode.OK;
     }
 
-    private static Pairs role(Element resource) {
-        return new Pairs(resource, SET, resource.id() + "-" + SET);
+    private PairSelection role(Element resource) {
+        return PairSelection.ofResource(session, resource, "meta_attributes", "target-role", PairFilter.NONE)
+                .withinGeneralSets();
     }
 
     private void ask(Element resource, String role, boolean inProgress) throws Refusal {
-        Element payload = Element.of(resource.name(), "id", resource.id())
-                .and(role(resource).setting(ROLE, role));
-        change(Operation.MODIFY_OR_CREATE, payload, inProgress);
+        change(Operation.MODIFY_OR_CREATE, role(resource).payload(role), inProgress);
     }
 
     /** All changes but the last are marked, so that the service counts as being restarted, not as disabled. */
     private void change(Operation operation, Element payload, boolean inProgress) throws Refusal {
-        Optional<String> reason = session.words().value("reason");
+        Optional<String> reason = session.reason();
         session.change(
                 operation,
                 "",
@@ -141,13 +138,13 @@ final class ResourceRestart {
     }
 
     private void putBack(Element original, boolean inProgress) throws Refusal {
-        Optional<String> before = role(original).value(ROLE);
+        Optional<String> before = role(original).value();
         Element resource = new ResourceTree(session.cib()).resource(original.id());
         if (before.isPresent()) {
             ask(resource, before.get(), inProgress);
             return;
         }
-        Optional<Element> pair = role(resource).pair(ROLE);
+        Optional<Element> pair = role(resource).pair();
         if (pair.isPresent()) {
             change(Operation.DELETE, Element.of("nvpair", "id", pair.get().id()), inProgress);
         }
@@ -160,7 +157,7 @@ final class ResourceRestart {
 
     /** How many instances in it run, and are neither just starting nor failed. */
     private long up() throws Refusal {
-        return ResourceQueries.instances(session, id).stream()
+        return ResourceMoves.instances(session, id).stream()
                 .flatMap(i -> i.places().stream())
                 .filter(p -> !p.failed() && !p.role().endsWith("ing"))
                 .count();

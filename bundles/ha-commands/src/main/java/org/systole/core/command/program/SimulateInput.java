@@ -14,6 +14,7 @@ import org.systole.cib.view.IsoTime;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Parsed;
@@ -26,6 +27,11 @@ import org.systole.policy.simulate.SimulateReport;
 /** What a simulation starts from: a document with its status, and the moment. */
 final class SimulateInput {
     private SimulateInput() {}
+
+    /** The document in the file, or else that of the cluster. */
+    static Element read(Session session, Optional<String> file) throws Refusal {
+        return file.isPresent() ? read(session.terminal(), file.get()) : session.cibToPlan();
+    }
 
     /** The document in a file of the caller; an older dialect is imported, with the status it has. */
     static Element read(Terminal terminal, String path) throws Refusal {

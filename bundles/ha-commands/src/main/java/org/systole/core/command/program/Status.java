@@ -182,7 +182,7 @@ final class Status {
         DrillConstraint.in(snapshot.cib().childOrEmpty("configuration"))
                 .ifPresent(drill -> text.append("NOTE   a drill of " + drill.service() + " is in progress on "
                         + drill.owner() + "; to end it, run: systole resource clear " + drill.service() + "\n"));
-        text.append(failureNotes()).append(TicketList.notes(snapshot.cib()));
+        text.append(failureNotes()).append(Tickets.notes(snapshot.cib()));
         snapshot.present().forEach(node -> text.append(restartNote(node)));
         snapshot.plugins().notes().forEach(note -> text.append("NOTE   " + note + "\n"));
         text.append(folded ? "NOTE   this is a summary; for everything, run: systole status --full\n" : "");

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.systole.cib.Element;
 import org.systole.cib.change.TicketChange;
-import org.systole.core.command.session.Pairs;
+import org.systole.cib.verify.Values;
 
 /** What the status section would look like after something; for forecasts and files. */
 public final class StatusEdits {
@@ -18,7 +18,7 @@ public final class StatusEdits {
                     .orElse(Element.of("instance_attributes", "id", "status-" + state.id()));
             if (set.children().stream()
                     .noneMatch(pair -> pair.attribute("name", "").equals(name))) {
-                set = set.and(Element.of("nvpair", "id", set.id() + "-" + Pairs.xmlId(name), "name", name));
+                set = set.and(Element.of("nvpair", "id", set.id() + "-" + Values.toId(name), "name", name));
             }
             return state.replacing(all.replacing(
                     set.mapChildren(pair -> pair.attribute("name", "").equals(name)

@@ -1,8 +1,10 @@
 package org.systole.core.command.program;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
+import org.systole.core.command.ClusterAccess.FencingRecord;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
@@ -121,18 +123,19 @@ final class StonithAdmin implements Command {
     private static ExitCode run(Session session, String task) throws Refusal, UsageError {
         Parsed words = session.words();
         FencingQueries queries = new FencingQueries(session);
-        FencingOrders orders = new FencingOrders(session);
+
         return switch (task) {
-            case "fence" -> orders.order(node(session, words.need(task)), "off");
-            case "reboot" -> orders.order(node(session, words.need(task)), "reboot");
-            case "unfence" -> orders.order(node(session, words.need(task)), "on");
-            case "confirm" -> session.submit(new Verb.ConfirmDown(node(session, words.need(task)), session.origin()));
+            case "fence" -> order(session, session.node(words.need(task)), "off");
+            case "reboot" -> order(session, session.node(words.need(task)), "reboot");
+            case "unfence" -> order(session, session.node(words.need(task)), "on");
+            case "confirm" -> session.submit(new Verb.ConfirmDown(session.node(words.need(task)), session.origin()));
             case "release-brake" -> session.submit(new Verb.ReleaseBrake(words.need("reason"), session.origin()));
-            case "history" -> FencingHistory.history(session, nodeOrAll(session, words.need(task)));
+            case "history" -> history(
+                    session, session.node(Optional.of(words.need(task)).filter(name -> !name.equals("*"))));
             case "last" -> FencingHistory.last(
                     session,
-                    words.has("as-node-id") ? nodeById(session, words.need(task)) : node(session, words.need(task)));
-            case "list" -> queries.fencing(node(session, words.need(task)));
+                    words.has("as-node-id") ? nodeById(session, words.need(task)) : session.node(words.need(task)));
+            case "list" -> queries.fencing(session.node(words.need(task)));
             case "list-registered" -> queries.registered();
             case "list-installed" -> queries.installed();
             case "list-targets" -> queries.targets(words.need(task));
@@ -142,8 +145,54 @@ final class StonithAdmin implements Command {
         };
     }
 
-    private static Optional<NodeId> nodeOrAll(Session session, String name) throws Refusal {
-        return name.equals("*") ? Optional.empty() : Optional.of(node(session, name));
+    private static ExitCode order(Session session, NodeId node, String how) throws Refusal, UsageError {
+        Parsed words = session.words();
+        long delay = delay(session);
+        Optional<FencingRecord> recent = recent(session, node, how);
+        if (recent.isPresent()) {
+            session.println(node + " was already fenced at "
+                    + Instant.ofEpochSecond(recent.get().ended()) + ", which is within --tolerance");
+            return ExitCode.OK;
+        }
+        Optional<String> reason = session.reason().or(() -> words.value("tag"));
+        return new FencingOrders(session).order(node, how, reason, delay, words.has("rebooted"), !words.has("no-wait"));
+    }
+
+    private static long delay(Session session) throws UsageError {
+        String delay = session.words().value("delay").orElse("0");
+        if (!delay.matches("-1|[0-9]{1,4}s?")) {
+            throw new UsageError("--delay " + delay
+                    + " is not a number of seconds from 0 to 9999; -1 disables"
+                    + " all delays, including those of the devices");
+        }
+        return Long.parseLong(delay.replace("s", ""));
+    }
+
+    /** An equivalent fencing that succeeded not longer ago than {@code --tolerance} says. */
+    private static Optional<FencingRecord> recent(Session session, NodeId node, String how) throws UsageError {
+        String tolerance = session.words().value("tolerance").orElse("0");
+        if (!tolerance.matches("[0-9]{1,6}s?")) {
+            throw new UsageError("--tolerance " + tolerance + " is not a number of seconds");
+        }
+        long since = session.clock().instant().getEpochSecond() - Long.parseLong(tolerance.replace("s", ""));
+        return session.snapshot().fencing().stream()
+                .filter(f -> session.words().has("tolerance") && f.target().equals(node))
+                // Fabric devices carry a reboot out as off.
+                .filter(f ->
+                        f.how().equals(how) || (how.equals("reboot") && f.how().equals("off")))
+                .filter(f -> f.outcome().equals("confirmed") && f.ended() > since)
+                .reduce((a, b) -> b);
+    }
+
+    private static ExitCode history(Session session, Optional<NodeId> node) throws Refusal {
+        if (session.words().has("cleanup")) {
+            return session.submit(new Verb.ForgetFencings(node, session.origin()));
+        }
+        if (!session.isQuiet()) {
+            return FencingHistory.history(session, node);
+        }
+        FencingHistory.lastConfirmed(session, node).ifPresent(f -> session.println(String.valueOf(f.ended())));
+        return ExitCode.OK;
     }
 
     private static void belongs(Parsed words, String option, String task, List<String> tasks) throws UsageError {
@@ -155,9 +204,5 @@ final class StonithAdmin implements Command {
 
     private static NodeId nodeById(Session session, String id) throws Refusal {
         return new NodeId(new ResourceTree(session.cib()).nodeById(id).attribute("uname", id));
-    }
-
-    static NodeId node(Session session, String name) throws Refusal {
-        return new NodeId(new ResourceTree(session.cib()).node(name).attribute("uname", name));
     }
 }

@@ -13,24 +13,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
+import org.systole.core.command.session.Terminal;
+import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.command.words.Option;
+import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
+import org.systole.policy.simulate.SimulateReport.Part;
+import org.systole.support.InputLimit;
 
 /** Every subcommand of {@code systole}, with what runs it. Read-only once it is constructed. */
 final class Subcommands {
     static final Option EVERYTHING = Option.flag('a', "all", "all entries, not only the last 60");
     private static final Option YES = Option.flag('y', "yes", "proceed even if resources stop or a node is fenced");
     private static final Option FILE = Option.value('f', "file", "FILE", "the input; - for standard input");
-    private static final Option PROMOTED =
-            Option.flag(' ', "promoted", "only the promoted role").alias("master");
+
     private static final List<Option> FOR_CHANGES =
             List.of(Common.DRY_RUN, Syntax.SAFE, YES, Syntax.WAIT, Common.TIMEOUT, Common.REASON, Common.QUIET);
 
@@ -59,17 +65,25 @@ final class Subcommands {
         MonitoringSubcommands.declare(this::add);
         topic = "Configure";
         ObjectCommand.declarations().forEach(declaration -> add(declaration, s -> new ObjectCommand(s).run()));
-        resources();
+        ResourceSubcommands.declare(this::add);
         topic = "Automate";
         configuration();
-        DelegatingSubcommands.declareXml(this::add);
+        add(
+                query(
+                        "config xml [XPATH]",
+                        "print the configuration and the status as XML, or a part of them",
+                        VIEWER,
+                        Option.value(' ', "user", "USER", "only what the ACLs let this user read"),
+                        Option.flag(' ', "show-access", "with --user: mark what the user may read and write")),
+                s -> CibQuery.run(
+                        s, s.words().operands().stream().skip(2).findFirst().orElse("")));
         add(
                 query("wait", "wait until no actions are pending", VIEWER, Common.TIMEOUT)
                         .withDetails("It waits for 100 s unless --timeout is given.\n"),
                 CompletionWait::untilIdle);
         topic = "Maintain";
         MaintenanceSubcommands.declare(this::add);
-        DelegatingSubcommands.declareTickets(this::add);
+        tickets();
         topic = "Nodes";
         nodes();
         AttributeSubcommands.declare(this::add);
@@ -86,42 +100,6 @@ final class Subcommands {
                 ObjectCommand::complete);
         add(query("backup-state", "the node's part of a backup", ADMINISTRATOR), NodeSubcommands::backupState);
         add(RebootCommand.step(), RebootStep::run);
-    }
-
-    private void resources() {
-        add(
-                change(
-                        "resource move RESOURCE [NODE] [lifetime=TIME]",
-                        "move it to a node, or away",
-                        OPERATOR,
-                        PROMOTED),
-                ResourceVerbs::move);
-        add(
-                change("resource ban RESOURCE [NODE] [lifetime=TIME]", "keep it off a node", OPERATOR, PROMOTED),
-                ResourceVerbs.of(ResourceMoves::ban));
-        add(
-                change(
-                        "resource clear RESOURCE [NODE]",
-                        "remove the constraints of move and ban",
-                        OPERATOR,
-                        Option.flag(' ', "expired", "only those that have expired")),
-                ResourceVerbs.of(ResourceMoves::clear));
-        add(
-                change(
-                        "resource cleanup [RESOURCE] [node=NODE] [operation=ACTION] [interval=TIME]",
-                        "clear failures",
-                        OPERATOR),
-                ResourceVerbs.of(ResourceRepair::cleanUp));
-        add(
-                change("resource refresh [RESOURCE] [node=NODE]", "probe again", OPERATOR),
-                ResourceVerbs.of(ResourceRepair::refresh));
-        add(
-                change("resource restart RESOURCE", "stop it, start it, and wait for both", OPERATOR),
-                ResourceVerbs.of(ResourceRestart::restart));
-        add(
-                change("resource fail RESOURCE NODE", "mark it as failed, so that the cluster recovers it", OPERATOR),
-                ResourceVerbs.of(ResourceRepair::fail));
-        add(query("resource failcount", "list the fail counts", VIEWER), ResourceVerbs::failCounts);
     }
 
     private void configuration() {
@@ -283,7 +261,26 @@ final class Subcommands {
 
     private void checks() {
         add(DrillCommand.DECLARATION, s -> new DrillCommand(s).run());
-        DelegatingSubcommands.declareChecks(this::add);
+        Option file = Option.value('f', "file", "FILE", "an XML file instead of the cluster; needs no node");
+        add(
+                query(
+                                "verify",
+                                "check the configuration, and show each mistake with its remedy",
+                                VIEWER,
+                                file,
+                                Option.value(
+                                        ' ', "repair", "OUT", "correct the end tags of the file, and write the result"),
+                                Option.flag(' ', "strict", "exit with 1 if there are warnings"),
+                                Common.VERBOSE)
+                        .withDetails("Exits with 78 if there are errors.\n"),
+                Subcommands::verify);
+        add(
+                query("simulate", "show what the cluster would do, such as after a failure", VIEWER, file)
+                        .withOptions(SimulateOptions.ALL.stream()
+                                .filter(option -> option.name().matches("node-.*|op-inject"))
+                                .map(option -> Option.value(' ', option.name(), option.argument(), option.help()))
+                                .toList()),
+                Subcommands::simulate);
         add(query("fencing drivers", "list the installed fencing drivers", VIEWER), s -> new FencingQueries(s)
                 .installed());
         add(
@@ -319,6 +316,102 @@ final class Subcommands {
         local(LocalSubcommands.AGENT, LocalSubcommands.FENCE_DEVICE);
     }
 
+    private static ExitCode verify(Session session) throws Refusal, UsageError {
+        Parsed words = session.words();
+        Verification verification =
+                new Verification(session, words.has("verbose"), words.has("strict"), false, Optional.empty());
+        if (words.has("file")) {
+            String file = words.need("file");
+            return verification.ofText(file, Texts.xml(session.terminal(), file), words.value("repair"));
+        }
+        if (words.has("repair")) {
+            throw new UsageError("--repair needs a file: add -f FILE");
+        }
+        return verification.ofCluster();
+    }
+
+    private static ExitCode simulate(Session session) throws Refusal, UsageError {
+        Element cib = SimulateInput.read(session, session.words().nonEmpty("file"));
+        session.print(SimulateInput.report(cib, session.words(), session.clock())
+                .text(Set.of(Part.TRANSITION, Part.REVISED)));
+        return ExitCode.OK;
+    }
+
+    private void tickets() {
+        add(query("ticket list", "list the tickets of this site", VIEWER), Subcommands::listTickets);
+        Option force = Option.flag(' ', "force", "proceed even if another site may hold it, or resources stop");
+        add(
+                change("ticket grant TICKET", "grant it to this site, bypassing booth", ADMINISTRATOR, force),
+                setTicket(Tickets.GRANTED, true));
+        add(
+                change("ticket revoke TICKET", "revoke it, bypassing booth", ADMINISTRATOR, force),
+                setTicket(Tickets.GRANTED, false));
+        add(
+                change("ticket standby TICKET", "stop its resources cleanly, and keep it", ADMINISTRATOR),
+                setTicket(Tickets.STANDBY, true));
+        add(change("ticket activate TICKET", "end its standby", ADMINISTRATOR), setTicket(Tickets.STANDBY, false));
+    }
+
+    private static Action setTicket(String attribute, boolean value) {
+        return session -> {
+            String ticket = session.words().operand(2, "the ticket");
+            if (ticket.isEmpty()) {
+                throw new UsageError("the ticket is missing");
+            }
+            return new Tickets(session).change(ticket, Map.of(attribute, String.valueOf(value)), List.of());
+        };
+    }
+
+    private static ExitCode listTickets(Session session) throws Refusal {
+        Tickets tickets = new Tickets(session);
+        List<Element> all = tickets.known(Optional.empty());
+        session.data(
+                "tickets",
+                all,
+                "name granted standby",
+                ticket -> List.of(
+                        ticket.id(), Tickets.isTrue(ticket, Tickets.GRANTED), Tickets.isTrue(ticket, Tickets.STANDBY)));
+        if (all.isEmpty()) {
+            session.println("No tickets are configured.");
+        }
+        all.forEach(ticket -> session.println(tickets.line(ticket, false)));
+        return ExitCode.OK;
+    }
+
+    private void secrets() {
+        add(
+                change(
+                        "secret set RESOURCE PARAMETER",
+                        "store a value outside the configuration; prompts for it, or reads standard input",
+                        ADMINISTRATOR,
+                        ObjectCommand.FORCE),
+                s -> secret(s)
+                        .set(
+                                Texts.read(s.terminal(), Terminal.PASSWORD, InputLimit.SECRET)
+                                        .replaceFirst("\\R$", ""),
+                                false));
+        add(query("secret show RESOURCE PARAMETER", "print a stored value", ADMINISTRATOR), s -> secret(s)
+                .print());
+        add(
+                change("secret stash RESOURCE PARAMETER", "move a value out of the configuration", ADMINISTRATOR),
+                s -> secret(s).stash());
+        add(
+                change("secret unstash RESOURCE PARAMETER", "move it back into the configuration", ADMINISTRATOR),
+                s -> secret(s).unstash());
+        add(
+                change("secret delete RESOURCE PARAMETER", "delete a stored value and its parameter", ADMINISTRATOR),
+                s -> ResourceSecret.ofAny(
+                                s,
+                                s.words().operand(2, "the resource"),
+                                s.words().operand(3, "the parameter"))
+                        .delete(false));
+    }
+
+    private static ResourceSecret secret(Session session) throws Refusal, UsageError {
+        Parsed words = session.words();
+        return ResourceSecret.of(session, words.operand(2, "the resource"), words.operand(3, "the parameter"));
+    }
+
     private void administration() {
         add(query("plugin list", "list the plug-ins of all nodes", VIEWER), PluginCommand::run);
         add(query("plugin show NAME", "show a plug-in on each node", VIEWER), PluginCommand::run);
@@ -352,7 +445,7 @@ final class Subcommands {
         add(change("user role NAME ROLE", "change a user's role", ADMINISTRATOR), UserAccounts::run);
         add(change("user password NAME", "prompt for a user's new password", ADMINISTRATOR), UserAccounts::run);
         add(change("user remove NAME", "remove a user", ADMINISTRATOR), UserAccounts::run);
-        DelegatingSubcommands.declareSecrets(this::add);
+        secrets();
         local(LocalSubcommands.BACKUP, LocalSubcommands.RESTORE);
         add(
                 query(

@@ -42,10 +42,8 @@ final class Why {
         this.tree = new ResourceTree(snapshot.cib());
     }
 
-    /** The resource given with {@code -r}, else every resource that is not running as it should. */
-    static ExitCode resources(Session session) throws Refusal {
-        Optional<String> node = CrmResource.node(session);
-        Optional<String> given = session.words().value("resource");
+    /** The given resource, else every resource that is not running as it should. */
+    static ExitCode resources(Session session, Optional<String> given, Optional<String> node) throws Refusal {
         Why why = new Why(session.planned(), session.forecast(), true);
         if (given.isPresent()) {
             session.print(why.text(given.get(), node));

@@ -17,6 +17,7 @@ import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.report.Show;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
@@ -157,6 +158,29 @@ public final class Session {
         return words;
     }
 
+    /** Whether the command only shows what it would do. */
+    public boolean isDryRun() {
+        return words.has("dry-run");
+    }
+
+    public boolean isQuiet() {
+        return words.has("quiet");
+    }
+
+    public boolean isForced() {
+        return words.has("force");
+    }
+
+    /** The caller's reason for a change. */
+    public Optional<String> reason() {
+        return words.value("reason");
+    }
+
+    /** Selects the text that names the options of the caller's own program. */
+    public String wording(String forPacemaker, String forSystole) {
+        return program().equals("systole") ? forSystole : forPacemaker;
+    }
+
     /** The command line as it was given, the program first. */
     public List<String> line() {
         return line;
@@ -221,6 +245,22 @@ public final class Session {
 
     public Element cib() {
         return snapshot().cib();
+    }
+
+    /** The node with this name or id. */
+    public NodeId node(String name) throws Refusal {
+        Element node = new ResourceTree(cib()).node(name);
+        return new NodeId(node.attribute("uname", node.id()));
+    }
+
+    /** The same for a node that the caller may omit. */
+    public Optional<NodeId> node(Optional<String> name) throws Refusal {
+        return name.isPresent() ? Optional.of(node(name.get())) : Optional.empty();
+    }
+
+    /** Formats times in the node's zone. */
+    public Show show() {
+        return new Show(Set.of(), clock().instant(), clock().getZone());
     }
 
     /**
@@ -327,11 +367,7 @@ public final class Session {
 
     /** Asks for a configuration change. */
     public ExitCode change(Operation operation, String target, Optional<Element> payload) throws Refusal {
-        return change(
-                operation,
-                target,
-                payload,
-                SecretRule.masked(words.value("reason").orElse("")));
+        return change(operation, target, payload, SecretRule.masked(reason().orElse("")));
     }
 
     /** The same with another reason than the user's. */
@@ -339,12 +375,17 @@ public final class Session {
             throws Refusal {
         CibRequest request = new CibRequest(operation, target, payload, terminal.user(), program(), reason);
 
-        return submit(new Verb.ChangeConfiguration(request, origin(), words.has("force"), secrets.values()));
+        return submit(new Verb.ChangeConfiguration(request, origin(), isForced(), secrets.values()));
     }
 
     /** Asks for a configuration change to what the payload names. */
     public ExitCode change(Operation operation, Element payload) throws Refusal {
         return change(operation, "", Optional.of(payload));
+    }
+
+    /** Deletes the element of the configuration that has this element name and id. */
+    public ExitCode delete(String kind, String id) throws Refusal {
+        return change(Operation.DELETE, Element.of(kind, "id", id));
     }
 
     /**
@@ -375,7 +416,7 @@ public final class Session {
 
     /** Prints the line by which programs see that a change was made, unless it was only tried. */
     public void done(String line) {
-        if (!words.has("dry-run") && !words.has("quiet") && !program().equals("systole")) {
+        if (!isDryRun() && !isQuiet() && !program().equals("systole")) {
             println(line);
         }
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
-import org.systole.core.command.session.Pairs;
+import org.systole.cib.verify.Values;
 
 /**
  * Adds what YAML leaves out, from the corresponding elements of the current configuration: inner ids, empty sets,
@@ -102,7 +102,7 @@ final class OmittedIds {
     private String generate(Element element, String prefix) {
         String base = element.name().equals("cluster_property_set")
                 ? BOOTSTRAP
-                : Pairs.xmlId(prefix + "-" + element.attribute("name", element.name()));
+                : Values.toId(prefix + "-" + element.attribute("name", element.name()));
         String id = base;
         for (int suffix = used.size(); !used.add(id); suffix++) {
             id = base + "-" + suffix;

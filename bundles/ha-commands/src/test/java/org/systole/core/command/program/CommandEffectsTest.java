@@ -71,4 +71,26 @@ class CommandEffectsTest {
     void aDryRunIssuesNoToken() {
         assertThat(run("systole invite --dry-run")).startsWith("Dry run").doesNotContain("systole join");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ban server0 node1 lifetime=soon",
+                "move server0 node1 lifetime=PT1M",
+                "move server0 --promoted",
+                "clear server0",
+                "cleanup operation=monitor interval=often"
+            })
+    void systoleNamesNoOptionOfPacemaker(String arguments) {
+        assertThat(run("systole resource " + arguments)).isNotEmpty().doesNotContain(" -");
+    }
+
+    @Test
+    void aMoveWithAnInvalidLifetimeKeepsTheBanOnItsTarget() {
+        run("crm_resource -r server0 --ban -N node2");
+        Element before = cluster.snapshot().cib();
+
+        assertThat(run("crm_resource -r server0 --move -N node2 -u soon")).contains("not an ISO 8601 duration");
+        assertThat(cluster.snapshot().cib()).isEqualTo(before);
+    }
 }

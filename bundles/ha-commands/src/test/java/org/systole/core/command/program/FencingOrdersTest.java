@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess.FencingRecord;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
+import org.systole.core.request.Verb;
 import org.systole.core.status.PlacementForecast;
 
 class FencingOrdersTest {
@@ -27,6 +30,19 @@ class FencingOrdersTest {
                 .isEqualTo(ExitCode.OK);
 
         assertThat(cluster.snapshot().fencing()).extracting(FencingRecord::how).containsExactly("reboot", "off");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"systole fence off node2", "stonith_admin --fence node2"})
+    void anEarlierFencingIsNotToleratedAfterTheClockWasSetBack(String line) {
+        long later = FakeCluster.NOW.getEpochSecond() + 60;
+        FakeCluster cluster = FakeCluster.of(FakeCluster.document("/commands/healthy.xml"))
+                .withFencing(List.of(new FencingRecord(
+                        new NodeId("node2"), "off", "strip", "node1", "confirmed", "", "", later, later)));
+
+        Typed.on(cluster, terminal, (line + " --no-wait").split(" "));
+
+        assertThat(cluster.asked()).singleElement().isInstanceOf(Verb.Fence.class);
     }
 
     @Test

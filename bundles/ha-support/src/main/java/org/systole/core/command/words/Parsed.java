@@ -39,6 +39,11 @@ public record Parsed(Map<String, List<String>> options, List<String> operands) {
         return value(name).filter(v -> !v.isEmpty()).orElseThrow(() -> new UsageError("--" + name + " is required"));
     }
 
+    /** The argument of an option that can be left out, but cannot be empty. */
+    public Optional<String> nonEmpty(String name) throws UsageError {
+        return has(name) ? Optional.of(need(name)) : Optional.empty();
+    }
+
     /** The operand at a place, for people called that. */
     public String operand(int index, String called) throws UsageError {
         if (operands.size() <= index) {

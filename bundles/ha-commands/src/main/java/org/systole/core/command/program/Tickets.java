@@ -1,5 +1,6 @@
 package org.systole.core.command.program;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -8,37 +9,36 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.cib.Element;
-import org.systole.cib.Xml;
+import org.systole.cib.change.TicketChange;
 import org.systole.cib.view.TicketLease;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
+import org.systole.core.request.Verb;
 import org.systole.support.Booleans;
 
-/** What {@code crm_ticket} shows of tickets. */
-final class TicketList {
+/** Lists and changes the tickets of this site. */
+record Tickets(Session session) {
+    /** A smaller difference between two clocks may be due to rounding. */
+    private static final long MIN_OFFSET_SECONDS = 2;
+
     static final String GRANTED = "granted";
     static final String STANDBY = "standby";
-    static final String LAST_GRANTED = "last-granted";
+    private static final String LAST_GRANTED = "last-granted";
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ROOT);
-
-    private final Session session;
-
-    TicketList(Session session) {
-        this.session = session;
-    }
 
     private Element tickets() {
         return session.cib().childOrEmpty("status").childOrEmpty("tickets");
     }
 
-    static Optional<Element> state(Session session, String ticket) {
-        return session.cib()
-                .childOrEmpty("status")
-                .childOrEmpty("tickets")
+    Optional<Element> state(String ticket) {
+        return tickets()
                 .children("ticket_state")
                 .filter(t -> t.id().equals(ticket))
                 .findFirst();
@@ -57,12 +57,12 @@ final class TicketList {
     }
 
     /** All that the status knows or a constraint names, or the one asked for. */
-    private List<Element> known() throws Refusal {
+    List<Element> known(Optional<String> asked) throws Refusal {
         Map<String, Element> all = new LinkedHashMap<>();
         tickets().children("ticket_state").forEach(t -> all.put(t.id(), t));
         needing()
                 .forEach(c -> all.computeIfAbsent(c.attribute("ticket", ""), t -> Element.of("ticket_state", "id", t)));
-        Optional<String> asked = session.words().value("ticket");
+
         if (asked.isEmpty()) {
             return List.copyOf(all.values());
         }
@@ -74,7 +74,7 @@ final class TicketList {
                 ExitCode.NO_SUCH_OBJECT, "there is no ticket '" + ticket + "'; to list them, run: systole ticket list");
     }
 
-    private List<Element> needing() {
+    List<Element> needing() {
         return session.cib()
                 .childOrEmpty("configuration")
                 .childOrEmpty("constraints")
@@ -82,27 +82,7 @@ final class TicketList {
                 .toList();
     }
 
-    /** {@code systole ticket list}. */
-    ExitCode list() throws Refusal {
-        session.data(
-                "tickets",
-                known(),
-                "name granted standby",
-                ticket -> List.of(ticket.id(), isTrue(ticket, GRANTED), isTrue(ticket, STANDBY)));
-        if (known().isEmpty()) {
-            session.println("No tickets are configured.");
-        }
-        return print();
-    }
-
-    ExitCode print() throws Refusal {
-        for (Element ticket : known()) {
-            session.println(session.words().has("raw") ? ticket.id() : line(ticket));
-        }
-        return ExitCode.OK;
-    }
-
-    private String line(Element ticket) {
+    String line(Element ticket, boolean details) {
         String state = (isTrue(ticket, GRANTED) ? GRANTED : "revoked")
                 + (isTrue(ticket, STANDBY) ? " [standby]" : "          ");
         Map<String, String> shown = new LinkedHashMap<>();
@@ -115,7 +95,7 @@ final class TicketList {
             }
         });
         String more = "";
-        if (session.words().has("details")) {
+        if (details) {
             List<String> pairs = new ArrayList<>();
             shown.forEach((name, value) -> pairs.add(name + "=" + value));
             more = pairs.isEmpty() ? "" : " (" + String.join(", ", pairs) + ")";
@@ -136,30 +116,63 @@ final class TicketList {
                 : seconds;
     }
 
-    ExitCode xml() throws Refusal {
-        Optional<String> asked = session.words().value("ticket");
-        Element found = asked.isPresent()
-                ? state(session, asked.get()).orElseThrow(() -> noTicket(asked.get()))
-                : session.cib()
-                        .childOrEmpty("status")
-                        .child("tickets")
-                        .orElseThrow(() -> new Refusal(ExitCode.NO_SUCH_OBJECT, "no ticket state is recorded"));
-        session.print("State XML:\n\n" + Xml.print(found));
-        return ExitCode.OK;
+    /** Deletes all state of the ticket. */
+    ExitCode forget(String ticket) throws Refusal {
+        Optional<Element> state = state(ticket);
+        if (state.isEmpty()) {
+            if (!session.isForced()) {
+                throw noTicket(ticket);
+            }
+            return ExitCode.OK;
+        }
+        if (isTrue(state.get(), GRANTED)) {
+            force("Resources that depend on ticket " + ticket + " will be handled according to their loss-policy");
+        }
+        ExitCode code = session.submit(new Verb.ChangeTicket(
+                new TicketChange(ticket, new TreeMap<>(), new TreeSet<>(), true), session.origin()));
+        if (!session.isDryRun()) {
+            session.println("Cleaned up " + ticket);
+        }
+        return code;
     }
 
-    ExitCode constraints() throws Refusal {
-        Optional<String> asked = session.words().value("ticket");
-        List<Element> found = needing().stream()
-                .filter(c -> asked.isEmpty() || asked.get().equals(c.attribute("ticket", "")))
-                .toList();
-        if (found.isEmpty()) {
-            throw new Refusal(
-                    ExitCode.NO_SUCH_OBJECT,
-                    "no constraint depends on " + asked.map(t -> "ticket " + t).orElse("a ticket"));
+    /** Sets and deletes attributes of the ticket. A change of {@link #GRANTED} must be forced. */
+    ExitCode change(String ticket, Map<String, String> values, List<String> deleted) throws Refusal {
+        SortedMap<String, String> set = new TreeMap<>(values);
+        TreeSet<String> removed = new TreeSet<>(deleted);
+        boolean granted = Booleans.isTrue(set.getOrDefault(GRANTED, ""));
+        if (granted) {
+            force("This cluster cannot verify whether another site holds ticket " + ticket);
+        } else if (set.containsKey(GRANTED) || removed.contains(GRANTED)) {
+            force("Resources that depend on ticket " + ticket
+                    + " will be handled according to their loss-policy; systole ticket standby stops them cleanly");
         }
-        session.println("Constraints XML:\n");
-        found.forEach(c -> session.print(Xml.print(c)));
-        return ExitCode.OK;
+        Element before = state(ticket).orElse(Element.of("ticket_state", "id", ticket));
+        if (granted && !isTrue(before, GRANTED)) {
+            set.put(LAST_GRANTED, String.valueOf(session.clock().instant().getEpochSecond()));
+        }
+        if (granted && !set.containsKey(TicketLease.EXPIRES)) {
+            removed.add(TicketLease.EXPIRES); // a grant that bypasses booth is not limited by its lease
+        }
+        // booth has computed the expiry time from this machine's clock.
+        long offset = Duration.between(session.machineTime(), session.clock().instant())
+                .toSeconds();
+        if (set.containsKey(TicketLease.EXPIRES) && Math.abs(offset) >= MIN_OFFSET_SECONDS) {
+            set.put(TicketLease.CLOCK_OFFSET, String.valueOf(offset));
+        } else if (set.containsKey(TicketLease.EXPIRES) || removed.contains(TicketLease.EXPIRES)) {
+            removed.add(TicketLease.CLOCK_OFFSET);
+        }
+        set.entrySet().removeIf(e -> e.getValue().equals(before.attribute(e.getKey(), null)));
+        removed.removeIf(name -> before.attribute(name).isEmpty());
+        if (set.isEmpty() && removed.isEmpty()) {
+            return ExitCode.OK;
+        }
+        return session.submit(new Verb.ChangeTicket(new TicketChange(ticket, set, removed, false), session.origin()));
+    }
+
+    private void force(String why) throws Refusal {
+        if (!session.isForced()) {
+            throw new Refusal(ExitCode.NOT_ALLOWED, why + ". Repeat with --force to proceed.");
+        }
     }
 }

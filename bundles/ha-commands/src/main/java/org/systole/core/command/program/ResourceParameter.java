@@ -15,19 +15,17 @@ import org.systole.cib.view.AttributeLookup;
 import org.systole.cib.view.Colocation;
 import org.systole.cib.view.Configuration;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.session.Pairs;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
-import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.support.Booleans;
 
 /**
- * Parameters of resources. An option for the cluster is recognised by its name even without {@code --meta}, and with
- * underscores and in any case, as Heartbeat's commands took it: {@code -p target_role -v stopped}.
+ * Reads, sets and deletes a parameter, meta attribute or utilization attribute of a resource. The name of a meta attribute
+ * may have underscores and any case, as in Heartbeat's {@code target_role}.
  */
-final class ResourceParameters {
+final class ResourceParameter {
     /** Options for the cluster, and the words some of them allow. */
     private static final Map<String, List<String>> META = new TreeMap<>();
 
@@ -64,21 +62,31 @@ final class ResourceParameters {
     private final List<Element> path;
     private final String set;
     private final String name;
+    private final PairFilter filter;
 
-    private ResourceParameters(Session session, String id, String given) throws Refusal {
+    enum Kind {
+        META,
+        UTILIZATION,
+        /** A meta attribute if it has the name of one, unless the resource has a parameter of exactly that name. */
+        BY_NAME
+    }
+
+    ResourceParameter(Session session, String id, Kind kind, String given, PairFilter filter) throws Refusal {
         this.session = session;
-        Parsed words = session.words();
+        this.filter = filter;
         this.path = new ResourceTree(session.cib()).need(id);
         String modern = given.replace('_', '-').toLowerCase(Locale.ROOT);
         boolean isMeta =
-                words.has("meta") || !words.has("utilization") && META.containsKey(modern) && !ownParameter(given);
-        this.set = words.has("utilization") ? "utilization" : isMeta ? "meta_attributes" : "instance_attributes";
+                kind == Kind.META || (kind == Kind.BY_NAME && META.containsKey(modern) && !ownParameter(given));
+        this.set = kind == Kind.UTILIZATION ? "utilization" : isMeta ? "meta_attributes" : "instance_attributes";
         this.name = isMeta && META.containsKey(modern) ? modern : given;
     }
 
-    /** Whether the resource has a parameter of exactly that name already; then that one is meant. */
-    private boolean ownParameter(String given) {
-        return new Pairs(resource(), "instance_attributes", "").pair(given).isPresent();
+    private boolean ownParameter(String given) throws Refusal {
+        return PairSelection.ofResource(session, resource(), "instance_attributes", given, PairFilter.NONE)
+                .withinGeneralSets()
+                .pair()
+                .isPresent();
     }
 
     private Element resource() {
@@ -86,11 +94,11 @@ final class ResourceParameters {
     }
 
     private PairSelection in(Element owner) {
-        return new PairSelection(session, owner, set, owner.id() + "-" + set, name);
+        return PairSelection.ofResource(session, owner, set, name, filter);
     }
 
     private boolean reachesRelatives() {
-        return set.equals("meta_attributes") && !session.words().has("force");
+        return set.equals("meta_attributes") && !session.isForced();
     }
 
     /** A clone and its only member are one service, so the attribute is changed where it is, or else on the clone. */
@@ -129,21 +137,8 @@ final class ResourceParameters {
         return changes;
     }
 
-    static ExitCode set(Session session) throws Refusal, UsageError {
-        if (session.words().has("nvpair") && !session.words().has("resource")) {
-            return new PairById(session, session.words().need("nvpair"))
-                    .set(session.words().need("parameter-value"));
-        }
-        ExitCode code = ExitCode.OK;
-        String named = session.words().need("resource");
-        for (String id : session.words().has("recursive") ? withDependents(session, named) : List.of(named)) {
-            code = set(session, id);
-        }
-        return code;
-    }
-
     /** The resource, and all that is to be where it is, on and on. */
-    private static List<String> withDependents(Session session, String id) throws Refusal {
+    static List<String> withDependents(Session session, String id) throws Refusal {
         Set<String> all = new LinkedHashSet<>(List.of(
                 ResourceTree.last(new ResourceTree(session.cib()).need(id)).id()));
         List<Colocation> links = Configuration.of(session.cib()).colocations();
@@ -156,24 +151,17 @@ final class ResourceParameters {
         return List.copyOf(all);
     }
 
-    private static ExitCode set(Session session, String id) throws Refusal, UsageError {
-        ResourceParameters parameter =
-                new ResourceParameters(session, id, session.words().need("set-parameter"));
-        String value = parameter.checked(session.words()
-                .value("parameter-value")
-                .orElseThrow(() -> new UsageError("--set-parameter needs a value: add -v VALUE")));
-        Element resource = parameter.owner();
-        Element payload = Element.of(resource.name(), "id", resource.id())
-                .and(parameter.in(resource).setter().apply(value));
-        if (parameter.reachesRelatives()) {
-            payload = parameter.memberChanges(resource, value).stream().reduce(payload, Element::and);
+    ExitCode set(String asked) throws Refusal, UsageError {
+        String value = checked(asked);
+        Element resource = owner();
+        Element payload = in(resource).payload(value);
+        if (reachesRelatives()) {
+            payload = memberChanges(resource, value).stream().reduce(payload, Element::and);
         }
-        ExitCode code = parameter.in(resource).updateAsAgent(value)
-                ? ExitCode.OK
-                : session.change(Operation.MODIFY_OR_CREATE, payload);
+        ExitCode code =
+                in(resource).updateAsAgent(value) ? ExitCode.OK : session.change(Operation.MODIFY_OR_CREATE, payload);
         Element pair = payload.children().get(0).children().get(0);
-        session.done(
-                "Set '" + resource.id() + "' option: id=" + pair.id() + " name=" + parameter.name + " value=" + value);
+        session.done("Set '" + resource.id() + "' option: id=" + pair.id() + " name=" + name + " value=" + value);
         return code;
     }
 
@@ -199,15 +187,8 @@ final class ResourceParameters {
         };
     }
 
-    static ExitCode get(Session session) throws Refusal, UsageError {
-        ResourceParameters parameter = new ResourceParameters(
-                session, session.words().need("resource"), session.words().need("get-parameter"));
-        session.println(parameter.effective());
-        return ExitCode.OK;
-    }
-
     /** The value in effect: an option may come from the group or clone around, or from the defaults. */
-    private String effective() throws Refusal {
+    String effective() throws Refusal {
         AttributeLookup lookup = new AttributeLookup(
                 session.cib().childOrEmpty("configuration"), session.snapshot().evaluationTime());
         return Optional.ofNullable(
@@ -224,37 +205,29 @@ final class ResourceParameters {
     }
 
     private String there() {
-        List<String> names = new Pairs(resource(), set, "")
-                .all().stream().map(p -> p.attribute("name", "")).toList();
+        List<String> names = in(resource()).generalSets().stream()
+                .flatMap(one -> one.children("nvpair"))
+                .map(p -> p.attribute("name", ""))
+                .toList();
         return names.isEmpty() ? "" : " Available: " + String.join(", ", names) + ".";
     }
 
-    static ExitCode delete(Session session) throws Refusal, UsageError {
-        if (session.words().has("nvpair") && !session.words().has("resource")) {
-            return new PairById(session, session.words().need("nvpair")).delete();
-        }
-        ResourceParameters parameter = new ResourceParameters(
-                session, session.words().need("resource"), session.words().need("delete-parameter"));
-        Element owner = parameter.owner();
+    ExitCode delete() throws Refusal {
+        Element owner = owner();
         List<Element> pairs = new ArrayList<>();
-        boolean withMembers =
-                parameter.reachesRelatives() && parameter.path.get(0).name().equals("group");
+        boolean withMembers = reachesRelatives() && path.get(0).name().equals("group");
         for (Element resource :
                 withMembers ? Stream.concat(Stream.of(owner), members(owner)).toList() : List.of(owner)) {
-            parameter.in(resource).pair().ifPresent(pairs::add);
+            in(resource).pair().ifPresent(pairs::add);
         }
         if (pairs.isEmpty()) {
-            return session.unchanged("'" + parameter.resource().id() + "' has no '" + parameter.name
-                    + "'; nothing to do." + parameter.there());
+            return session.unchanged("'" + resource().id() + "' has no '" + name + "'; nothing to do." + there());
         }
         Element before = session.cib();
         ExitCode code = pairs.size() == 1
-                ? session.change(
-                        Operation.DELETE,
-                        Element.of("nvpair", "id", pairs.get(0).id()))
+                ? session.delete("nvpair", pairs.get(0).id())
                 : session.change(Operation.PATCH, ConfigurationEdit.patch(before, without(before, pairs)));
-        pairs.forEach(pair ->
-                session.done("Deleted '" + owner.id() + "' option: id=" + pair.id() + " name=" + parameter.name));
+        pairs.forEach(pair -> session.done("Deleted '" + owner.id() + "' option: id=" + pair.id() + " name=" + name));
         return code;
     }
 
