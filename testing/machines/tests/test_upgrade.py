@@ -7,7 +7,6 @@ from cluster import cluster
 
 DAEMON = "ls -d /proc/$(cat /run/daemon.pid)"
 RESOURCES = "cibadmin -Q -o resources"
-UNIT_TYPE = "systemctl show --property=Type --value systole"
 
 
 class UpgradeTest(unittest.TestCase):
@@ -18,13 +17,11 @@ class UpgradeTest(unittest.TestCase):
         node.wait_for("cat /proc/$(cat /run/daemon.pid)/comm", "sleep")
         node.run("crm_resource -r daemon --meta -p priority -v 7; crm_attribute -n maintenance-mode -v true")
         daemon, resources = node.run(DAEMON), node.run(RESOURCES)
-        self.assertEqual(node.run(UNIT_TYPE), "exec")
 
         node.run("systemctl stop systole; dpkg --force-unsafe-io --force-confold --no-triggers -i update.deb")
         node.run(": >operations; systemctl start systole; crm_attribute -n maintenance-mode -v false")
 
         node.wait_for("systole status", "HEALTHY")
-        self.assertEqual(node.run(UNIT_TYPE), "notify")
         self.assertEqual(node.run("systemctl is-enabled systole"), "enabled")
         self.assertEqual((node.run(DAEMON), node.run(RESOURCES)), (daemon, resources))
         node.wait_for("cat operations", "monitor")

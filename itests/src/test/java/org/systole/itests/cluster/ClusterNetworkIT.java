@@ -16,7 +16,7 @@ import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 
-/** Upgrades of the wire format, and starts with a missing network. */
+/** Starts with a missing network, and ports or multicast that a firewall blocks. */
 @Tag("cluster")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ClusterNetworkIT {
@@ -27,35 +27,6 @@ class ClusterNetworkIT {
         if (cluster != null) {
             cluster.close();
         }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aRollingUpgradeStopsNoService(boolean multicast) throws Exception {
-        cluster = TestCluster.start("format-upgrade-" + multicast, spec(multicast, 1), bed -> {
-            bed.nodes().forEach(node -> Released.LOG_FORMAT_4.install(bed, node));
-            return new SystoleStack(bed);
-        });
-        Bed bed = cluster.bed();
-        String daemon = daemon();
-        LinkCuts firewall = new LinkCuts(bed);
-        firewall.matching("udp dport " + NetworkLayout.PORT, (from, to) -> !multicast && to == 3);
-
-        restart("node1", () -> Released.replace(bed, "node1"));
-        awaitStatus("an earlier version runs on node2, node3");
-        awaitStatus("HEALTHY");
-        restart("node3", () -> Released.replace(bed, "node3"));
-        cluster.require("node1", "crm_attribute -n maintenance-mode -v true");
-        restart("node2", () -> Released.replace(bed, "node2"));
-        cluster.require("node1", "crm_attribute -n maintenance-mode -D");
-        if (!multicast) {
-            awaitStatus("UDP port 3335 does not connect node1 with node3");
-            firewall.matching("", (from, to) -> false);
-        }
-        awaitSwitch();
-
-        assertThat(daemon()).isEqualTo(daemon);
-        assertThat(cluster.fencings()).isEmpty();
     }
 
     @ParameterizedTest
@@ -125,10 +96,6 @@ class ClusterNetworkIT {
         return ClusterSpec.ofNodes(3).withNetwork(new NetworkLayout(multicast, networks, false));
     }
 
-    private String daemon() {
-        return cluster.require("node2", "cat /run/daemon.pid");
-    }
-
     private void restart(String node, Runnable whileStopped) {
         cluster.stack().stop(node);
         whileStopped.run();
@@ -140,18 +107,5 @@ class ClusterNetworkIT {
         await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
                         cluster.run("node1", "systole status").text())
                 .contains(text));
-    }
-
-    private void awaitSwitch() {
-        awaitStatus("HEALTHY");
-        for (String node : cluster.bed().nodes()) {
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> {
-                assertThat(cluster.bed().nodeProcess(node).orElseThrow().console())
-                        .content()
-                        .contains("sends in wire format 2");
-                assertThat(cluster.require(node, "ss -Hltn sport = :" + NetworkLayout.PORT))
-                        .isBlank();
-            });
-        }
     }
 }

@@ -164,30 +164,17 @@ class ContainersIT {
                         + " run_opts=--restart=always --wait; systole move web node1");
         Instance ofScript = awaitContainer(instance -> instance.node().equals("node1"));
 
-        upgrade("node1");
+        cluster.require("node1", "crm_attribute -n maintenance-mode -v true");
+        Released.upgradeAllAtOnce(cluster);
+        cluster.require("node1", "systole maintenance off");
+        cluster.awaitSettled();
         assertThat(watcher.running()).containsExactly(ofScript);
         awaitOutput("node1", "systole status", "restart policy always");
-        cluster.require("node1", "systole move web node2");
-        Instance onOldNode = awaitContainer(instance -> instance.node().equals("node2"));
-        upgrade("node3");
-        upgrade("node2");
-        assertThat(watcher.running()).containsExactly(onOldNode);
-
         // Only the built-in agent can start an image without a shell.
         cluster.require("node1", "systole resource update web image=" + PrivatePodman.BARE_IMAGE + " --wait");
-        awaitContainer(instance -> !instance.equals(onOldNode));
+        awaitContainer(instance -> !instance.equals(ofScript));
         assertThat(cluster.require("node1", "systole resource failcount")).doesNotContain("web");
         assertThat(watcher.overlaps()).isEmpty();
-    }
-
-    private void upgrade(String node) {
-        cluster.require(node, "crm_attribute -n maintenance-mode -v true");
-        cluster.stopSoftware(node);
-        Released.replace(cluster.bed(), node);
-        cluster.startSoftware(node);
-        cluster.status().awaitAllOnline();
-        cluster.require(node, "crm_attribute -n maintenance-mode -v false");
-        cluster.awaitSettled();
     }
 
     /** Debian 13's generator and a real systemd, with this machine's podman. */

@@ -11,8 +11,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.MarkerResources;
 import org.systole.itests.fixture.SystoleStack;
@@ -28,17 +26,12 @@ class MixedVersionsIT {
     private static final String OLD = "node1";
     private static final List<String> NEW = List.of("node2", "node3");
 
-    /** What stands in the log only where all nodes know it. */
-    private static final String OF_LEVEL_2 = "<definition ";
-
-    private Released released;
     private TestCluster cluster;
     private MarkerResources lamps;
 
-    private void prepare(Released release) throws IOException {
-        released = release;
+    private void prepare() throws IOException {
         cluster = TestCluster.prepare("mixed-versions", MarkerResources.withAgent(ClusterSpec.empty(3)), bed -> {
-            bed.nodes().forEach(node -> release.install(bed, node));
+            bed.nodes().forEach(node -> Released.LAST.install(bed, node));
             return new SystoleStack(bed);
         });
         lamps = new MarkerResources(cluster, "node2");
@@ -53,7 +46,7 @@ class MixedVersionsIT {
 
     @Test
     void aNodeThatHasNeverJoinedDoesNotDelayTheUpgradeAndNeedsItToo() throws IOException {
-        prepare(Released.LOG_FORMAT_6);
+        prepare();
         NEW.forEach(cluster::startSoftware);
         awaitOnline(NEW);
         for (String node : NEW) {
@@ -69,10 +62,9 @@ class MixedVersionsIT {
         theOldOneIsRefusedUntilItIsUpgraded();
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"LOG_FORMAT_1", "LOG_FORMAT_6"})
-    void versionsWorkTogetherUntilAllNodesHaveTheNewOne(Released release) throws IOException {
-        prepare(release);
+    @Test
+    void versionsWorkTogetherUntilAllNodesHaveTheNewOne() throws IOException {
+        prepare();
         startWithTheOldOneLeading();
         aNewOneShowsWhatItHasChanged();
         lamps.create("first", "red");
@@ -120,18 +112,13 @@ class MixedVersionsIT {
         lamps.change("fourth", "white");
         lamps.awaitActive("node3:first.green", "node1:fourth.white");
         cluster.status().awaitSameCib();
-        for (String node : cluster.bed().nodes()) {
-            assertThat(LogText.of(cluster.bed(), node))
-                    .containsPattern("operation=\"start\" resource=\"fourth\"[^>]*>" + OF_LEVEL_2);
-        }
 
         cluster.stopSoftware(OLD);
-        released.install(cluster.bed(), OLD);
+        Released.LAST.install(cluster.bed(), OLD);
         theOldOneIsRefusedUntilItIsUpgraded();
         lamps.awaitActive("node3:first.green", "node1:fourth.white");
     }
 
-    /** The old leader does not say how far the log was when it answered. */
     private void aNewOneShowsWhatItHasChanged() {
         String missed = cluster.require(
                 "node2",
@@ -178,14 +165,10 @@ class MixedVersionsIT {
         assertThat(cluster.status().awaitCoordinator()).as("the old one leads").isEqualTo(OLD);
     }
 
-    /** All nodes show the same, nobody wrote what the old one does not know, and it has nothing to complain of. */
+    /** All nodes show the same, and the old one has nothing to complain of. */
     private void assertOneLog() throws IOException {
         cluster.status().awaitSameCib();
         Bed bed = cluster.bed();
-        for (String node : bed.nodes()) {
-            assertThat(LogText.of(bed, node)).contains("<intent ");
-            assertThat(LogText.of(bed, node).contains(OF_LEVEL_2)).isEqualTo(released.logFormat() >= 2);
-        }
         assertThat(bed.nodeProcess(OLD)
                         .orElseThrow(() -> new BedException("never started"))
                         .isAlive())

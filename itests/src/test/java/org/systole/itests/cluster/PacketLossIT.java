@@ -42,7 +42,7 @@ class PacketLossIT {
     @Tag("extended")
     void theReturningVoterRunsTheLastRelease() throws IOException {
         try (TestCluster cluster = TestCluster.start("packet-loss-mixed", ClusterSpec.of(Layout.THREE_VOTERS), bed -> {
-            bed.nodes().forEach(node -> Released.LOG_FORMAT_6.install(bed, node));
+            bed.nodes().forEach(node -> Released.LAST.install(bed, node));
             return new SystoleStack(bed);
         })) {
             cluster.require(ACTIVE, "systole maintenance on");

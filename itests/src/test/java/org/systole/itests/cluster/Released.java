@@ -21,6 +21,9 @@ public enum Released {
     LOG_FORMAT_5("bddd6b3", 5),
     LOG_FORMAT_6("3a5f6bf", 6);
 
+    /** The only release that a node runs beside. */
+    public static final Released LAST = LOG_FORMAT_6;
+
     private static final String DISTRIBUTION = "/var/lib/released-";
 
     private final String commit;
@@ -62,6 +65,14 @@ public enum Released {
         cluster.stopSoftware(node);
         replace(cluster.bed(), node);
         cluster.startSoftware(node);
+        cluster.status().awaitAllOnline();
+    }
+
+    /** Stops all members, and starts them with the distribution that was built. */
+    static void upgradeAllAtOnce(TestCluster cluster) {
+        cluster.members().forEach(cluster::stopSoftware);
+        cluster.members().forEach(node -> replace(cluster.bed(), node));
+        cluster.members().forEach(cluster::startSoftware);
         cluster.status().awaitAllOnline();
     }
 

@@ -11,26 +11,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 
-/** The steps of "Rolling upgrade" in docs/how-to/upgrade.md, from the last releases, under a client. */
+/** The steps in docs/how-to/upgrade.md, under a client. */
 @Tag("cluster")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class RollingUpgradeIT {
     @ParameterizedTest
-    @CsvSource({
-        "LOG_FORMAT_4, 2",
-        "LOG_FORMAT_4, 3",
-        "LOG_FORMAT_5, 2",
-        "LOG_FORMAT_5, 3",
-        "LOG_FORMAT_6, 2",
-        "LOG_FORMAT_6, 3"
-    })
-    void theServiceOnlyMovesAndFailsOverAfterwards(Released release, int nodes) throws Exception {
+    @ValueSource(ints = {2, 3})
+    void theServiceOnlyMovesAndFailsOverAfterwards(int nodes) throws Exception {
         try (TestCluster cluster = TestCluster.start("rolling-upgrade-" + nodes, ClusterSpec.ofNodes(nodes), bed -> {
-            bed.nodes().forEach(node -> release.install(bed, node));
+            bed.nodes().forEach(node -> Released.LAST.install(bed, node));
             return new SystoleStack(bed);
         })) {
             long begin = System.nanoTime();
@@ -39,8 +33,7 @@ class RollingUpgradeIT {
                 upgrade(cluster, node);
             }
             await().atMost(TestCluster.LIMIT)
-                    .untilAsserted(() ->
-                            assertThat(status(cluster)).contains("HEALTHY").doesNotContain("wire format"));
+                    .untilAsserted(() -> assertThat(status(cluster)).contains("HEALTHY"));
             Duration outage = cluster.longestOutage(begin);
             System.out.println("longest outage with " + nodes + " nodes: " + outage.toMillis() + " ms");
             assertThat(cluster.fencings()).isEmpty();
@@ -57,7 +50,7 @@ class RollingUpgradeIT {
     void workersAndVotersOfDifferentVersionsWorkTogether() throws Exception {
         try (TestCluster cluster = TestCluster.start(
                 "rolling-upgrade-workers", ClusterSpec.ofNodes(5).withWorkers(), bed -> {
-                    bed.nodes().forEach(node -> Released.LOG_FORMAT_6.install(bed, node));
+                    bed.nodes().forEach(node -> Released.LAST.install(bed, node));
                     return new SystoleStack(bed);
                 })) {
             upgrade(cluster, "node2");
@@ -80,6 +73,45 @@ class RollingUpgradeIT {
                     .untilAsserted(() -> assertThat(status(cluster)).contains("HEALTHY"));
             assertThat(cluster.ranTwice()).isFalse();
         }
+    }
+
+    /** Version 0.2.0 has switched to wire format 2. The build before it has only format 1. */
+    @ParameterizedTest
+    @CsvSource({"LOG_FORMAT_5, 2", "LOG_FORMAT_5, 3", "LOG_FORMAT_4, 3"})
+    void upgradedNodesStayOutOfAnOlderClusterUntilAllHaveRestarted(Released release, int nodes) throws Exception {
+        try (TestCluster cluster = TestCluster.start("refused-upgrade-" + nodes, ClusterSpec.ofNodes(nodes), bed -> {
+            bed.nodes().forEach(node -> release.install(bed, node));
+            return new SystoleStack(bed);
+        })) {
+            String daemon = cluster.require("node2", "cat /run/daemon.pid");
+
+            upgradeAndAwaitRefusal(cluster, "node1");
+            cluster.require("node2", "crm_attribute -n maintenance-mode -v true");
+            if (nodes == 3) {
+                upgradeAndAwaitRefusal(cluster, "node3");
+            }
+            assertThat(cluster.run("node1", "systole status").text()).contains("upgrade the cluster to 0.3.0 first");
+
+            cluster.stack().stop("node2");
+            Released.replace(cluster.bed(), "node2");
+            cluster.startSoftware("node2");
+            cluster.status().awaitAllOnline();
+            cluster.require("node2", "systole maintenance off");
+
+            cluster.awaitSettled();
+            cluster.awaitService("node2");
+            assertThat(cluster.require("node2", "cat /run/daemon.pid")).isEqualTo(daemon);
+            assertThat(cluster.fencings()).isEmpty();
+            assertThat(cluster.ranTwice()).isFalse();
+        }
+    }
+
+    private static void upgradeAndAwaitRefusal(TestCluster cluster, String node) {
+        cluster.stack().stop(node);
+        Released.replace(cluster.bed(), node);
+        cluster.startSoftware(node);
+        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(cluster.console(node))
+                .anyMatch(line -> line.matches(".*SY-1111 .*node2.* runs a version before 0.3.0.*")));
     }
 
     private static void upgrade(TestCluster cluster, String node) throws Exception {

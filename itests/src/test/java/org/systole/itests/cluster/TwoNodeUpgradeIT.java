@@ -13,7 +13,7 @@ import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Bed;
 
-/** A two-node cluster of a released version is upgraded node by node. */
+/** A two-node cluster of a released version is upgraded. */
 @Tag("cluster")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class TwoNodeUpgradeIT {
@@ -33,13 +33,10 @@ class TwoNodeUpgradeIT {
             lamps.move("web", "node1");
             lamps.awaitActive("node1:web.red");
 
-            for (String node : bed.nodes()) {
-                cluster.stopSoftware(node);
-                Released.replace(bed, node);
-                cluster.startSoftware(node);
-                cluster.status().awaitAllOnline();
-                lamps.awaitActive("node1:web.red");
-            }
+            cluster.require("node1", "crm_attribute -n maintenance-mode -v true");
+            Released.upgradeAllAtOnce(cluster);
+            cluster.require("node1", "systole maintenance off");
+            lamps.awaitActive("node1:web.red");
             assertThat(bed.nodeProcess("node1").orElseThrow().console())
                     .content()
                     .contains("SY-1140");
@@ -63,7 +60,7 @@ class TwoNodeUpgradeIT {
     /** The new version opens the directory of a node that gave up its vote, and that of the only voter. */
     @Test
     void aReleasedPairInTwoNodeModeIsUpgradedNodeByNode() throws IOException {
-        try (TestCluster cluster = start("two-node-mode-upgrade", Released.LOG_FORMAT_4)) {
+        try (TestCluster cluster = start("two-node-mode-upgrade", Released.LAST)) {
             Bed bed = cluster.bed();
             MarkerResources lamps = new MarkerResources(cluster, "node2");
             lamps.create("web", "red");

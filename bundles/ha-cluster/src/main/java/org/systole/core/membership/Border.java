@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jgroups.Message;
@@ -17,6 +18,7 @@ import org.jgroups.stack.Protocol;
 import org.jgroups.util.MessageBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.core.state.LogLevel;
 import org.systole.core.transport.MemberAddress;
 
 /**
@@ -41,6 +43,7 @@ final class Border extends Protocol {
 
     private final Supplier<Passport> own;
     private volatile LogComparison logs = (sender, shown) -> LogComparison.Result.COMPATIBLE;
+    private volatile Consumer<String> olderPeers = node -> {};
     private final Set<Address> strangers = ConcurrentHashMap.newKeySet();
 
     private final Map<Address, Passport> lastShown = new ConcurrentHashMap<>();
@@ -54,16 +57,14 @@ final class Border extends Protocol {
         logs = comparison;
     }
 
-    static Passport shownIn(Message message) {
-        Refusal text = message.getHeader(ID);
-        return text == null ? Passport.MISSING : Passport.parse(text.reason());
+    void onOlderPeer(Consumer<String> listener) {
+        olderPeers = listener;
     }
 
     @Override
     public Object down(Message message) {
         for (short protocol : SEEKING) {
             if (message.getHeader(protocol) != null) {
-                // The first release drops a message with an unknown kind of header, and ignores this one under our id.
                 message.putHeader(ID, new Refusal(own.get().text()));
             }
         }
@@ -92,20 +93,15 @@ final class Border extends Protocol {
         return Optional.ofNullable(lastShown.get(sender));
     }
 
-    private void remember(Message message, Passport shown) {
-        for (short protocol : SEEKING) {
-            if (message.getHeader(protocol) != null && message.getSrc() != null) {
-                if (lastShown.size() >= MOST_STRANGERS) {
-                    lastShown.clear();
-                }
-                lastShown.merge(message.getSrc(), shown, (before, now) -> now.equals(Passport.MISSING) ? before : now);
-            }
+    private void remember(Address sender, Passport shown) {
+        if (lastShown.size() >= MOST_STRANGERS) {
+            lastShown.clear();
         }
+        lastShown.put(sender, shown);
     }
 
     private boolean hasDiverged(Message message, Passport shown) {
-        Optional<MemberAddress> sender =
-                shown.equals(Passport.MISSING) ? Optional.empty() : MemberAddress.of(message.getSrc());
+        Optional<MemberAddress> sender = MemberAddress.of(message.getSrc());
         return sender.isPresent()
                 && switch (logs.compare(sender.get(), shown)) {
                     case COMPATIBLE -> false;
@@ -118,9 +114,16 @@ final class Border extends Protocol {
         if (strangers.contains(message.getSrc())) {
             return true;
         }
-        Passport shown = shownIn(message);
-        remember(message, shown);
-        if (shown.cluster().isEmpty() || !shown.isForeignTo(own.get())) {
+        Refusal header = message.getHeader(ID);
+        if (header == null || message.getSrc() == null) {
+            return false;
+        }
+        Passport shown = Passport.parse(header.reason());
+        remember(message.getSrc(), shown);
+        if (!shown.isForeignTo(own.get())) {
+            if (shown.knows() < LogLevel.OLDEST_PEER) {
+                olderPeers.accept(MemberAddress.nameOf(message.getSrc()));
+            }
             return hasDiverged(message, shown);
         }
         if (strangers.size() >= MOST_STRANGERS) {

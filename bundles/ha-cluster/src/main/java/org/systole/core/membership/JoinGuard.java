@@ -1,5 +1,6 @@
 package org.systole.core.membership;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -23,6 +24,7 @@ import org.jgroups.protocols.pbcast.JoinRsp;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.stack.Protocol;
 import org.jgroups.util.MessageBatch;
+import org.jgroups.util.Responses;
 import org.jgroups.util.Util;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,13 +57,16 @@ public final class JoinGuard extends Protocol {
     private final Supplier<Passport> passport;
     private final Border border;
     private final Map<String, Long> reported = new LinkedHashMap<>();
+    private Optional<Listening> listening = Optional.empty();
     private volatile View view;
     private volatile Future<?> versionCheck;
     private volatile OutsiderWatch outsiders = new OutsiderWatch();
 
+    private record Listening(OlderPeers peers, Duration time) {}
+
     /** @param nodes the names that may be members, as far as this node knows now */
     public JoinGuard(NodeId self, Supplier<Collection<NodeId>> nodes) {
-        this(self, nodes, () -> Passport.MISSING);
+        this(self, nodes, () -> Passport.WITHOUT_LOG);
     }
 
     /** @param passport this node's, as it is now */
@@ -88,6 +93,12 @@ public final class JoinGuard extends Protocol {
         outsiders = watch;
     }
 
+    /** Makes the channel listen for this long when it connects, and fail if it hears an older peer. */
+    public void listenFirst(OlderPeers peers, Duration time) {
+        border.onOlderPeer(peers::heard);
+        listening = Optional.of(new Listening(peers, time));
+    }
+
     /** Whether the border keeps out the sender of this message. */
     public boolean isForeign(Message message) {
         return border.isForeign(message);
@@ -110,8 +121,30 @@ public final class JoinGuard extends Protocol {
     public Object down(Event event) {
         if (event.getType() == Event.VIEW_CHANGE) {
             view = event.getArg();
+        } else if (event.getType() == Event.FIND_INITIAL_MBRS && listening.isPresent()) {
+            return discoverWithoutOlderPeers(event, listening.get());
         }
         return down_prot.down(event);
+    }
+
+    /** Discovery makes every node show its passport. Until it returns, this node neither joins nor founds a view. */
+    private Object discoverWithoutOlderPeers(Event discovery, Listening first) {
+        listening = Optional.empty();
+        Responses responses = (Responses) down_prot.down(discovery);
+        responses.waitFor(discovery.<Long>getArg());
+        responses.done();
+        Optional<String> refusal;
+        try {
+            refusal = first.peers().listen(first.time());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            refusal = Optional.of(self + " is shutting down");
+        }
+        if (refusal.isPresent()) {
+            throw new SecurityException(refusal.get()); // as JGroups reports a refused join
+        }
+        // Another node may have founded a view in the meantime.
+        return first.time().isZero() ? responses : down_prot.down(discovery);
     }
 
     @Override
@@ -154,8 +187,7 @@ public final class JoinGuard extends Protocol {
             return outdated(message.getSrc()).isPresent();
         }
         return switch (header.getType()) {
-            case GMS.GmsHeader.JOIN_REQ, GMS.GmsHeader.JOIN_REQ_WITH_STATE_TRANSFER -> refusesJoin(
-                    header.getMember(), Border.shownIn(message));
+            case GMS.GmsHeader.JOIN_REQ, GMS.GmsHeader.JOIN_REQ_WITH_STATE_TRANSFER -> refusesJoin(header.getMember());
             case GMS.GmsHeader.MERGE_REQ -> refuses(List.of(message.getSrc()));
             default -> false;
         };
@@ -183,18 +215,18 @@ public final class JoinGuard extends Protocol {
     private Optional<String> outdated(Address member) {
         return Optional.ofNullable(member)
                 .flatMap(border::shownBy)
-                .filter(shown -> shown.knows() < LogLevel.NEWEST && !shown.equals(Passport.MISSING))
-                .flatMap(shown -> versionObjection(member, shown));
+                .filter(shown -> shown.knows() < LogLevel.NEWEST)
+                .flatMap(shown -> versionObjection(member));
     }
 
-    private Optional<String> versionObjection(Address joiner, Passport shown) {
-        return passport.get()
-                .objectionTo(shown)
+    private Optional<String> versionObjection(Address joiner) {
+        return border.shownBy(joiner)
+                .flatMap(shown -> passport.get().objectionTo(shown))
                 .map(why -> self + " refuses " + MemberAddress.nameOf(joiner) + ": " + why);
     }
 
-    private boolean refusesJoin(Address joiner, Passport shown) {
-        Optional<String> objection = objection(joiner).or(() -> versionObjection(joiner, shown));
+    private boolean refusesJoin(Address joiner) {
+        Optional<String> objection = objection(joiner).or(() -> versionObjection(joiner));
         if (objection.isEmpty()) {
             return false;
         }
@@ -216,9 +248,8 @@ public final class JoinGuard extends Protocol {
             if (present != null && present.containsMember(member)) {
                 continue;
             }
-            Optional<String> objection = border.shownBy(member)
-                    .flatMap(shown -> versionObjection(member, shown))
-                    .or(() -> mayBeOutOfDate() ? Optional.empty() : objection(member));
+            Optional<String> objection =
+                    versionObjection(member).or(() -> mayBeOutOfDate() ? Optional.empty() : objection(member));
             if (objection.isPresent()) {
                 refused = true;
                 report(objection.get());

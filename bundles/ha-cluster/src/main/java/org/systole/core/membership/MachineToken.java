@@ -12,7 +12,7 @@ import org.systole.core.state.NodeRecord;
 
 /**
  * The secrets with which a worker proves to the voters that it is the machine that has joined under its name. Other
- * workers see only their digests. Both are empty from version 0.2.0. See docs/internals/workers.md.
+ * workers see only their digests. See docs/internals/workers.md.
  *
  * @param secret derives from the hardware, so that it survives a reboot without a disk
  * @param bootSecret is random, and lasts for one boot

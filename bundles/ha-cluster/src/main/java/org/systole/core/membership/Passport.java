@@ -9,19 +9,15 @@ import org.systole.core.state.PairLog;
 /**
  * What a node shows to others before they share a view.
  *
- * @param cluster the id of the cluster whose log it has; empty while it has none
+ * @param cluster the ID of the cluster whose log it has; empty while it has none
  * @param knows the highest {@link LogLevel} that its version knows
- * @param needs the level that a node must know to go on with that log
- * @param uses why that level is needed, for people
+ * @param needs the level that a node must know to share a view with it
  * @param givenUp the IDs of the logs that this node went on without, after {@code systole give-up}
- * @param log what decides between two diverged logs; versions before 0.3.0 do not show it
+ * @param log what decides between two diverged logs; a version before 0.3.0, which is refused, shows none
  */
-public record Passport(String cluster, int knows, int needs, String uses, List<String> givenUp, Optional<PairLog> log) {
+public record Passport(String cluster, int knows, int needs, List<String> givenUp, Optional<PairLog> log) {
     private static final int GIVEN_UP_LINE = 4;
     private static final int LOG_LINE = 5;
-
-    /** Stands for nodes of the first release, which show none. */
-    static final Passport MISSING = new Passport("", LogLevel.FIRST, LogLevel.FIRST, "");
 
     /** Of a node of this version that has applied nothing yet. */
     public static final Passport WITHOUT_LOG = of(ClusterState.empty());
@@ -30,25 +26,20 @@ public record Passport(String cluster, int knows, int needs, String uses, List<S
         givenUp = List.copyOf(givenUp);
     }
 
-    public Passport(String cluster, int knows, int needs, String uses) {
-        this(cluster, knows, needs, uses, List.of(), Optional.empty());
+    public Passport(String cluster, int knows, int needs) {
+        this(cluster, knows, needs, List.of(), Optional.empty());
     }
 
     public Passport withLog(List<String> givenUpLogs, PairLog own) {
-        return new Passport(cluster, knows, needs, uses, givenUpLogs, Optional.of(own));
+        return new Passport(cluster, knows, needs, givenUpLogs, Optional.of(own));
     }
 
     /** Of a node of this version whose log has come to this state. */
     public static Passport of(ClusterState state) {
-        List<LogLevel.Use> uses = LogLevel.inUse(state);
-        return new Passport(
-                state.clusterId(),
-                LogLevel.NEWEST,
-                uses.stream().mapToInt(LogLevel.Use::level).max().orElse(LogLevel.FIRST),
-                String.join(", ", uses.stream().map(LogLevel.Use::what).toList()));
+        return new Passport(state.clusterId(), LogLevel.NEWEST, Math.max(LogLevel.OLDEST_PEER, state.level()));
     }
 
-    /** Lines that a later version adds are passed over. */
+    /** Ignores the lines that a later version adds. */
     static Passport parse(String text) {
         String[] lines = text.split("\n", -1);
         List<String> givenUp = lines.length > GIVEN_UP_LINE && !lines[GIVEN_UP_LINE].isEmpty()
@@ -57,12 +48,17 @@ public record Passport(String cluster, int knows, int needs, String uses, List<S
         Optional<PairLog> log = lines.length > LOG_LINE && !lines[LOG_LINE].isEmpty()
                 ? Optional.of(PairLogCodec.parse(lines[LOG_LINE]))
                 : Optional.empty();
-        return new Passport(lines[0], Integer.parseInt(lines[1]), Integer.parseInt(lines[2]), lines[3], givenUp, log);
+        return new Passport(lines[0], Integer.parseInt(lines[1]), Integer.parseInt(lines[2]), givenUp, log);
     }
 
+    /** Version 0.3.0 quotes the fourth line when it refuses this node. */
     String text() {
-        return cluster + "\n" + knows + "\n" + needs + "\n" + uses + "\n" + String.join(",", givenUp) + "\n"
+        return cluster + "\n" + knows + "\n" + needs + "\n" + format() + "\n" + String.join(",", givenUp) + "\n"
                 + log.map(PairLogCodec::format).orElse("");
+    }
+
+    private String format() {
+        return "Raft log format " + needs;
     }
 
     boolean isForeignTo(Passport other) {
@@ -72,11 +68,11 @@ public record Passport(String cluster, int knows, int needs, String uses, List<S
     /** Why the version of a node that wants to join does not go with this one. */
     Optional<String> objectionTo(Passport joiner) {
         if (joiner.knows < needs) {
-            return Optional.of("its version of Systole is too old, as this cluster uses " + uses
+            return Optional.of("its version of Systole is too old, as this cluster uses " + format()
                     + ". Upgrade it to the version of the other nodes");
         }
         if (knows < joiner.needs) {
-            return Optional.of("its Raft log is too new, as it uses " + joiner.uses
+            return Optional.of("its Raft log is too new, as it uses " + joiner.format()
                     + ". Install its version of Systole on the node that refuses it");
         }
         return Optional.empty();

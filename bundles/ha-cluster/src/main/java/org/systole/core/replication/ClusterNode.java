@@ -23,6 +23,7 @@ import org.systole.core.membership.JGroupsMembership;
 import org.systole.core.membership.JoinGuard;
 import org.systole.core.membership.LogComparison;
 import org.systole.core.membership.Membership;
+import org.systole.core.membership.OlderPeers;
 import org.systole.core.membership.OutsiderWatch;
 import org.systole.core.membership.Passport;
 import org.systole.core.model.Incarnation;
@@ -35,6 +36,7 @@ import org.systole.core.replication.storage.LogStore;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.PairLog;
 import org.systole.core.state.ServiceHistory;
 import org.systole.core.thread.EssentialThread;
@@ -57,6 +59,7 @@ public final class ClusterNode implements AutoCloseable {
     private static final Duration SHORTEST_TIMEOUT = Duration.ofSeconds(3);
 
     private final OutsiderWatch outsiders = new OutsiderWatch();
+    private final OlderPeers olderPeers = new OlderPeers();
     private final NodeSettings settings;
     private final LogStore store;
     private final GivenUpLogs givenUp;
@@ -78,6 +81,7 @@ public final class ClusterNode implements AutoCloseable {
     private volatile ClusterChannel channel;
     private volatile boolean closed;
     private volatile boolean failed;
+    private volatile boolean hasEverJoined;
 
     private ClusterNode(NodeSettings settings, Incarnation incarnation, LogStore store, GivenUpLogs givenUp) {
         this.givenUp = givenUp;
@@ -198,9 +202,8 @@ public final class ClusterNode implements AutoCloseable {
                 .isPresent();
     }
 
-    /** Why the cluster still uses the old wire format, if an operator must act. */
-    public Optional<String> wireFormatProblem() {
-        return Optional.ofNullable(channel).flatMap(ClusterChannel::wireFormatProblem);
+    public OlderPeers olderPeers() {
+        return olderPeers;
     }
 
     /** The names of the members whose log has been blocked for several seconds, usually by a hanging disk. */
@@ -458,6 +461,13 @@ public final class ClusterNode implements AutoCloseable {
         guard.use(outsiders);
         guard.compareLogsWith(this::compareLogs);
         ClusterChannel next = new ClusterChannel(begun, self, guard, replicated.protocols());
+        Passport own = passport.get();
+        if (!hasEverJoined && own.needs() < LogLevel.NEWEST) {
+            // A node without a log does not wait, because it cannot give an existing cluster its quorum.
+            guard.listenFirst(
+                    olderPeers, own.cluster().isEmpty() ? Duration.ZERO : ClusterChannel.timeToHearAll(begun));
+            next.onOlderPeer(olderPeers::heard);
+        }
         beforeConnecting.accept(next);
         next.screen(guard.border(), guard::isForeign);
         next.use(keys);
@@ -471,6 +481,7 @@ public final class ClusterNode implements AutoCloseable {
             throw e;
         }
         channel = next;
+        hasEverJoined = true;
         next.use(keys); // they may have changed while it connected
         if (timed != begun) {
             next.use(timed.keepalive(), timed.deadtime());

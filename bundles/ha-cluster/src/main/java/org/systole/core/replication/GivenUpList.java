@@ -10,8 +10,7 @@ import java.util.stream.Stream;
 import org.systole.core.model.Position;
 
 /**
- * The lines of {@link GivenUpLogs}, or of a passport. Earlier versions take every line for the ID of a log, so they
- * ignore the forms that they do not know.
+ * The lines of {@link GivenUpLogs}, or of a passport. They have these forms:
  *
  * <ul>
  *   <li>{@code ID} alone: {@code systole give-up} has removed that log's node.
@@ -55,7 +54,7 @@ record GivenUpList(List<String> lines) {
         return lines.contains(logId) && !lines.contains(CLAIM + logId);
     }
 
-    /** The claimed logs with their forks. Version 0.2.0 records no fork. */
+    /** The claimed logs with their forks. A file of version 0.2.0 has none. */
     SortedMap<String, Position> claims() {
         SortedMap<String, Position> claims = new TreeMap<>();
         lines.stream()

@@ -27,7 +27,6 @@ final class LogConflicts {
     /** What this node was when it lost. It never shows more, or the winner could yield as well. */
     private Optional<PairLog> lostAs = Optional.empty();
 
-    private boolean claimsEarlierVersion;
     private String lastRival = "";
 
     /** @param abandon ends this node's use of its log, for the given reason */
@@ -45,16 +44,15 @@ final class LogConflicts {
         }
     }
 
-    /** Version 0.2.0 yields to every claim that it sees, so it sees one only when this node will not yield. */
+    /** The claims travel in the {@link PairLog}, so the list has only the removals. */
     synchronized Passport complete(Passport passport) {
-        PairLog own = lostAs.orElseGet(current);
-        boolean showsClaims = lostAs.isEmpty() && (own.serving() || claimsEarlierVersion);
-        GivenUpList list = showsClaims ? givenUp.list() : givenUp.list().withoutClaims();
-        return passport.withLog(list.lines(), own);
+        return passport.withLog(givenUp.list().withoutClaims().lines(), lostAs.orElseGet(current));
     }
 
     LogComparison.Result compare(String sender, String senderLog, Passport shown) {
-        Decision decision = decide(sender, senderLog, shown);
+        Decision decision = shown.log()
+                .map(other -> decide(sender, senderLog, other, new GivenUpList(shown.givenUp())))
+                .orElse(Decision.of(LogComparison.Result.COMPATIBLE));
         String failure = "";
         try {
             if (!decision.change().apply(givenUp.list()).equals(givenUp.list())) {
@@ -70,60 +68,33 @@ final class LogConflicts {
         return decision.result();
     }
 
-    private synchronized Decision decide(String sender, String senderLog, Passport shown) {
+    private synchronized Decision decide(String sender, String senderLog, PairLog other, GivenUpList theirs) {
         if (lostAs.isPresent()) {
             return Decision.of(LogComparison.Result.LOST);
         }
         PairLog own = current.get();
         GivenUpList ours = givenUp.list();
-        GivenUpList theirs = new GivenUpList(shown.givenUp());
         if (theirs.removes(own.id())) {
-            // After a quorum recovery on each side, a sender of an earlier version stops in any case.
-            return ours.removes(senderLog) && (shown.log().isEmpty() || ours.isLaterThan(theirs))
-                    ? win(sender, senderLog, list -> list)
+            return ours.removes(senderLog) && ours.isLaterThan(theirs)
+                    ? win(sender, senderLog)
                     : lose(own, list -> theirs.withoutClaims(), sender + " reports that " + removalRemedy);
         }
-        if (ours.removes(senderLog) && hasDiverged(own, theirs, shown)) {
+        if (ours.removes(senderLog) && own.hasDivergedFrom(other)) {
             // The sender stops when it sees that it was given up, whatever precedence its log has.
-            return win(sender, senderLog, list -> list);
+            return win(sender, senderLog);
         }
-        if (shown.log().isEmpty()) {
-            // That version keeps its claims when it replaces its log, but an empty log has nothing to defend.
-            boolean claimed =
-                    theirs.claims().containsKey(own.id()) && !shown.cluster().isEmpty();
-            return withEarlierVersion(sender, senderLog, own, claimed);
-        }
-        PairLog other = shown.log().get();
         if (own.yieldsTo(other)) {
             return setAside(sender, own, own.forkFrom(other));
         }
-        return own.hasDivergedFrom(other)
-                ? win(sender, senderLog, list -> list)
-                : Decision.of(LogComparison.Result.COMPATIBLE);
+        return own.hasDivergedFrom(other) ? win(sender, senderLog) : Decision.of(LogComparison.Result.COMPATIBLE);
     }
 
-    private static boolean hasDiverged(PairLog own, GivenUpList theirs, Passport shown) {
-        return shown.log().map(own::hasDivergedFrom).orElseGet(() -> theirs.claims()
-                .containsKey(own.id()));
-    }
-
-    private Decision withEarlierVersion(String sender, String senderLog, PairLog own, boolean claimed) {
-        if (!claimed && !own.claims().containsKey(senderLog)) {
-            return Decision.of(LogComparison.Result.COMPATIBLE);
-        }
-        if (claimed && !own.serving() && !claimsEarlierVersion) {
-            return setAside(sender, own, Position.NONE);
-        }
-        claimsEarlierVersion = true;
-        return win(sender, senderLog, list -> list.withClaim(senderLog, Position.NONE));
-    }
-
-    private Decision win(String sender, String senderLog, UnaryOperator<GivenUpList> change) {
+    private Decision win(String sender, String senderLog) {
         if (!lastRival.equals(senderLog)) {
             lastRival = senderLog;
             log.warn("SY-1223 The Raft log of {} has diverged from this node's. This node keeps its log", sender);
         }
-        return new Decision(LogComparison.Result.WON, change, "");
+        return Decision.of(LogComparison.Result.WON);
     }
 
     private Decision setAside(String sender, PairLog own, Position fork) {

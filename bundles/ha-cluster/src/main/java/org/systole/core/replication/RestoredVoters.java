@@ -22,7 +22,7 @@ import org.systole.core.transport.MemberAddress;
 /**
  * Keeps a member whose disk went back in time from completing a majority: it may have forgotten entries that it
  * acknowledged. Such a member shows an incarnation that the log has already passed. It cannot know that itself, so
- * every voter names the ones it recognises in the payload of its vote, which earlier versions ignore. Thread-safe.
+ * every voter names the ones it recognises in the payload of its vote. Thread-safe.
  */
 final class RestoredVoters {
     private final Map<Address, List<String>> namedByVoters = new ConcurrentHashMap<>();

@@ -34,7 +34,7 @@ final class StallMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(StallMonitor.class);
     private static final long SAMPLE_MILLIS = 500;
 
-    /** An announcement is an answer to a survey that no node has begun, which earlier versions ignore. */
+    /** An announcement is an answer to a survey that no node has begun. */
     private static final long STALLED_SURVEY = Long.MIN_VALUE + 1;
 
     private final GuardedRaft engine;
@@ -140,7 +140,7 @@ final class StallMonitor {
         return isMajority.test(others);
     }
 
-    /** The flag {@code leads} marks a leader that only steps down. Earlier versions do not read it. */
+    /** The flag {@code leads} marks a leader that only steps down. */
     private void announce(boolean onlyStepsDown) {
         ElectionNotice notice = new ElectionNotice(Kind.STANDING, Standing.OUT, onlyStepsDown, STALLED_SURVEY, 0);
         record(election.getAddress(), notice);

@@ -12,8 +12,7 @@ import org.systole.core.model.Position;
 import org.systole.core.replication.storage.Electorate;
 
 /**
- * Goes along with what nodes say around an election, once the log has a list of voters: before that, a node of an
- * earlier version may listen. Public because JGroups makes it by reflection.
+ * The voter list in an election message, once the log has one. Public because JGroups makes it by reflection.
  */
 public final class VoterList extends Header {
     static final short MAGIC = 2412;

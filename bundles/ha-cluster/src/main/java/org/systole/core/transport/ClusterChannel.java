@@ -52,7 +52,6 @@ public final class ClusterChannel implements AutoCloseable {
     private final StackDesign design;
     private final SealedBox box;
     private final ClusterTransport transport;
-    private final FormatSwitch formats;
     private final ScheduledThreadPoolExecutor epochWriter = new ScheduledThreadPoolExecutor(
             1, EssentialThread.factory("systole-epochs"), new ThreadPoolExecutor.DiscardPolicy());
     private final SealReports reports;
@@ -90,8 +89,7 @@ public final class ClusterChannel implements AutoCloseable {
         String label = self.node() + "@" + Addresses.text(bind);
         this.box = new SealedBox(
                 settings.keys(), CLUSTER, label, self.incarnation().uuid(), memory);
-        this.formats = new FormatSwitch(settings, memory);
-        this.transport = new ClusterTransport(settings, box, reports, formats);
+        this.transport = new ClusterTransport(settings, box, reports);
         this.lost = new LostNetworks(settings);
         try {
             this.channel = new JChannel(design.protocols(transport, admission, above));
@@ -110,7 +108,6 @@ public final class ClusterChannel implements AutoCloseable {
                 }
                 Set<NodeId> members = names(view.getMembers());
                 heartbeats.members(members);
-                formats.members(members);
                 design.relay().members(members);
                 viewListeners.forEach(listener -> listener.accept(view));
             }
@@ -134,7 +131,7 @@ public final class ClusterChannel implements AutoCloseable {
                 self.incarnation().uuid(),
                 brief);
         return new Heartbeats(
-                settings, Addresses.text(bind), heartbeatBox, reports, formats, new Follower(design.condemnation()));
+                settings, Addresses.text(bind), heartbeatBox, reports, new Follower(design.condemnation()));
     }
 
     /** Carries out what follows from heartbeats. */
@@ -157,8 +154,7 @@ public final class ClusterChannel implements AutoCloseable {
         }
 
         @Override
-        public void sized(int network, boolean narrow, SortedMap<NodeId, Integer> lostPackets) {
-            transport.dropsLargePackets(network, narrow);
+        public void sized(int network, SortedMap<NodeId, Integer> lostPackets) {
             lost.sized(network, lostPackets);
         }
 
@@ -255,9 +251,15 @@ public final class ClusterChannel implements AutoCloseable {
         return transport.hasFirstNetwork();
     }
 
-    /** Why the cluster still uses the old wire format, if an operator must act. */
-    public Optional<String> wireFormatProblem() {
-        return formats.problem();
+    /** Notifies one listener of each node that is heard to use wire format 1. */
+    public void onOlderPeer(Consumer<String> listener) {
+        reports.onOlderPeer(listener);
+    }
+
+    /** Within this time, a running voter sends several heartbeats and a worker connects. */
+    public static Duration timeToHearAll(NodeSettings settings) {
+        return settings.keepalive()
+                .plusMillis(Math.round(2000 * Timings.crowd(settings.nodes().size())));
     }
 
     /** How many messages were dropped because they did not open. */
@@ -268,7 +270,6 @@ public final class ClusterChannel implements AutoCloseable {
     /** From now on the cluster has these nodes. */
     public void nodes(Collection<NodeId> now) {
         heartbeats.nodes(now);
-        formats.nodes(now);
         design.relay().nodes(now);
         design.nodes(now.size());
     }

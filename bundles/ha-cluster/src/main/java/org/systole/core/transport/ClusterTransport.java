@@ -5,12 +5,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.Event;
@@ -43,36 +39,25 @@ final class ClusterTransport extends TP {
 
     private final List<Transport> networks;
     private final int primaryNetwork;
-    private final FormatSwitch formats;
     private final PacketCodec codec;
     private final ClusterSockets sockets;
     private final PeerAddresses peers = new PeerAddresses();
     private final PortTraffic traffic = new PortTraffic();
     private final List<String> networkNames;
 
-    /** The networks that drop large packets. */
-    private final Set<Integer> smallMtu = ConcurrentHashMap.newKeySet();
-
     private Optional<KnownHosts> hosts = Optional.empty();
-    private BooleanSupplier relayWasUsed = () -> false;
-    private volatile Optional<LegacyTcp> tcp = Optional.empty();
     private volatile IpAddress primary;
-    private volatile boolean sendsDuplicates;
     private volatile boolean muted;
     private volatile boolean hasPeers;
 
     /** When a multicast of another node arrived, or when one could first be expected. */
     private volatile long lastMulticast;
 
-    ClusterTransport(NodeSettings settings, SealedBox box, SealReports reports, FormatSwitch formats)
-            throws IOException {
+    ClusterTransport(NodeSettings settings, SealedBox box, SealReports reports) throws IOException {
         this.networks = settings.allNetworks();
         this.primaryNetwork = settings.primaryNetwork();
         this.networkNames = settings.networkNames();
-        this.formats = formats;
-        this.sendsDuplicates = networks.size() > 1;
-        this.codec = new PacketCodec(
-                box, reports, () -> sendsDuplicates || relayWasUsed.getAsBoolean(), formats::heardOutdated);
+        this.codec = new PacketCodec(box, reports, networks.size() > 1);
         this.sockets = new ClusterSockets(networks);
         // Sending never blocks, so it needs no thread of its own.
         setBundler(new NoBundler());
@@ -81,11 +66,6 @@ final class ClusterTransport extends TP {
     /** With {@code ucast}, the addresses at which other nodes may be. */
     void use(KnownHosts known) {
         hosts = Optional.of(known);
-    }
-
-    /** A TCP connection that recovers after the relay was needed delivers outdated packets, which are no replay. */
-    void use(Relay relay) {
-        relayWasUsed = relay::wasUsed;
     }
 
     @Override
@@ -113,7 +93,6 @@ final class ClusterTransport extends TP {
     @Override
     protected void handleConnect() throws Exception {
         super.handleConnect();
-        updateTcp();
         sockets.start(datagram -> {
             if (datagram.multicast()) {
                 lastMulticast = millis();
@@ -123,28 +102,6 @@ final class ClusterTransport extends TP {
                     new IpAddress(datagram.sender()),
                     datagram.content().array());
         });
-        formats.start(timer, probe -> {
-            probe.ifPresent(this::sendProbe);
-            try {
-                updateTcp();
-            } catch (Exception e) {
-                logger.debug("cannot open TCP port {}; retrying", bind_port, e);
-            }
-        });
-    }
-
-    private synchronized void updateTcp() throws Exception {
-        if (supportsMulticasting() || !formats.readsLegacy() || muted) {
-            closeTcp();
-        } else if (tcp.isEmpty()) {
-            tcp = Optional.of(new LegacyTcp(primary, (sender, frame) -> accept(0, (IpAddress) sender, frame)));
-        }
-    }
-
-    private synchronized void closeTcp() {
-        Optional<LegacyTcp> open = tcp;
-        tcp = Optional.empty();
-        open.ifPresent(LegacyTcp::close);
     }
 
     @Override
@@ -155,7 +112,6 @@ final class ClusterTransport extends TP {
 
     void closeSockets() {
         muted = true;
-        closeTcp();
         sockets.close();
     }
 
@@ -183,9 +139,7 @@ final class ClusterTransport extends TP {
 
     /** A heartbeat of the node with this primary address has come from that source. */
     void heard(NodeId node, InetAddress itsPrimary, int network, InetAddress source) {
-        if (formats.format() == WireFormat.CURRENT) { // earlier releases use one network at a time
-            traffic.heartbeat(node, network, source, millis());
-        }
+        traffic.heartbeat(node, network, source, millis());
         if (peers.heard(node, itsPrimary, network, source)) {
             hosts.ifPresent(known -> known.add(LocalScope.of(new IpAddress(itsPrimary, bind_port), bind_addr)));
         }
@@ -224,22 +178,9 @@ final class ClusterTransport extends TP {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    void dropsLargePackets(int network, boolean drops) {
-        if (drops) {
-            sendsDuplicates = true;
-            smallMtu.add(network);
-        } else {
-            smallMtu.remove(network);
-        }
-    }
-
-    /** Bytes have arrived on the port of {@link ConnectionWatch}. Returns whether an earlier release may send some. */
-    boolean acceptsHandshake(Address sender) {
-        boolean accepted = formats.readsLegacy();
-        if (!accepted) {
-            codec.refuse(sender);
-        }
-        return accepted;
+    /** Counts and reports bytes on the port of {@link ConnectionWatch}, to which no node sends any. */
+    void refuse(Address sender) {
+        codec.refuse(sender);
     }
 
     @Override
@@ -250,10 +191,6 @@ final class ClusterTransport extends TP {
                 expectMulticast();
             }
             hasPeers = event.<View>getArg().size() > 1;
-            tcp.ifPresent(open -> open.retainAll(event.<View>getArg().getMembers().stream()
-                    .<Address>map(this::getPhysicalAddressFromCache)
-                    .filter(Objects::nonNull)
-                    .toList()));
         }
         return result;
     }
@@ -270,20 +207,9 @@ final class ClusterTransport extends TP {
 
     @Override
     protected void sendUnicasts(List<PhysicalAddress> recipients, byte[] data, int offset, int length) {
-        for (WireFormat format : formats.formatsToSend()) {
-            sendEncoded(recipients, format, encode(format, data, offset, length));
-        }
-    }
-
-    private void sendEncoded(List<PhysicalAddress> recipients, WireFormat format, List<byte[]> encoded) {
-        if (format == WireFormat.LEGACY && !supportsMulticasting()) {
-            tcp.ifPresent(open -> recipients.forEach(to -> open.send(to, encoded.get(0))));
-            if (networks.size() == 1 && smallMtu.isEmpty()) {
-                return; // earlier releases would report a second copy as a replay
-            }
-        }
+        List<byte[]> datagrams = codec.encode(data, offset, length);
         for (int network = 0; network < networks.size(); network++) {
-            send(network, recipients, fit(network, format, encoded));
+            send(network, recipients, datagrams);
         }
     }
 
@@ -293,22 +219,13 @@ final class ClusterTransport extends TP {
             super.sendToAll(data, offset, length);
             return;
         }
-        for (WireFormat format : formats.formatsToSend()) {
-            List<byte[]> encoded = encode(format, data, offset, length);
-            for (int network = 0; network < networks.size(); network++) {
-                broadcast(network, fit(network, format, encoded));
+        List<byte[]> datagrams = codec.encode(data, offset, length);
+        sockets.port(0).ifPresent(open -> open.sendToGroup(datagrams));
+        for (int network = 1; network < networks.size(); network++) {
+            for (InetAddress peer : peers.all(network)) {
+                send(network, peer, networks.get(network).port(), datagrams);
             }
         }
-    }
-
-    private List<byte[]> encode(WireFormat format, byte[] data, int offset, int length) {
-        return format == WireFormat.CURRENT
-                ? codec.encode(data, offset, length)
-                : List.of(codec.encodeLegacy(data, offset, length));
-    }
-
-    private List<byte[]> fit(int network, WireFormat format, List<byte[]> encoded) {
-        return format == WireFormat.LEGACY && smallMtu.contains(network) ? codec.splitLegacy(encoded.get(0)) : encoded;
     }
 
     private void send(int network, Collection<PhysicalAddress> recipients, List<byte[]> datagrams) {
@@ -323,42 +240,12 @@ final class ClusterTransport extends TP {
         sockets.port(network).filter(open -> !open.local().equals(to)).ifPresent(open -> open.send(to, datagrams));
     }
 
-    private void broadcast(int network, List<byte[]> datagrams) {
-        if (network > 0) {
-            peers.all(network)
-                    .forEach(address ->
-                            send(network, address, networks.get(network).port(), datagrams));
-        } else if (hosts.isPresent()) {
-            send(0, hosts.get().all(), datagrams);
-        } else {
-            sockets.port(0).ifPresent(open -> open.sendToGroup(datagrams));
-        }
-    }
-
-    /** Encrypted for each network, because a receiver drops the later one of two copies. */
-    private void sendProbe(FormatProbe probe) {
-        byte[] plain = probe.encode();
-        for (int network = 0; network < networks.size() && !muted; network++) {
-            broadcast(network, codec.encode(plain, 0, plain.length));
-        }
-    }
-
-    /** Returns whether the bytes contained an authenticated packet. */
-    private boolean accept(int network, IpAddress sender, byte[] data) {
+    private void accept(int network, IpAddress sender, byte[] data) {
         traffic.message(network, sender.getIpAddress(), millis());
         Consumer<byte[]> reply = datagram -> send(network, sender.getIpAddress(), sender.getPort(), List.of(datagram));
-        List<byte[]> packets = muted ? List.of() : codec.decode(sender, data, formats.readsLegacy(), reply);
-        for (byte[] packet : packets) {
-            if (FormatProbe.isProbe(packet)) {
-                FormatProbe.parse(packet)
-                        .flatMap(probe -> formats.received(probe, network == 0))
-                        .map(FormatProbe::encode)
-                        .ifPresent(probe -> codec.encode(probe, 0, probe.length).forEach(reply));
-            } else {
-                receive(sender, packet, 0, packet.length);
-            }
+        if (!muted) {
+            codec.decode(sender, data, reply).ifPresent(packet -> receive(sender, packet, 0, packet.length));
         }
-        return !packets.isEmpty();
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.systole.core.transport;
 
 import java.net.BindException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,12 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jgroups.Address;
-import org.jgroups.EmptyMessage;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_SOCK2;
 import org.jgroups.protocols.FD_SOCK2.FdHeader;
 import org.jgroups.stack.IpAddress;
-import org.jgroups.util.ByteArray;
 import org.jgroups.util.Util;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,15 +26,16 @@ final class ConnectionWatch extends FD_SOCK2 {
     private static final Logger logger = LoggerFactory.getLogger(ConnectionWatch.class);
 
     private final Predicate<Address> relayed;
-    private final Predicate<Address> acceptsHandshake;
+    private final Consumer<Address> strayBytes;
     private ExitWatchServer server;
     private ExitWatchClient client;
     private volatile Consumer<List<Address>> closed = members -> {};
     private volatile Optional<String> problem = Optional.empty();
 
-    ConnectionWatch(Predicate<Address> relayed, Predicate<Address> acceptsHandshake) {
+    /** @param strayBytes gets the address of whoever sends anything on a connection */
+    ConnectionWatch(Predicate<Address> relayed, Consumer<Address> strayBytes) {
         this.relayed = relayed;
-        this.acceptsHandshake = acceptsHandshake;
+        this.strayBytes = strayBytes;
         setId(ClassConfigurator.getProtocolId(FD_SOCK2.class)); // the same messages
         // A repeated suspicion would be outdated. If the first message is lost, the missing keepalives are noticed.
         setSuspectMsgInterval(TimeUnit.DAYS.toMillis(365));
@@ -46,14 +44,9 @@ final class ConnectionWatch extends FD_SOCK2 {
     @Override
     public void start() throws Exception {
         timer = getTransport().getTimer();
-        ByteBuffer response = handshakeResponse();
         InetSocketAddress own = portOf(local_addr).orElseThrow();
         try {
-            server = new ExitWatchServer(
-                    own,
-                    sender -> acceptsHandshake.test(new IpAddress(sender))
-                            ? Optional.of(response.duplicate())
-                            : Optional.empty());
+            server = new ExitWatchServer(own, sender -> strayBytes.accept(new IpAddress(sender)));
         } catch (BindException e) {
             problem = Optional.of("TCP port " + own.getPort() + " cannot be used (" + e.getMessage()
                     + "), so a crash of this node is detected only after deadtime");
@@ -64,18 +57,6 @@ final class ConnectionWatch extends FD_SOCK2 {
 
     Optional<String> problem() {
         return problem;
-    }
-
-    /** Earlier releases send a request on each connection, and always expect this response. */
-    private ByteBuffer handshakeResponse() throws Exception {
-        FdHeader header = new FdHeader(FdHeader.CONNECT_RSP)
-                .cluster(ClusterChannel.CLUSTER)
-                .serverAddress(local_addr);
-        ByteArray frame = messageToBuffer(new EmptyMessage().setSrc(local_addr).putHeader(id, header));
-        return ByteBuffer.allocate(Integer.BYTES + frame.length())
-                .putInt(frame.length())
-                .put(frame.array(), frame.offset(), frame.length())
-                .flip();
     }
 
     private Optional<InetSocketAddress> portOf(Address member) {

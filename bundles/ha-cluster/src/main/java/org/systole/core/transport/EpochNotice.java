@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param epoch the newest one that the receiver knows of that node
  */
 record EpochNotice(String sender, long epoch) {
-    /** Version 0.2.0 takes this for an invalid format probe or heartbeat, and drops it silently. */
+    /** Neither a JGroups packet nor a heartbeat starts with this. */
     private static final byte[] MARK = {'?', 0};
 
     private static final int LENGTH = MARK.length + SealedBox.SENDER + Long.BYTES;

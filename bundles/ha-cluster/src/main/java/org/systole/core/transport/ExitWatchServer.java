@@ -9,12 +9,11 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jgroups.util.Util;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,13 +30,12 @@ final class ExitWatchServer implements Closeable {
     private final Selector selector = Selector.open();
     private final Queue<SocketChannel> connections = new ConcurrentLinkedQueue<>();
     private final ByteBuffer discarded = ByteBuffer.allocate(4096);
-    private final Function<InetSocketAddress, Optional<ByteBuffer>> response;
+    private final Consumer<InetSocketAddress> strayBytes;
     private ServerSocketChannel server;
 
-    /** The function returns the response to any bytes from an address, or nothing to close the connection. */
-    ExitWatchServer(InetSocketAddress local, Function<InetSocketAddress, Optional<ByteBuffer>> response)
-            throws IOException {
-        this.response = response;
+    /** @param strayBytes gets the address of whoever sends anything, before that connection is closed */
+    ExitWatchServer(InetSocketAddress local, Consumer<InetSocketAddress> strayBytes) throws IOException {
+        this.strayBytes = strayBytes;
         try {
             server = ServerSocketChannel.open();
             server.bind(local, MAX_CONNECTIONS).configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
@@ -82,12 +80,8 @@ final class ExitWatchServer implements Closeable {
 
     private void read(SocketChannel connection) {
         try {
-            Optional<ByteBuffer> reply = connection.read(discarded.clear()) < 0
-                    ? Optional.empty()
-                    : response.apply((InetSocketAddress) connection.getRemoteAddress());
-            if (reply.isPresent()
-                    && connection.write(reply.get()) == reply.get().limit()) {
-                return;
+            if (connection.read(discarded.clear()) >= 0) {
+                strayBytes.accept((InetSocketAddress) connection.getRemoteAddress());
             }
         } catch (IOException e) {
             log.trace("{} has failed", connection, e);

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jgroups.Address;
-import org.jgroups.EmptyMessage;
 import org.jgroups.Event;
 import org.jgroups.MergeView;
 import org.jgroups.Message;
@@ -124,7 +123,6 @@ final class GuardedGms extends GMS {
                 "{} retries a merge of views, because {} did not respond in time",
                 MemberAddress.nameOf(local_addr),
                 awaited.stream().map(MemberAddress::nameOf).toList());
-        majority.stream().filter(member -> !member.equals(local_addr)).forEach(this::sendCancellation);
         return new ArrayList<>(); // JGroups modifies it
     }
 
@@ -136,12 +134,5 @@ final class GuardedGms extends GMS {
                 .max(Comparator.comparingLong(candidate -> candidate.getViewId().getId()))
                 .map(View::getMembers)
                 .orElse(List.of());
-    }
-
-    /** Without this, a member of a released version would ignore the retry. */
-    private void sendCancellation(Address member) {
-        down_prot.down(new EmptyMessage(member)
-                .setFlag(Message.Flag.OOB)
-                .putHeader(id, new GmsHeader(GmsHeader.CANCEL_MERGE).mergeId(merger.getMergeId())));
     }
 }

@@ -13,7 +13,6 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -46,7 +45,7 @@ final class Heartbeats implements AutoCloseable {
     private static final long LOOK_MILLIS = 50;
     private static final long SLOW_BEAT_MILLIS = 500;
 
-    /** Wire format 2 sends no large packets, so a wrong MTU is only reported, and that can wait. */
+    /** The cluster sends no large packets, so a wrong MTU is only reported, and that can wait. */
     private static final int DIAGNOSIS_SLOWDOWN = 5;
 
     private static final long OPEN_AGAIN_MILLIS = 10_000;
@@ -55,10 +54,8 @@ final class Heartbeats implements AutoCloseable {
 
     private final List<Transport> networks = new ArrayList<>();
 
-    /** In a large cluster with one network, all about the size of packets takes so many times as long. */
-    private final int crowd;
-
-    private final FormatSwitch formats;
+    /** With one network, the test of the packet size takes so many times as long. */
+    private final int slower;
 
     private final Detector detector;
     private final SealedBox box;
@@ -77,7 +74,6 @@ final class Heartbeats implements AutoCloseable {
     private final AtomicReference<Long> deadtime = new AtomicReference<>();
     private volatile boolean closed;
     private long listened;
-    private int slower = 1;
     private Judgement last = new Judgement(new TreeSet<>(), new TreeSet<>(), List.of(), List.of(), new TreeSet<>());
 
     /** Acts on what is heard; called on the heartbeat thread and must only queue. */
@@ -93,7 +89,7 @@ final class Heartbeats implements AutoCloseable {
          *
          * @param lost whose large packets do not come here, and how large they are
          */
-        void sized(int network, boolean narrow, SortedMap<NodeId, Integer> lost);
+        void sized(int network, SortedMap<NodeId, Integer> lost);
 
         /** This node has this address on a network from now on. */
         void opened(int network, InetAddress own);
@@ -103,13 +99,7 @@ final class Heartbeats implements AutoCloseable {
     }
 
     /** @param home this node's primary address */
-    Heartbeats(
-            NodeSettings settings,
-            String home,
-            SealedBox box,
-            SealReports reports,
-            FormatSwitch formats,
-            Follower follower)
+    Heartbeats(NodeSettings settings, String home, SealedBox box, SealReports reports, Follower follower)
             throws IOException {
         networks.addAll(settings.allNetworks());
         this.detector = new Detector(new Detector.Settings(
@@ -119,8 +109,10 @@ final class Heartbeats implements AutoCloseable {
                 settings.networks().physical(),
                 networks.size(),
                 settings.deadtime().toMillis()));
-        this.formats = formats;
-        this.crowd = several() ? 1 : (int) Timings.crowd(settings.nodes().size());
+        this.slower = several()
+                ? 1
+                : Math.max(
+                        DIAGNOSIS_SLOWDOWN, (int) Timings.crowd(settings.nodes().size()));
         this.box = box;
         this.reports = reports;
         this.follower = follower;
@@ -197,21 +189,15 @@ final class Heartbeats implements AutoCloseable {
     }
 
     private void size() {
-        int wanted = several() || formats.format() == WireFormat.LEGACY ? crowd : Math.max(crowd, DIAGNOSIS_SLOWDOWN);
-        if (wanted != slower) {
-            slower = wanted;
-            sizes.replaceAll(outdated -> new PacketSizes());
-        }
         for (int network = 0; network < sizes.size(); network++) {
             PacketSizes one = sizes.get(network);
             one.forget(detector::rests);
-            SortedMap<NodeId, Integer> now = one.narrow(listened / slower) ? one.lost(listened / slower) : null;
-            if (!Objects.equals(now, narrow.get(network))) {
-                narrow.put(network, now);
-                follower.sized(network, now != null, now == null ? new TreeMap<>() : now);
+            SortedMap<NodeId, Integer> lost = one.lost(listened / slower);
+            if (!lost.equals(narrow.put(network, lost))) {
+                follower.sized(network, lost);
             }
         }
-        detector.doubts(narrow.values().stream().anyMatch(lost -> lost != null && !lost.isEmpty()));
+        detector.doubts(narrow.values().stream().anyMatch(lost -> !lost.isEmpty()));
     }
 
     private static long millis() {
@@ -246,7 +232,6 @@ final class Heartbeats implements AutoCloseable {
         }
         heard.set(network, listened);
         SealedBox.Opened.Message message = (SealedBox.Opened.Message) opened;
-        message.outdatedSender().ifPresent(formats::heardOutdated);
         Optional<Beat> beat = Beat.parse(message.bytes());
         if (beat.isPresent()) {
             detector.heard(network, from, beat.get(), listened);
@@ -288,11 +273,10 @@ final class Heartbeats implements AutoCloseable {
             Optional<NetworkEnd> end = ends.get(network);
             if (end.isPresent()) {
                 int packet = end.get().packet(listened);
-                WireFormat format = formats.format();
-                int room = packet - end.get().headers() - box.overhead(format);
+                int room = packet - end.get().headers() - box.overhead();
                 byte[] plain = sizes.get(network)
                         .complete(detector.beat(network, listened).encode(), packet, room, listened / slower);
-                end.get().send(box.seal(format, plain, 0, plain.length), detector.addresses(last.spared(), network));
+                end.get().send(box.seal(plain, 0, plain.length), detector.addresses(last.spared(), network));
             }
         }
     }

@@ -157,7 +157,7 @@ public final class KeyRotation {
                         + " still accepts a key that its authkeys no longer lists, because these workers have"
                         + " reported no other: "
                         + NodeRanges.list(workers.stream().map(NodeId::value).toList(), ", ")
-                        + ". Update their authkeys, or their Systole if that is 0.2.0, before you restart a voter");
+                        + ". Update their authkeys before you restart a voter");
     }
 
     private Optional<String> waiting(Set<NodeId> silent) {
@@ -165,6 +165,6 @@ public final class KeyRotation {
                 ? Optional.empty()
                 : Optional.of(self + " continues with " + used + ", because "
                         + silent.stream().map(NodeId::value).collect(Collectors.joining(", "))
-                        + " cannot report the installed keys; if this persists, upgrade Systole there");
+                        + " cannot report the installed keys");
     }
 }

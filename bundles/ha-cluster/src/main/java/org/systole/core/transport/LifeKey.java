@@ -24,13 +24,13 @@ final class LifeKey {
         this.nonceKey = new SecretKeySpec(nonceKey, "HmacSHA256");
     }
 
-    /** The nonce of wire format 1. */
+    /** The counter, padded to the length of a nonce. */
     static byte[] nonce(long counter) {
         return ByteBuffer.allocate(NONCE_BYTES).putInt(0).putLong(counter).array();
     }
 
     /**
-     * The nonce of wire format 2. A machine that resumes from a memory snapshot repeats its counters and its random
+     * The nonce of a message. A machine that resumes from a memory snapshot repeats its counters and its random
      * numbers, so the nonce also depends on the content.
      */
     byte[] nonce(long counter, byte[] plain, int offset, int length) throws GeneralSecurityException {

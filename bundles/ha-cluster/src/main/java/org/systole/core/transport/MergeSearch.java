@@ -169,7 +169,7 @@ final class MergeSearch extends MERGE3 {
         down_prot.down(info(host));
     }
 
-    /** A node that has left a view adds the ID of its own as a payload, which earlier releases ignore. */
+    /** A node that has left a view adds the ID of its own as a payload. */
     private Message info(Address recipient) {
         View own = view;
         Message message = hasLeftAView(own)

@@ -8,14 +8,12 @@ import org.systole.api.model.NodeId;
 
 /**
  * Finds out whether a network passes packets as large as its devices say. Every two seconds one heartbeat is as large,
- * and all heartbeats say how many of these there were. At the end of each, behind what earlier versions read, stand a
- * mark, that count, the size, and flags. Pure.
+ * and all heartbeats say how many of these there were. Each ends with a mark, that count, the size, and flags. Pure.
  */
 final class PacketSizes {
     private static final int MARK = 0x53697a65;
     private static final int TRAILER = 3 * Integer.BYTES + 1;
     private static final byte LARGE = 1;
-    private static final byte MISSES = 2;
     private static final long EVERY_MILLIS = 2000;
     private static final long SILENT_MILLIS = 6000;
     private static final int MOST_MISSED = 2;
@@ -25,7 +23,7 @@ final class PacketSizes {
     private long next;
 
     /** @param arrived the count of the last large one that came, or the first count heard */
-    private record Peer(int arrived, int count, int size, boolean misses, long heard) {
+    private record Peer(int arrived, int count, int size, long heard) {
         boolean losesLargeOnes() {
             return count - arrived > MOST_MISSED;
         }
@@ -44,7 +42,7 @@ final class PacketSizes {
             sent++;
         }
         byte[] whole = new byte[large ? room : beat.length + TRAILER];
-        byte flags = (byte) ((large ? LARGE : 0) | (lost(now).isEmpty() ? 0 : MISSES));
+        byte flags = large ? LARGE : 0;
         ByteBuffer.wrap(whole)
                 .put(beat)
                 .position(whole.length - TRAILER)
@@ -73,7 +71,7 @@ final class PacketSizes {
                 || count > before.count() + 1
                 || now - before.heard() > SILENT_MILLIS;
         int arrived = anew || (flags & LARGE) != 0 ? count : before.arrived();
-        peers.put(from, new Peer(arrived, count, size, (flags & MISSES) != 0, now));
+        peers.put(from, new Peer(arrived, count, size, now));
     }
 
     /** These do not speak to this node for a while, so their large packets are not missed. */
@@ -90,11 +88,5 @@ final class PacketSizes {
             }
         });
         return lost;
-    }
-
-    /** Whether large packets are lost here or elsewhere, so that nobody should send any. */
-    boolean narrow(long now) {
-        return !lost(now).isEmpty()
-                || peers.values().stream().anyMatch(p -> p.misses() && now - p.heard() <= SILENT_MILLIS);
     }
 }

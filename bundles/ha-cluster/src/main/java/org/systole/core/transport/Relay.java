@@ -42,7 +42,6 @@ import org.systole.core.transport.RelayLink.Limits;
  * partial partition. It sends nothing while all links work. {@link RelayTable} makes the decisions.
  *
  * <p>A relayed message is also sent directly: the protocols above drop duplicates, and a wrong route then does no harm.
- * Frames carry a keepalive header, which makes versions without this protocol discard them silently.
  */
 final class Relay extends Protocol {
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
@@ -65,7 +64,6 @@ final class Relay extends Protocol {
     private volatile Set<NodeId> missing = Set.of();
     private volatile List<BrokenLink> broken = List.of();
     private volatile Predicate<Message> foreign = message -> false;
-    private volatile boolean used;
     private Future<?> ticks;
 
     Relay(NodeId self, Collection<NodeId> nodes, Timings timings) {
@@ -108,11 +106,6 @@ final class Relay extends Protocol {
 
     List<BrokenLink> brokenLinks() {
         return broken;
-    }
-
-    /** Whether a route was ever needed. A connection that recovers then delivers messages that are long outdated. */
-    boolean wasUsed() {
-        return used;
     }
 
     boolean isRelayed(Address member) {
@@ -314,7 +307,6 @@ final class Relay extends Protocol {
             }
         }
         if (changed) {
-            used = true;
             LOG.debug("{} has a new route: {}", self, fromNeighbour);
             keepalive(fromNeighbour.get(fromNeighbour.size() - 1));
         }

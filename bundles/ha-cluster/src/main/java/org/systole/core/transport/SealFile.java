@@ -20,7 +20,7 @@ final class SealFile implements SealMemory {
     private static final Logger log = LoggerFactory.getLogger(SealFile.class);
     private static final String OWN = "own";
 
-    /** Equals the own epoch while the node sends in format 2. An earlier release advances only that epoch. */
+    /** Version 0.3.0 starts in wire format 2 only if this equals the own epoch. A downgrade needs it as it was. */
     private static final String CURRENT_FORMAT = "wire-format-2";
 
     private static final int RESERVED_BYTES = 4096;
@@ -32,7 +32,6 @@ final class SealFile implements SealMemory {
     private final ReservedFile stored;
     private final Map<String, Long> epochs = new TreeMap<>();
     private final Executor writer;
-    private final boolean firstStart;
     private boolean reported;
 
     SealFile(Path file) {
@@ -47,12 +46,6 @@ final class SealFile implements SealMemory {
         synchronized (FILE_LOCK) {
             load();
         }
-        firstStart = !epochs.containsKey(OWN);
-    }
-
-    /** Whether no earlier process of this node has stored an epoch. */
-    boolean isFirstStart() {
-        return firstStart;
     }
 
     @Override
@@ -74,19 +67,10 @@ final class SealFile implements SealMemory {
 
     private synchronized void setOwnEpoch(long epoch) {
         long newest = Math.max(epoch, newestEpoch(OWN));
-        if (wireFormat() == WireFormat.CURRENT) {
+        if (newestEpoch(CURRENT_FORMAT) == newestEpoch(OWN)) {
             epochs.put(CURRENT_FORMAT, newest);
         }
         epochs.put(OWN, newest);
-    }
-
-    /** A node without any epoch starts in format 2. */
-    synchronized WireFormat wireFormat() {
-        return newestEpoch(CURRENT_FORMAT) == newestEpoch(OWN) ? WireFormat.CURRENT : WireFormat.LEGACY;
-    }
-
-    void storeWireFormat(WireFormat format) {
-        rememberEpoch(CURRENT_FORMAT, format == WireFormat.CURRENT ? newestEpoch(OWN) : 0);
     }
 
     @Override

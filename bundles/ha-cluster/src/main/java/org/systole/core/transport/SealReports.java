@@ -24,6 +24,7 @@ final class SealReports {
             return size() > MOST_SENDERS;
         }
     };
+    private volatile Consumer<String> olderPeers = node -> {};
     private long total;
     private long minuteStart;
     private int lines;
@@ -37,6 +38,11 @@ final class SealReports {
         this.ticker = ticker;
     }
 
+    /** The listener gets the sender's name for each authenticated sign of wire format 1. */
+    void onOlderPeer(Consumer<String> listener) {
+        olderPeers = listener;
+    }
+
     /** How many messages were refused so far. */
     synchronized long total() {
         return total;
@@ -44,6 +50,9 @@ final class SealReports {
 
     void refused(SealedBox.Opened.Refused refused, Supplier<String> address, Supplier<String> ownKeys) {
         String sender = refused.sender().isEmpty() ? address.get() : refused.sender();
+        if (refused.reason() == SealedBox.Reason.OLD_FORMAT) {
+            olderPeers.accept(sender);
+        }
         long dropped = count(sender + ' ' + refused.reason());
         if (dropped > 0) {
             listener.accept(sentence(refused, sender, ownKeys.get()) + " (" + dropped
@@ -73,8 +82,8 @@ final class SealReports {
     private static String sentence(SealedBox.Opened.Refused refused, String sender, String ownKeys) {
         return switch (refused.reason()) {
             case NO_KEY -> "Messages from " + sender
-                    + " are not encrypted: it has no key of this cluster and cannot join. Copy authkeys from a"
-                    + " member to it, or give it another multicast address or port.";
+                    + " are not encrypted: it has no key of this cluster, or uses wire format 1, and cannot join."
+                    + " Copy authkeys from a member to it, upgrade it, or give it another multicast address or port.";
             case KEY_NUMBER_UNKNOWN -> "Messages from " + sender + " are encrypted with key number " + refused.key()
                     + ", which this node does not have (it has " + ownKeys
                     + "); the two nodes cannot be in one cluster. Make authkeys identical on both.";
@@ -83,8 +92,9 @@ final class SealReports {
                     + ": one of the two nodes has the wrong key and cannot join. Make authkeys identical on both.";
             case REPLAY -> "Messages from " + sender
                     + " are duplicates or predate its latest incarnation; they are ignored. Either recorded traffic"
-                    + " is being replayed, or that node's clock is or was wrong, which it corrects by itself"
-                    + " from version 0.3.0 on.";
+                    + " is being replayed, or that node's clock is or was wrong, which it corrects by itself.";
+            case OLD_FORMAT -> "Messages from " + sender
+                    + " are in wire format 1, which this version does not support. Upgrade that node.";
         };
     }
 

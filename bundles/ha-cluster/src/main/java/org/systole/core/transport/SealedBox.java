@@ -19,13 +19,18 @@ import org.systole.core.settings.KeyRing;
 
 /**
  * Encrypts and decrypts with AES-256-GCM. The header is authenticated but not encrypted: the format's magic bytes, the
- * key's number, the sender's label, its incarnation (identity, epoch, random salt), a counter, and in format 2 the
- * nonce. Every incarnation has its own key ({@link SealKeys}).
+ * key's number, the sender's label, its incarnation (identity, epoch, random salt), a counter, and the nonce.
+ * Every incarnation has its own key ({@link SealKeys}).
  */
 final class SealedBox {
     private static final Logger log = LoggerFactory.getLogger(SealedBox.class);
 
-    /** Earlier releases count from 0, which identifies their messages. */
+    private static final byte[] MAGIC = {'S', 'Y', 2, 0, 0, 0, 2, 0, 0};
+
+    /** Wire format 1 transmits no nonce. Its heartbeats are authenticated only to name the node that is refused. */
+    private static final byte[] OLD_MAGIC = {'S', 'Y', 1};
+
+    /** A lower counter makes version 0.3.0 take the sender for 0.1.0, and return to wire format 1. */
     private static final long FIRST_COUNTER = 1L << 62;
 
     static final int SENDER = 16;
@@ -73,9 +78,8 @@ final class SealedBox {
          * An authenticated message.
          *
          * @param origin identifies the sender's incarnation
-         * @param outdatedSender the sender's name, if its release supports only format 1
          */
-        record Message(byte[] bytes, ByteBuffer origin, Optional<String> outdatedSender) implements Opened {}
+        record Message(byte[] bytes, ByteBuffer origin) implements Opened {}
 
         /**
          * @param sender what the sender says of itself, unproven and cleaned for printing; empty when it says nothing
@@ -90,7 +94,8 @@ final class SealedBox {
         NO_KEY,
         KEY_NUMBER_UNKNOWN,
         WRONG_KEY,
-        REPLAY
+        REPLAY,
+        OLD_FORMAT
     }
 
     /** From now on uses these keys. */
@@ -104,26 +109,22 @@ final class SealedBox {
     }
 
     /** By how many bytes sealing makes a message longer. */
-    int overhead(WireFormat format) {
-        return Header.fixedLength(format) + label.length + TAG_BITS / 8;
+    int overhead() {
+        return MAGIC.length + Header.FIELD_BYTES + LifeKey.NONCE_BYTES + label.length + TAG_BITS / 8;
     }
 
-    byte[] seal(WireFormat format, byte[] plain, int offset, int length) {
+    byte[] seal(byte[] plain, int offset, int length) {
         SealKeys now = keys;
         byte[] life = ownLife;
         long number = counter.getAndIncrement();
         LifeKey key = now.key(now.active(), life).orElseThrow();
         now.keep(now.active(), life, key);
-        ByteBuffer box = ByteBuffer.allocate(overhead(format) + length);
-        box.put(format.magic())
-                .put((byte) now.active())
-                .put((byte) label.length)
-                .put(label);
+        ByteBuffer box = ByteBuffer.allocate(overhead() + length);
+        box.put(MAGIC).put((byte) now.active()).put((byte) label.length).put(label);
         box.put(life).putLong(number);
         try {
-            byte[] nonce =
-                    format == WireFormat.LEGACY ? LifeKey.nonce(number) : key.nonce(number, plain, offset, length);
-            int header = box.put(nonce, 0, format.nonceBytes()).position();
+            byte[] nonce = key.nonce(number, plain, offset, length);
+            int header = box.put(nonce).position();
             Cipher cipher = key.lend(Cipher.ENCRYPT_MODE, nonce);
             cipher.updateAAD(box.array(), 0, header);
             cipher.doFinal(plain, offset, length, box.array(), header);
@@ -158,20 +159,20 @@ final class SealedBox {
             throw new IllegalStateException("cannot decrypt a message with AES-256-GCM", e);
         }
         now.keep(header.key, header.life, key.get());
+        if (header.oldFormat) {
+            return new Opened.Refused(header.printable().split("@", 2)[0], Reason.OLD_FORMAT, header.key);
+        }
         // Before the replay check, because two nodes can have refused each other.
         Optional<EpochNotice> notice = EpochNotice.parse(plain);
         notice.ifPresent(received -> advanceEpoch(received, header));
         if (!guard.isNew(header.sender(), header.epoch(), header.life, header.counter)) {
-            if (notice.isEmpty() && header.counter >= FIRST_COUNTER && !guard.hasMet(header.life)) {
+            if (notice.isEmpty() && !guard.hasMet(header.life)) {
                 byte[] own = new EpochNotice(header.sender(), memory.newestEpoch(header.sender())).encode();
-                reply.accept(seal(WireFormat.CURRENT, own, 0, own.length));
+                reply.accept(seal(own, 0, own.length));
             }
             return new Opened.Refused(header.printable(), Reason.REPLAY, header.key);
         }
-        return new Opened.Message(
-                plain,
-                ByteBuffer.wrap(header.life),
-                header.counter < FIRST_COUNTER ? Optional.of(header.nodeName()) : Optional.empty());
+        return new Opened.Message(plain, ByteBuffer.wrap(header.life));
     }
 
     private synchronized void advanceEpoch(EpochNotice notice, Header from) {
@@ -195,19 +196,20 @@ final class SealedBox {
         }
     }
 
-    private record Header(int key, byte[] label, byte[] life, long counter, byte[] nonce, int length) {
-        static int fixedLength(WireFormat format) {
-            return format.magic().length + 2 + LIFE + Long.BYTES + format.nonceBytes();
-        }
+    private record Header(
+            boolean oldFormat, int key, byte[] label, byte[] life, long counter, byte[] nonce, int length) {
+        /** The key's number, the label's length, the incarnation and the counter. */
+        static final int FIELD_BYTES = 2 + LIFE + Long.BYTES;
 
         static Optional<Header> parse(byte[] bytes, int offset, int length) {
-            WireFormat format =
-                    WireFormat.LEGACY.matches(bytes, offset, length) ? WireFormat.LEGACY : WireFormat.CURRENT;
-            int fixed = fixedLength(format);
-            if (length < fixed + TAG_BITS / 8 || !format.matches(bytes, offset, length)) {
+            boolean old = startsWith(OLD_MAGIC, bytes, offset, length);
+            byte[] magic = old ? OLD_MAGIC : MAGIC;
+            int nonceBytes = old ? 0 : LifeKey.NONCE_BYTES;
+            int fixed = magic.length + FIELD_BYTES + nonceBytes;
+            if (length < fixed + TAG_BITS / 8 || !startsWith(magic, bytes, offset, length)) {
                 return Optional.empty();
             }
-            ByteBuffer box = ByteBuffer.wrap(bytes, offset, length).position(offset + format.magic().length);
+            ByteBuffer box = ByteBuffer.wrap(bytes, offset, length).position(offset + magic.length);
             int key = box.get() & 0xff;
             int labelled = box.get() & 0xff;
             if (length < fixed + labelled + TAG_BITS / 8) {
@@ -218,12 +220,13 @@ final class SealedBox {
             box.get(label).get(life);
             long counter = box.getLong();
             byte[] nonce = LifeKey.nonce(counter);
-            box.get(nonce, 0, format.nonceBytes());
-            return Optional.of(new Header(key, label, life, counter, nonce, fixed + labelled));
+            box.get(nonce, 0, nonceBytes);
+            return Optional.of(new Header(old, key, label, life, counter, nonce, fixed + labelled));
         }
 
-        String nodeName() {
-            return new String(label, StandardCharsets.UTF_8).split("@", 2)[0];
+        private static boolean startsWith(byte[] magic, byte[] bytes, int offset, int length) {
+            return length >= magic.length
+                    && Arrays.equals(bytes, offset, offset + magic.length, magic, 0, magic.length);
         }
 
         String sender() {

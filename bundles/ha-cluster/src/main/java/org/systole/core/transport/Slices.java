@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Cuts datagrams for a network that does not pass large packets, and joins them again. The kernel cuts by what the
- * device says. On the wire: three bytes of format, the datagram's number, the slice's place, how many there are,
- * content. What is lost is sent again by the protocols above.
+ * Cuts a packet that exceeds a datagram, and joins it again. A slice has three bytes of format, the packet's number,
+ * the slice's place, how many there are, and content. What is lost is sent again by the protocols above.
  */
 final class Slices {
     /** Content of a slice; with all headers it fits the smallest packet that IPv6 demands of a network. */
@@ -44,11 +43,6 @@ final class Slices {
             parts = new byte[count][];
             missing = count;
         }
-    }
-
-    /** Slices of the largest size. */
-    List<byte[]> cut(byte[] data, int offset, int length) {
-        return cut(data, offset, length, HEADER + LENGTH);
     }
 
     /** Slices of at most this many bytes, including their header. */

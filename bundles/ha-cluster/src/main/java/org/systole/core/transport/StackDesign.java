@@ -130,7 +130,7 @@ final class StackDesign {
         stack.add(relay);
         stack.add(discovery(transport));
         stack.add(merging);
-        stack.add(new ConnectionWatch(relay::isRelayed, transport::acceptsHandshake)
+        stack.add(new ConnectionWatch(relay::isRelayed, transport::refuse)
                 .setBindAddress(bind)
                 .setOffset(Ports.BESIDE));
         stack.add(silence);
@@ -188,7 +188,6 @@ final class StackDesign {
     }
 
     private TP configure(ClusterTransport transport) throws IOException {
-        transport.use(relay);
         transport.setBindPort(settings.transport().port());
         transport.setBindAddress(bind);
         transport.setTimer(new ProtocolTimer(transport));

@@ -162,6 +162,7 @@ final class VoterConnection implements AutoCloseable {
                 owner.leasesChanged();
             }
         } catch (IOException e) {
+            current.close(); // the voter would not send this lease again
             throw new UncheckedIOException(e);
         }
     }

@@ -79,6 +79,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private volatile BiFunction<NodeId, byte[], CompletableFuture<byte[]>> handler;
     private volatile RequestFilter filter = RequestFilter.DENY_ALL;
     private volatile Consumer<Entry> submitter = entry -> {};
+    private volatile Consumer<String> olderPeers = worker -> {};
     private volatile ClusterState state = ClusterState.empty();
     private volatile SortedMap<NodeId, Incarnation> heard = new TreeMap<>();
     private volatile Duration deadtime;
@@ -135,6 +136,11 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     /** The submitter must not block. An entry that does not reach the log is submitted again. */
     public void submitWith(Consumer<Entry> next) {
         submitter = next;
+    }
+
+    /** The listener gets the name of a worker each time it is refused for a version before 0.3.0. */
+    public void onOlderPeer(Consumer<String> listener) {
+        olderPeers = listener;
     }
 
     /** A shorter one applies when all nodes use it, because a worker learns its new interval later than a voter. */
@@ -299,7 +305,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         @Override
         public CompletableFuture<byte[]> handle(byte kind, byte[] body) throws IOException {
             if (kind == WorkerProtocol.HEARTBEAT) {
-                return heartbeats.handle(kind, body, (same, bytes) -> heartbeat(Heartbeat.decode(bytes)));
+                return heartbeats.handle(kind, body, (same, bytes) -> heartbeat(decodeHeartbeat(bytes)));
             }
             requireWorker();
             if (restricted) {
@@ -329,6 +335,16 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             if (!state.isWorker(worker)) {
                 throw new IOException(
                         worker + " is not a worker of this cluster; on a voter, run: systole worker add " + worker);
+            }
+        }
+
+        private Heartbeat decodeHeartbeat(byte[] bytes) throws IOException {
+            try {
+                return Heartbeat.decode(bytes);
+            } catch (WorkerProtocol.OlderWorker e) {
+                requireWorker();
+                olderPeers.accept(worker.value());
+                throw e;
             }
         }
 

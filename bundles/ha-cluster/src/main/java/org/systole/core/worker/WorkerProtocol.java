@@ -24,10 +24,12 @@ import java.util.zip.InflaterInputStream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.membership.MachineToken;
+import org.systole.core.membership.OlderPeers;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.WorkerKey;
+import org.systole.core.state.LogLevel;
 import org.systole.core.transport.EncryptedStream;
 
 /** The messages between workers and voters. A reader ignores trailing bytes, so a later version can add fields. */
@@ -54,6 +56,15 @@ final class WorkerProtocol {
 
     private WorkerProtocol() {}
 
+    /** A heartbeat has come from a version before 0.3.0. */
+    static final class OlderWorker extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        OlderWorker() {
+            super("this worker's version of Systole is older than 0.3.0; update it");
+        }
+    }
+
     interface Encoder {
         void write(DataOutputStream out) throws IOException;
     }
@@ -65,7 +76,6 @@ final class WorkerProtocol {
      * @param lostAddresses the addresses that it cannot reach, of voters that it reaches in another network
      */
     record Condition(List<String> keys, List<String> lostAddresses) {
-        /** Version 0.2.0 reports none. */
         static final Condition UNKNOWN = new Condition(List.of(), List.of());
     }
 
@@ -86,14 +96,17 @@ final class WorkerProtocol {
 
         static Heartbeat decode(byte[] bytes) throws IOException {
             DataInputStream in = reader(bytes);
+            Incarnation incarnation = Incarnation.parse(in.readUTF());
+            int level = in.readInt();
+            if (level < LogLevel.OLDEST_PEER) {
+                throw new OlderWorker();
+            }
             return new Heartbeat(
-                    Incarnation.parse(in.readUTF()),
-                    in.readInt(),
-                    in.available() == 0
-                            ? List.of()
-                            : readList(in).stream().map(ResourceId::new).toList(),
-                    in.available() == 0 ? Condition.UNKNOWN : new Condition(readList(in), readList(in)),
-                    in.available() == 0 ? new MachineToken("", "") : new MachineToken(in.readUTF(), in.readUTF()));
+                    incarnation,
+                    level,
+                    readList(in).stream().map(ResourceId::new).toList(),
+                    new Condition(readList(in), readList(in)),
+                    new MachineToken(in.readUTF(), in.readUTF()));
         }
     }
 
@@ -104,7 +117,7 @@ final class WorkerProtocol {
      * @param absent the workers that are neither down nor in its view
      * @param addresses those of all voters
      * @param keys the fingerprints of the keys that it accepts
-     * @param networks the addresses of each voter, in the order of its networks; empty from version 0.2.0
+     * @param networks the addresses of each voter, in the order of its networks
      */
     record Lease(
             Leadership leadership,
@@ -149,7 +162,10 @@ final class WorkerProtocol {
 
         private static SortedMap<NodeId, List<String>> readNetworks(DataInputStream in) throws IOException {
             SortedMap<NodeId, List<String>> networks = new TreeMap<>();
-            for (int left = in.available() == 0 ? 0 : in.readInt(); left > 0; left--) {
+            if (in.available() == 0) {
+                throw new IOException("this voter " + OlderPeers.REFUSAL);
+            }
+            for (int left = in.readInt(); left > 0; left--) {
                 networks.put(new NodeId(in.readUTF()), readList(in));
             }
             return networks;

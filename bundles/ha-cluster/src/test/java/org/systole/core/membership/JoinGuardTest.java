@@ -34,7 +34,7 @@ class JoinGuardTest {
 
     @Test
     void aNodeThatIsTooOldCannotEnterByAMerge() {
-        JoinGuard strict = new JoinGuard(new NodeId("n1"), List::of, () -> new Passport("ours", 3, 3, "tickets"));
+        JoinGuard strict = new JoinGuard(new NodeId("n1"), List::of, () -> new Passport("ours", 7, 7));
         List<Message> sent = new ArrayList<>();
         strict.setDownProtocol(new Protocol() {
             @Override
@@ -52,12 +52,13 @@ class JoinGuardTest {
         strict.down(new Event(Event.VIEW_CHANGE, View.create(self, 1, self)));
         Message request = new EmptyMessage()
                 .setSrc(Util.createRandomAddress("n2"))
-                .putHeader(ClassConfigurator.getProtocolId(GMS.class), new GMS.GmsHeader(GMS.GmsHeader.MERGE_REQ));
+                .putHeader(ClassConfigurator.getProtocolId(GMS.class), new GMS.GmsHeader(GMS.GmsHeader.MERGE_REQ))
+                .putHeader(strict.border().getId(), new Refusal(new Passport("ours", 6, 6).text()));
 
         assertThat(strict.isForeign(request)).isFalse();
         strict.up(request);
 
         Refusal refusal = sent.get(0).getHeader(strict.getId());
-        assertThat(refusal.reason()).contains("too old, as this cluster uses tickets");
+        assertThat(refusal.reason()).contains("too old, as this cluster uses Raft log format 7");
     }
 }

@@ -16,10 +16,15 @@ class PassportTest {
     private final Passport own = Passport.of(ClusterState.empty());
 
     @Test
-    void versionsGoTogetherWhileNothingNewIsUsed() {
-        assertThat(own.objectionTo(Passport.MISSING)).isEmpty();
-        assertThat(own.objectionTo(new Passport("c", 99, own.knows(), "tickets")))
+    void theLastReleaseIsAcceptedAndNothingOlder() {
+        assertThat(own.objectionTo(Passport.parse("c\n6\n4\ntwo-node mode\n\n")))
                 .isEmpty();
+        assertThat(own.objectionTo(new Passport("c", 99, own.knows()))).isEmpty();
+        assertThat(own.objectionTo(Passport.parse("c\n5\n1\n\n")))
+                .get()
+                .asString()
+                .contains("too old");
+        assertThat(own.text()).isEqualTo("\n" + LogLevel.NEWEST + "\n6\nRaft log format 6\n\n");
     }
 
     @Test
@@ -29,7 +34,7 @@ class PassportTest {
                 Applier.apply(ClusterState.empty(), new Position(1, 1), seed).state());
 
         assertThat(seeded.objectionTo(own)).isEmpty();
-        assertThat(seeded.objectionTo(new Passport("", 6, 1, "")))
+        assertThat(seeded.objectionTo(new Passport("", 6, 1)))
                 .get()
                 .asString()
                 .contains("too old, as this cluster uses Raft log format " + LogLevel.NEWEST);
@@ -37,9 +42,12 @@ class PassportTest {
 
     @Test
     void whicheverSideIsAskedSaysWhatIsInTheWay() {
-        Passport later = Passport.parse(new Passport("c", 99, 99, "leases").text() + "\nof a later version");
+        Passport later = Passport.parse(new Passport("c", 99, 99).text() + "\nof a later version");
 
-        assertThat(own.objectionTo(later)).get().asString().contains("too new, as it uses leases.");
-        assertThat(later.objectionTo(own)).get().asString().contains("too old, as this cluster uses leases.");
+        assertThat(own.objectionTo(later)).get().asString().contains("too new, as it uses Raft log format 99.");
+        assertThat(later.objectionTo(own))
+                .get()
+                .asString()
+                .contains("too old, as this cluster uses Raft log format 99.");
     }
 }

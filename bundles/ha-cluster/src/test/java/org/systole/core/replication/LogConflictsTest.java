@@ -50,16 +50,11 @@ class LogConflictsTest {
         }
 
         Passport passport() {
-            return conflicts.complete(new Passport("cluster", 6, 4, ""));
+            return conflicts.complete(new Passport("cluster", 6, 6));
         }
 
         LogComparison.Result sees(Node other) {
             return conflicts.compare(other.id, other.id, other.passport());
-        }
-
-        /** Version 0.2.0 has the log b, and shows only its list. */
-        LogComparison.Result seesEarlierVersion(String cluster, String... lines) {
-            return conflicts.compare("b", "b", new Passport(cluster, 5, 4, "", List.of(lines), Optional.empty()));
         }
     }
 
@@ -124,7 +119,6 @@ class LogConflictsTest {
         b.serving = true;
 
         assertThat(a.sees(b)).isEqualTo(WON);
-        assertThat(a.seesEarlierVersion("cluster", "a", "replace-a")).isEqualTo(WON);
         assertThat(b.sees(a)).isEqualTo(LOST);
         assertThat(a.failures).isEmpty();
     }
@@ -139,34 +133,12 @@ class LogConflictsTest {
     }
 
     @Test
-    void aServingNodeMakesAnEarlierVersionYield() throws IOException {
-        Node a = new Node("a");
-        a.serving = true;
-
-        assertThat(a.seesEarlierVersion("cluster", "a", "replace-a")).isEqualTo(WON);
-        assertThat(a.passport().givenUp()).contains("b", "replace-b");
-    }
-
-    @Test
-    void aWaitingNodeYieldsToAnEarlierVersionWithoutShowingItsOwnClaim() throws IOException {
+    void aRefusedVersionNeitherSeesAClaimNorMakesThisNodeYield() throws IOException {
         Node a = new Node("a", "b", "replace-b");
+        Passport old = new Passport("cluster", 5, 4, List.of("a", "replace-a"), Optional.empty());
 
+        assertThat(a.conflicts.compare("b", "b", old)).isEqualTo(COMPATIBLE);
         assertThat(a.passport().givenUp()).isEmpty();
-        assertThat(a.seesEarlierVersion("cluster", "a", "replace-a")).isEqualTo(LOST);
-        assertThat(a.passport().givenUp()).isEmpty();
-    }
-
-    @Test
-    void anEarlierVersionWithoutAClaimYieldsToAWaitingNode() throws IOException {
-        Node a = new Node("a", "b", "replace-b");
-
-        assertThat(a.seesEarlierVersion("cluster")).isEqualTo(WON);
-        assertThat(a.passport().givenUp()).contains("b", "replace-b");
-    }
-
-    @Test
-    void theClaimOfAnEmptyLogDoesNotCount() throws IOException {
-        assertThat(new Node("a").seesEarlierVersion("", "a", "replace-a")).isEqualTo(COMPATIBLE);
     }
 
     @Test

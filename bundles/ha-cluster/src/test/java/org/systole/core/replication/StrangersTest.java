@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.core.membership.OlderPeers;
 import org.systole.core.membership.Passport;
 import org.systole.core.replication.storage.LogStore;
 
@@ -30,7 +31,7 @@ class StrangersTest {
         try (TestCluster cluster = new TestCluster(base, 3, LogStore.Limits.NORMAL)) {
             List<TestCluster.Member> current = new ArrayList<>();
             for (int number = 1; number <= 3; number++) {
-                cluster.startWith(new Passport("ours", number == old ? 6 : 7, 1, ""));
+                cluster.startWith(new Passport("ours", number == old ? 6 : 7, 6));
                 current.add(cluster.start(number));
             }
             TestCluster.Member outdated = current.remove(old - 1);
@@ -38,7 +39,7 @@ class StrangersTest {
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> outdated.machine.entries().contains("before"));
 
-            current.forEach(member -> member.node.show(() -> new Passport("ours", 7, 7, "Raft log format 7")));
+            current.forEach(member -> member.node.show(() -> new Passport("ours", 7, 7)));
 
             await().atMost(Duration.ofSeconds(30)).until(() -> current.stream()
                     .allMatch(
@@ -48,15 +49,35 @@ class StrangersTest {
         }
     }
 
+    /** The two upgraded nodes are a majority, and would take the third for lost. */
+    @Test
+    void upgradedNodesStayOutUntilAVersionBefore030HasStopped() {
+        try (TestCluster cluster = new TestCluster(base, 3, LogStore.Limits.NORMAL)) {
+            cluster.startWith(new Passport("ours", 7, 7));
+            cluster.start(3).node.show(() -> new Passport("ours", 5, 1));
+            cluster.startWith(new Passport("ours", 7, 6));
+            List<ClusterNode> upgraded = List.of(cluster.start(1).node, cluster.start(2).node);
+
+            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(upgraded)
+                    .allSatisfy(node -> assertThat(node.olderPeers().refusal()).contains("n3 " + OlderPeers.REFUSAL)));
+            assertThat(upgraded).noneMatch(ClusterNode::hasJoined);
+
+            cluster.stop(3);
+            await().atMost(Duration.ofSeconds(30)).until(() -> upgraded.stream().allMatch(ClusterNode::hasJoined));
+            cluster.write("after");
+            assertThat(upgraded).allMatch(node -> node.olderPeers().refusal().isEmpty());
+        }
+    }
+
     @Test
     void itStaysAloneUntilItsLogIsMovedAway() throws IOException {
         try (TestCluster cluster = new TestCluster(base, 3, LogStore.Limits.NORMAL)) {
-            cluster.startWith(new Passport("ours", 1, 1, ""));
+            cluster.startWith(new Passport("ours", 7, 7));
             cluster.start(1);
             cluster.start(2);
             cluster.write("ours");
 
-            cluster.startWith(new Passport("theirs", 1, 1, ""));
+            cluster.startWith(new Passport("theirs", 7, 7));
             TestCluster.Member stranger = cluster.start(3);
             await().during(Duration.ofSeconds(4))
                     .atMost(Duration.ofSeconds(10))
@@ -65,7 +86,7 @@ class StrangersTest {
 
             cluster.stop(3);
             Files.move(base.resolve("n3/var/raft"), base.resolve("aside"));
-            cluster.startWith(new Passport("", 1, 1, ""));
+            cluster.startWith(new Passport("", 7, 7));
             TestCluster.Member emptied = cluster.start(3);
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> emptied.machine.entries().contains("ours"));

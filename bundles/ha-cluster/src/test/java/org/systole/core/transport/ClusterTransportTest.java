@@ -30,42 +30,20 @@ class ClusterTransportTest {
     Path base;
 
     @Test
-    void aRestartedNodeUsesOnlyUdpAndANewDiskCatchesUp() throws Exception {
+    void aLargeMessageArrivesOverUdp() throws Exception {
         TestChannels channels = new TestChannels(base, false, 2);
-        channels.upgraded(1, 2);
-        try (ClusterChannel first = channels.connect(1, KEYS).channel();
-                ClusterChannel second = channels.connect(2, KEYS).channel()) {
-            await().atMost(LIMIT).until(() -> channels.stored(1).wireFormat() == WireFormat.CURRENT);
-            assertThat(first.refusedMessages() + second.refusedMessages()).isZero();
-        }
-        Files.delete(base.resolve("n2/var/seal-epochs"));
-
-        TestChannels.End restarted = channels.connect(1, KEYS);
-        TestChannels.End replaced = channels.connect(2, KEYS);
-        try (ClusterChannel first = restarted.channel();
-                ClusterChannel second = replaced.channel()) {
+        TestChannels.End receiver = channels.connect(1, KEYS);
+        TestChannels.End sender = channels.connect(2, KEYS);
+        try (ClusterChannel first = receiver.channel();
+                ClusterChannel second = sender.channel()) {
             await().atMost(LIMIT)
                     .until(() -> first.view().size() == 2 && second.view().size() == 2);
             assertThatThrownBy(() -> new Socket(first.bind(), channels.port).close())
                     .isInstanceOf(ConnectException.class);
             String large = "x".repeat(10_000_000);
-            replaced.send(restarted, large);
-            await().atMost(LIMIT).until(() -> restarted.heard().contains(large));
+            sender.send(receiver, large);
+            await().atMost(LIMIT).until(() -> receiver.heard().contains(large));
         }
-    }
-
-    @Test
-    void aNewClusterUsesFormat2BeforeAllItsNodesHaveRun() throws Exception {
-        TestChannels channels = new TestChannels(base, false, 3);
-        try (ClusterChannel first = channels.connect(1, KEYS).channel();
-                ClusterChannel second = channels.connect(2, KEYS).channel()) {
-            await().atMost(LIMIT)
-                    .until(() -> first.view().size() == 2 && second.view().size() == 2);
-
-            assertThatThrownBy(() -> new Socket(first.bind(), channels.port).close())
-                    .isInstanceOf(ConnectException.class);
-        }
-        assertThat(channels.stored(1).wireFormat()).isEqualTo(WireFormat.CURRENT);
     }
 
     @ParameterizedTest
@@ -87,20 +65,19 @@ class ClusterTransportTest {
             }
         }
         assertThat(channels.stored(2).nextOwnEpoch()).isGreaterThan(tomorrow);
-        assertThat(channels.stored(2).wireFormat()).isEqualTo(WireFormat.CURRENT);
     }
 
     @Test
-    void theStartOfAnEarlierReleaseInvalidatesTheStoredFormat() {
-        SealFile file = new SealFile(base.resolve("epochs"));
-        file.nextOwnEpoch();
-        file.storeWireFormat(WireFormat.CURRENT);
-        long epoch = file.nextOwnEpoch();
-        assertThat(file.wireFormat()).isEqualTo(WireFormat.CURRENT);
+    void aDowngradedNodeFindsItsWireFormatAsItWas() {
+        SealFile ofFormat2 = new SealFile(base.resolve("new"));
+        ofFormat2.nextOwnEpoch();
+        long epoch = ofFormat2.nextOwnEpoch();
+        assertThat(new SealFile(base.resolve("new")).newestEpoch("wire-format-2"))
+                .isEqualTo(epoch);
 
-        file.rememberEpoch("own", epoch + 1);
-
-        assertThat(file.wireFormat()).isEqualTo(WireFormat.LEGACY);
+        SealFile ofFormat1 = new SealFile(base.resolve("old"));
+        ofFormat1.rememberEpoch("own", 1);
+        assertThat(ofFormat1.nextOwnEpoch()).isNotEqualTo(ofFormat1.newestEpoch("wire-format-2"));
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jgroups.util.Util;
@@ -24,10 +23,7 @@ class ExitWatchServerTest {
 
     @BeforeEach
     void start() throws IOException {
-        open.add(new ExitWatchServer(port, sender -> {
-            refused.incrementAndGet();
-            return Optional.empty();
-        }));
+        open.add(new ExitWatchServer(port, sender -> refused.incrementAndGet()));
     }
 
     @AfterEach

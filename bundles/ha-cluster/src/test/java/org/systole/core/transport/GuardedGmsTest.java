@@ -63,10 +63,10 @@ class GuardedGmsTest {
     }
 
     /** The coordinator with the lowest address leads a merge. */
-    private void start(boolean returningLeads, int deadtimeSeconds, GMS ofMember) throws Exception {
+    private void start(boolean returningLeads, int deadtimeSeconds) throws Exception {
         coordinator = connect(2, guarded(deadtimeSeconds), new DISCARD());
         connect(3, guarded(deadtimeSeconds), new DISCARD());
-        member = connect(4, ofMember, new DISCARD());
+        member = connect(4, guarded(deadtimeSeconds), new DISCARD());
         await().atMost(SOON).until(() -> channels.stream()
                 .allMatch(channel -> channel.getView().size() == 3));
         DISCARD network = new DISCARD().discardAll(true);
@@ -106,17 +106,7 @@ class GuardedGmsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aMemberThatMissesOneMergeStays(boolean returningLeads) throws Exception {
-        start(returningLeads, 30, guarded(30));
-        dropResponsesOfTheMember(1);
-
-        assertThat(merge().getMembers()).contains(member.getAddress());
-    }
-
-    @Test
-    void aMemberOfAReleasedVersionTakesPartInTheRetry() throws Exception {
-        GMS released = new GMS();
-        start(false, 3, released);
-        released.setMergeTimeout(SOON.toMillis());
+        start(returningLeads, 30);
         dropResponsesOfTheMember(1);
 
         assertThat(merge().getMembers()).contains(member.getAddress());
@@ -124,7 +114,7 @@ class GuardedGmsTest {
 
     @Test
     void aMemberThatStillWaitsForAFailedMergeTakesPartInTheNext() throws Exception {
-        start(false, 3, guarded(3));
+        start(false, 3);
         gms(member)
                 .setMergeTimeout(SOON.toMillis())
                 .getMerger()
@@ -135,7 +125,7 @@ class GuardedGmsTest {
 
     @Test
     void aMemberThatNeverRespondsIsLeftOutAfterDeadtime() throws Exception {
-        start(false, 1, guarded(1));
+        start(false, 1);
         dropResponsesOfTheMember(Integer.MAX_VALUE);
 
         assertThat(merge().getMembers()).doesNotContain(member.getAddress());

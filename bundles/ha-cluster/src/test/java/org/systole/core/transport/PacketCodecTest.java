@@ -2,6 +2,7 @@ package org.systole.core.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -9,15 +10,12 @@ import java.util.List;
 import java.util.Random;
 import org.jgroups.Address;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class PacketCodecTest {
     private static final Address SENDER = Packets.member();
 
     private final Random random = new Random(1);
     private final List<String> lines = new ArrayList<>();
-    private final List<String> outdated = new ArrayList<>();
     private final SealReports reports = new SealReports(lines::add, () -> 0);
     private final PacketCodec sender = codec("secret");
     private final PacketCodec receiver = codec("secret");
@@ -26,8 +24,7 @@ class PacketCodecTest {
         return new PacketCodec(
                 new SealedBox(TestChannels.keys(1, key), "systole", "n1@192.0.2.1", "uuid", new SealRecollection(1)),
                 reports,
-                () -> false,
-                outdated::add);
+                false);
     }
 
     private byte[] packet(int size) {
@@ -36,9 +33,9 @@ class PacketCodecTest {
         return Packets.single(Packets.message(SENDER, payload));
     }
 
-    private List<byte[]> decode(List<byte[]> datagrams, boolean readsLegacy) {
+    private List<byte[]> decode(List<byte[]> datagrams) {
         return datagrams.stream()
-                .flatMap(datagram -> receiver.decode(SENDER, datagram, readsLegacy, reply -> {}).stream())
+                .flatMap(datagram -> receiver.decode(SENDER, datagram, reply -> {}).stream())
                 .toList();
     }
 
@@ -51,7 +48,7 @@ class PacketCodecTest {
             Collections.shuffle(datagrams, random);
 
             assertThat(datagrams).allMatch(datagram -> datagram.length <= PacketCodec.MAX_DATAGRAM_BYTES);
-            assertThat(decode(datagrams, random.nextBoolean())).containsExactly(packet);
+            assertThat(decode(datagrams)).containsExactly(packet);
         }
     }
 
@@ -63,7 +60,7 @@ class PacketCodecTest {
             byte[] valid = sender.encode(packet, 0, packet.length).get(0);
             byte[] datagram = Packets.damaged(valid, random);
             if (!Arrays.equals(valid, datagram)) {
-                assertThat(decode(List.of(datagram), false)).isEmpty();
+                assertThat(decode(List.of(datagram))).isEmpty();
                 assertThat(reports.total()).isEqualTo(++damaged);
             }
         }
@@ -71,29 +68,24 @@ class PacketCodecTest {
     }
 
     @Test
-    void theOldFormatIsReadOnlyBeforeTheSwitch() {
-        byte[] packet = packet(5000);
+    void theProbeOfANodeInFormat1NamesItAndIsNotPassedOn() {
+        List<String> older = new ArrayList<>();
+        reports.onOlderPeer(older::add);
+        byte[] probe = "%-1200s".formatted("? n1 PROBING n3").getBytes(StandardCharsets.UTF_8);
+        byte[] notice = new EpochNotice("20".repeat(SealedBox.SENDER), 1).encode();
 
-        assertThat(decode(sender.splitLegacy(sender.encodeLegacy(packet, 0, packet.length)), true))
-                .containsExactly(packet);
-        assertThat(decode(List.of(sender.encodeLegacy(packet, 0, packet.length)), false))
-                .isEmpty();
-        assertThat(lines).isEmpty();
-        assertThat(outdated).isEmpty();
+        assertThat(decode(sender.encode(probe, 0, probe.length))).isEmpty();
+        assertThat(decode(sender.encode(notice, 0, notice.length))).isEmpty();
+
+        assertThat(older).containsExactly("n1");
+        assertThat(lines).singleElement().asString().contains("n1 are in wire format 1");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aWrongKeyIsDiagnosedAfterTheSwitch(WireFormat format) {
+    @Test
+    void aWrongKeyIsDiagnosed() {
         byte[] packet = packet(10);
-        PacketCodec stranger = codec("guess");
 
-        assertThat(decode(
-                        format == WireFormat.CURRENT
-                                ? stranger.encode(packet, 0, packet.length)
-                                : List.of(stranger.encodeLegacy(packet, 0, packet.length)),
-                        false))
-                .isEmpty();
+        assertThat(decode(codec("guess").encode(packet, 0, packet.length))).isEmpty();
         assertThat(lines).singleElement().asString().contains("n1@192.0.2.1", "wrong key");
     }
 }

@@ -43,8 +43,7 @@ class PacketLossTest {
         return new PacketCodec(
                 new SealedBox(KEYS, "systole", label, "uuid", new SealRecollection(1)),
                 new SealReports(line -> {}, () -> 0),
-                () -> false,
-                name -> {});
+                false);
     }
 
     /** A message is lost with any of its datagrams. */

@@ -31,22 +31,21 @@ class PacketSizesTest {
     @Test
     void noticesThatLargePacketsAreLostAndThatTheyComeAgain() {
         live(20, size -> true);
-        assertThat(a.narrow(now) || b.narrow(now)).isFalse();
+        assertThat(b.lost(now)).isEmpty();
 
         live(10, size -> size < 1000);
         assertThat(b.lost(now)).isEqualTo(Map.of(A, 1500));
         assertThat(a.lost(now)).isEmpty();
-        assertThat(a.narrow(now)).as("b told it").isTrue();
 
         live(5, size -> true);
-        assertThat(a.narrow(now) || b.narrow(now)).isFalse();
+        assertThat(b.lost(now)).isEmpty();
     }
 
     @Test
     void doesNotMissWhatWasSentToOthersWhileTheSenderRested() {
         for (int rollCall = 0; rollCall < 5; rollCall++) {
             live(1, size -> size < 1000);
-            assertThat(b.narrow(now)).isFalse();
+            assertThat(b.lost(now)).isEmpty();
             b.forget(A::equals);
             live(3, size -> false);
         }
@@ -58,19 +57,19 @@ class PacketSizesTest {
         live(4, size -> false);
         live(1, size -> size < 1000);
 
-        assertThat(b.narrow(now)).isFalse();
+        assertThat(b.lost(now)).isEmpty();
     }
 
     @Test
-    void doesNotTakeSilenceOrAnEarlierVersionForIt() {
+    void doesNotTakeSilenceOrAHeartbeatWithoutAMarkForIt() {
         live(5, size -> true);
         live(30, size -> false);
-        assertThat(b.narrow(now)).isFalse();
+        assertThat(b.lost(now)).isEmpty();
         live(1, size -> size < 1000);
-        assertThat(b.narrow(now)).isFalse();
+        assertThat(b.lost(now)).isEmpty();
 
         b.heard(A, BEAT, now);
         b.heard(A, new byte[100], now);
-        assertThat(b.narrow(now)).isFalse();
+        assertThat(b.lost(now)).isEmpty();
     }
 }

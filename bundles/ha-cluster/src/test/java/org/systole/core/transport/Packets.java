@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Random;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -42,11 +41,6 @@ final class Packets {
 
     static byte[] single(Message message) {
         return bytes(out -> Util.writeMessage(message, out, message.getDest() == null));
-    }
-
-    static byte[] list(Message... messages) {
-        return bytes(out -> Util.writeMessageList(
-                messages[0].getDest(), messages[0].getSrc(), new byte[7], List.of(messages), out, false));
     }
 
     /** Truncated, extended, with a huge length somewhere, with one changed byte, or random. */

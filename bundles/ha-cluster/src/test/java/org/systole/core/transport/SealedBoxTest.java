@@ -2,7 +2,9 @@ package org.systole.core.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import javax.crypto.Cipher;
 import org.junit.jupiter.api.Test;
 import org.systole.core.heartbeat.Beat;
 import org.systole.core.settings.KeyRing;
@@ -60,7 +63,7 @@ class SealedBoxTest {
     }
 
     private static byte[] seal(SealedBox box) {
-        return box.seal(WireFormat.CURRENT, TEXT, 0, TEXT.length);
+        return box.seal(TEXT, 0, TEXT.length);
     }
 
     private Opened open(byte[] sealed) {
@@ -91,7 +94,7 @@ class SealedBoxTest {
 
     @Test
     void sealsAMessageWithoutContentAsWell() {
-        byte[] sealed = box("n1", new Memory(), ring(1, 1)).seal(WireFormat.CURRENT, new byte[0], 0, 0);
+        byte[] sealed = box("n1", new Memory(), ring(1, 1)).seal(new byte[0], 0, 0);
         assertThat(((Opened.Message) open(sealed)).bytes()).isEmpty();
         assertThat(reason(open(new byte[0]))).isEqualTo(Reason.NO_KEY);
     }
@@ -106,6 +109,30 @@ class SealedBoxTest {
         Opened unknown = open(seal(box("n1", new Memory(), ring(2, 1, 2))));
         assertThat(reason(unknown)).isEqualTo(Reason.KEY_NUMBER_UNKNOWN);
         assertThat(((Opened.Refused) unknown).key()).isEqualTo(2);
+    }
+
+    @Test
+    void wireFormat1IsRefusedAndNamesItsSenderOnlyWithTheKey() throws GeneralSecurityException {
+        byte[] life = new byte[32];
+        byte[] header = ByteBuffer.allocate(56)
+                .put("SY\1\1\13n1@10.0.0.1".getBytes(StandardCharsets.US_ASCII))
+                .put(life)
+                .putLong(7)
+                .array();
+        Cipher cipher = new SealKeys(ring(1, 1), "systole")
+                .key(1, life)
+                .orElseThrow()
+                .lend(Cipher.ENCRYPT_MODE, LifeKey.nonce(7));
+        cipher.updateAAD(header);
+        byte[] encrypted = cipher.doFinal(TEXT);
+        byte[] sealed = ByteBuffer.allocate(header.length + encrypted.length)
+                .put(header)
+                .put(encrypted)
+                .array();
+
+        assertThat(open(sealed)).isEqualTo(new Opened.Refused("n1", Reason.OLD_FORMAT, 1));
+        sealed[sealed.length - 1]++;
+        assertThat(reason(open(sealed))).isEqualTo(Reason.WRONG_KEY);
     }
 
     @Test
@@ -192,8 +219,6 @@ class SealedBoxTest {
         assertThat(ofOther.own).isEqualTo(1);
         assertThat(((Opened.Message) open(seal(sender))).origin()).isEqualTo(first.origin());
         assertThat(Beat.parse(plain)).isEmpty();
-        assertThat(FormatProbe.isProbe(plain)).isTrue();
-        assertThat(FormatProbe.parse(plain)).isEmpty();
     }
 
     @Test

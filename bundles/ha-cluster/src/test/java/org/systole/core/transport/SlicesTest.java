@@ -25,8 +25,8 @@ class SlicesTest {
         for (int round = 0; round < 200; round++) {
             byte[] one = new byte[1 + random.nextInt(65_000)];
             random.nextBytes(one);
-            List<byte[]> slices = new ArrayList<>(sender.cut(one, 0, one.length));
-            assertThat(slices).allMatch(slice -> slice.length <= Slices.LENGTH + 9);
+            List<byte[]> slices = new ArrayList<>(sender.cut(one, 0, one.length, Slices.LENGTH));
+            assertThat(slices).allMatch(slice -> slice.length <= Slices.LENGTH);
             Collections.shuffle(slices, random);
             for (int i = 0; i < slices.size() - 1; i++) {
                 assertThat(take("a", slices.get(i))).isEmpty();
@@ -48,7 +48,7 @@ class SlicesTest {
             receiver.join("x", bytes, 0, bytes.length);
         }
         byte[] whole = new byte[3000];
-        List<byte[]> slices = sender.cut(whole, 0, whole.length);
+        List<byte[]> slices = sender.cut(whole, 0, whole.length, Slices.LENGTH);
         take("a", slices.get(0));
         take("a", slices.get(1));
         assertThat(take("a", slices.get(2))).hasValue(whole);
@@ -56,7 +56,8 @@ class SlicesTest {
 
     @Test
     void anOversizedSliceIsNotKept() {
-        byte[] slice = Arrays.copyOf(new Slices().cut(new byte[1], 0, 1).get(0), 60_000);
+        byte[] slice =
+                Arrays.copyOf(new Slices().cut(new byte[1], 0, 1, Slices.LENGTH).get(0), 60_000);
 
         assertThat(new Slices().join("sender", slice, 0, slice.length)).isEmpty();
     }

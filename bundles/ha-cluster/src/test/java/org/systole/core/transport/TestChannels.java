@@ -113,17 +113,11 @@ final class TestChannels {
         ClusterTransport transport = new ClusterTransport(
                 settings,
                 new SealedBox(settings.keys(), "systole", "n1", "uuid", file),
-                new SealReports(line -> {}, System::nanoTime),
-                new FormatSwitch(settings, file));
+                new SealReports(line -> {}, System::nanoTime));
         return new StackDesign(settings).protocols(transport, admission, List.of());
     }
 
-    /** Makes it appear that a release with only format 1 has run on these nodes. */
-    void upgraded(int... numbers) {
-        IntStream.of(numbers).forEach(node -> stored(node).rememberEpoch("own", 1));
-    }
-
-    /** The file in which a node stores its wire format. */
+    /** The file in which a node stores its epochs. */
     SealFile stored(int node) {
         return new SealFile(base.resolve("n" + node + "/var/seal-epochs"));
     }

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +138,7 @@ class WorkerSessionTest
 
     @AfterEach
     void close() {
-        session.close();
+        Optional.ofNullable(session).ifPresent(WorkerSession::close);
         gateway.close();
     }
 
@@ -149,6 +151,38 @@ class WorkerSessionTest
                     .asString()
                     .isEqualTo("worker");
         });
+    }
+
+    @Test
+    void aWorkerBefore030IsRefusedAndReported() throws IOException {
+        List<String> older = new CopyOnWriteArrayList<>();
+        gateway.onOlderPeer(older::add);
+        start(WORKER, "right");
+        awaitSameState();
+        byte[] heartbeat = WorkerProtocol.bytes(out -> {
+            out.writeUTF(INCARNATION.toString());
+            out.writeInt(5);
+        });
+
+        try (WorkerChannel channel = new TcpConnector(new InetSocketAddress("127.0.0.1", port))
+                .connect(settings(WORKER, "right"), workerKeys, TIMEOUT, (kind, body) -> new CompletableFuture<>())) {
+            assertThat(channel.ask(WorkerProtocol.HEARTBEAT, heartbeat))
+                    .failsWithin(TIMEOUT)
+                    .withThrowableThat()
+                    .withMessageContaining("older than 0.3.0");
+        }
+        assertThat(older).containsExactly("worker");
+    }
+
+    @Test
+    void aVoterBefore030GrantsNoLease() {
+        byte[] lease = new WorkerProtocol.Lease(
+                        Leadership.NONE, true, new TreeMap<>(), List.of(), List.of(), List.of(), new TreeMap<>())
+                .encode();
+        byte[] withoutNetworks = Arrays.copyOf(lease, lease.length - Integer.BYTES);
+
+        assertThatThrownBy(() -> WorkerProtocol.Lease.decode(withoutNetworks))
+                .hasMessageContaining("upgrade the cluster to 0.3.0 first");
     }
 
     @Test

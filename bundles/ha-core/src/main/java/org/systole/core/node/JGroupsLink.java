@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
@@ -47,6 +46,7 @@ final class JGroupsLink implements ClusterLink {
         this.self = settings.self();
         this.workers = new WorkerGateway(
                 settings, node.membership(), node.messenger(), node.log()::leadership, keys::used, node.outsiders());
+        workers.onOlderPeer(node.olderPeers()::heard);
         keys.waitFor(workers::workersWithoutAnyOf);
         this.lives = lives;
         this.node = node;
@@ -141,8 +141,7 @@ final class JGroupsLink implements ClusterLink {
         node.outsiders().applied(state);
         node.applied(state);
         node.useRecorded(member -> state.node(member).incarnation());
-        AtomicReference<Passport> made = new AtomicReference<>(); // when it is first shown, as most never are
-        node.show(() -> made.updateAndGet(before -> before == null ? Passport.of(state) : before));
+        node.show(() -> Passport.of(state));
     }
 
     @Override
@@ -191,7 +190,7 @@ final class JGroupsLink implements ClusterLink {
                         node.narrowNetworks().stream(),
                         node.portProblems().stream(),
                         workers.problems().stream(),
-                        node.wireFormatProblem().stream())
+                        node.olderPeers().refusal().stream())
                 .flatMap(all -> all)
                 .toList();
     }

@@ -1,12 +1,8 @@
 package org.systole.core.state;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.systole.cib.Element;
-import org.systole.cib.view.Turns;
-import org.systole.core.plugin.PluginFile;
 
 /**
  * What entries of the log may hold, and by which rules they are applied. Nodes of two versions apply one log alike only
@@ -268,64 +264,6 @@ public final class LogLevel {
     public static final int OLDEST_PEER = 6;
 
     private LogLevel() {}
-
-    /** Something of an operator's making that only nodes of this level can keep. */
-    public record Use(int level, String what) {}
-
-    /** What would be lost or misread if a node came that knows less than all do now. */
-    public static List<Use> inUse(ClusterState state) {
-        if (state.level() >= ENFORCED_MINIMUM) {
-            return List.of(new Use(state.level(), "Raft log format " + state.level()));
-        }
-        List<Use> uses = new ArrayList<>();
-        if (!state.tickets().children().isEmpty()) {
-            uses.add(new Use(TICKETS, "tickets"));
-        }
-        if (!state.secrets().all().isEmpty()) {
-            uses.add(new Use(SECRETS, "secrets stored with systole secret"));
-        }
-        if (state.secrets().lifetimes().containsValue(KeptSecrets.Lifetime.REFERENCED)) {
-            uses.add(new Use(SECRETS_WITH_CHANGES, "secrets from standard input or the console"));
-        }
-        if (!state.users().all().isEmpty()) {
-            uses.add(new Use(USERS, "user accounts"));
-        }
-        if (!state.roll().equals(Roll.NONE)) {
-            uses.add(new Use(NODES_CHANGE, "nodes or heartbeat timings that were changed at run time"));
-        }
-        if (!OptionCompatibility.misread(state).isEmpty()) {
-            uses.add(new Use(RESOLVED_OPTIONS, "safety options with rules, references or newer names"));
-        }
-        if (state.plugins().inUse()) {
-            uses.add(new Use(PLUGINS, "cluster-wide plug-ins"));
-        }
-        if (!state.newResources().problems().isEmpty()) {
-            uses.add(new Use(NEW_RESOURCES, "a resource that its first probe has blocked"));
-        }
-        if (state.plugins().installed().keySet().stream().anyMatch(name -> state.plugins()
-                .current(name)
-                .filter(jar -> jar.version().equals(PluginFile.SETTINGS_VERSION))
-                .isPresent())) {
-            uses.add(new Use(PLUGIN_SETTINGS, "cluster-wide settings of plug-ins"));
-        }
-        if (!state.roll().workers().isEmpty()) {
-            uses.add(new Use(WORKERS_AND_SCOPES, "workers"));
-        }
-        if (state.roll().duplicates().keySet().stream().anyMatch(node -> DuplicateMachines.isUnresolved(state, node))) {
-            uses.add(new Use(DUPLICATE_MACHINES, "a name that several machines have used"));
-        }
-        if (state.nodes().values().stream().anyMatch(NodeRecord::hasLeftResources)) {
-            uses.add(new Use(LEFT_RESOURCES, "unmanaged resources on a node that has shut down"));
-        }
-        if (!Turns.of(state.configuration()).reboots().isEmpty()) {
-            uses.add(new Use(REBOOT_TURNS, "a turn of systole reboot"));
-        }
-        if (state.layout().isTwoNodeMode()) {
-            uses.add(new Use(TWO_NODES, "two-node mode"));
-        }
-        uses.removeIf(use -> use.level() > state.level());
-        return uses;
-    }
 
     /** The level a node says it knows, by what it offers. */
     public static int said(SortedSet<String> offered) {

@@ -57,23 +57,17 @@ class OptionCompatibilityTest {
         "stonith-watchdog-timeout, PT30S, stonith-watchdog-timeout",
         "startup-fencing, #default, startup-fencing"
     })
-    void aMisreadOptionIsAProblemAndKeepsOlderNodesOutLater(String name, String value, String reported)
-            throws Xml.Malformed {
+    void aMisreadOptionIsAProblem(String name, String value, String reported) throws Xml.Malformed {
         assertThat(OptionCompatibility.problem(cluster(3, name, value)))
                 .hasValueSatisfying(
                         problem -> assertThat(problem).startsWith(reported).contains("n1"));
-        assertThat(LogLevel.inUse(cluster(3, name, value))).isEmpty();
 
         assertThat(OptionCompatibility.problem(cluster(4, name, value))).isEmpty();
-        assertThat(LogLevel.inUse(cluster(4, name, value)))
-                .extracting(LogLevel.Use::level)
-                .containsExactly(LogLevel.RESOLVED_OPTIONS);
     }
 
     @Test
     void anOptionThatAllReadAlikeIsNoObstacle() throws Xml.Malformed {
         assertThat(OptionCompatibility.problem(cluster(3, "stonith-watchdog-timeout", "30s")))
                 .isEmpty();
-        assertThat(LogLevel.inUse(cluster(4, "stonith-enabled", "false"))).isEmpty();
     }
 }

@@ -252,15 +252,6 @@ class PluginEntriesTest {
     }
 
     @Test
-    void anInstalledPlugInExcludesEarlierVersions() {
-        cluster.knowing(LogLevel.ENFORCED_MINIMUM - 1);
-        install(V1);
-
-        assertThat(LogLevel.inUse(cluster.state()))
-                .contains(new LogLevel.Use(LogLevel.PLUGINS, "cluster-wide plug-ins"));
-    }
-
-    @Test
     void aChecksumCannotNameAnotherFile() {
         assertThatThrownBy(() -> new PluginJar("1", "../../authkeys")).isInstanceOf(IllegalArgumentException.class);
     }

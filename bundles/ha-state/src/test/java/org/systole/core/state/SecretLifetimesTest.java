@@ -60,8 +60,6 @@ class SecretLifetimesTest {
         waitFor(SecretLifetimes.RETENTION.minusSeconds(1));
         assertThat(stored()).isEmpty();
         assertThat(cluster.state().secrets().isRetained(KEY)).isTrue();
-        cluster.knowing(LogLevel.ENFORCED_MINIMUM - 1);
-        assertThat(LogLevel.inUse(cluster.state())).noneMatch(use -> use.level() == LogLevel.SECRETS_WITH_CHANGES);
         waitFor(Duration.ofSeconds(1));
         assertThat(cluster.state().secrets()).isEqualTo(KeptSecrets.NONE);
     }
@@ -307,7 +305,5 @@ class SecretLifetimesTest {
 
         assertThat(SecretReferences.withAlertSecrets(cluster.state()).descendants())
                 .anyMatch(pair -> pair.attribute("value", "").equals("s3cret <&"));
-        cluster.knowing(LogLevel.ENFORCED_MINIMUM - 1);
-        assertThat(LogLevel.inUse(cluster.state())).anyMatch(use -> use.level() == LogLevel.SECRETS_WITH_CHANGES);
     }
 }

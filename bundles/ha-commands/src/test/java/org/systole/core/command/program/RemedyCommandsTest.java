@@ -38,7 +38,7 @@ class RemedyCommandsTest {
     /(FenceDeviceChecks.java|fencing.md); .*corosync-cmapctl.*; fence_scsi calls it
     /automation.md; cibadmin --(replace|erase)|crm_shadow --commit; compares them with apply
     /sites.md; crm_ticket; booth calls it
-    /upgrade.md; cibadmin --replace|cibsecret|corosync-quorumtool|crm_resource --move --force; describes earlier versions
+    /upgrade.md; cibadmin --replace|cibsecret|corosync-quorumtool; describes earlier versions
     """;
 
     private static final Pattern PACEMAKER_COMMAND =
