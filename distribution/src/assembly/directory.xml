@@ -113,6 +113,12 @@
       <directory>${project.build.directory}/made/maven</directory>
       <outputDirectory>maven</outputDirectory>
     </fileSet>
+    <!-- Redirects plug-in projects of the previous release to the current, compatible API. -->
+    <fileSet>
+      <directory>src/maven/previous</directory>
+      <outputDirectory>maven/org/systole</outputDirectory>
+      <filtered>true</filtered>
+    </fileSet>
     <fileSet>
       <directory>${project.basedir}/../docs</directory>
       <outputDirectory>docs</outputDirectory>

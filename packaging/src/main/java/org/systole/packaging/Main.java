@@ -27,9 +27,6 @@ public final class Main {
         system(target.resolve("system"), sources, version, date);
         template(sources.resolve("docs/how-to/plugins.md"), target.resolve("share/plugin-template"));
         template(sources.resolve("docs/reference/plugin-api.md"), target.resolve("share/notifier-template"));
-        for (Map.Entry<String, String> pom : RelocationPoms.to(version).entrySet()) {
-            write(target.resolve("maven").resolve(pom.getKey()), pom.getValue());
-        }
         Path api = sources.resolve("bundles/ha-api/src/main/java");
         String artifact = "maven/org/systole/%1$s/" + version + "/%1$s-" + version + "-%2$s.jar";
         write(target.resolve(artifact.formatted("ha-api", "sources")), ApiArchives.jar(api));

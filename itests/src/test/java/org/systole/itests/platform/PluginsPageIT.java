@@ -18,16 +18,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
@@ -164,19 +160,11 @@ class PluginsPageIT {
         theDriverBelievesOnlyWhatItReads();
     }
 
-    private static Stream<Arguments> releasesWithATemplate() {
-        return Stream.of(
-                Arguments.of(Released.LOG_FORMAT_4, "0.1.0"),
-                Arguments.of(Released.LOG_FORMAT_5, "0.2.0"),
-                Arguments.of(Released.LOG_FORMAT_6, "0.3.0"));
-    }
-
-    @ParameterizedTest
-    @MethodSource("releasesWithATemplate")
+    @Test
     @Timeout(value = 6, unit = TimeUnit.MINUTES)
-    void aProjectFromTheReleasedTemplateStillBuildsAndRuns(Released release, String version) throws Exception {
-        Path template = release.distribution(work.resolve("released")).resolve("share/plugin-template");
-        assertThat(template.resolve("pom.xml")).content().contains("ha-api</artifactId><version>" + version + "<");
+    void aProjectFromTheReleasedTemplateStillBuildsAndRuns() throws Exception {
+        Path template = Released.LAST.distribution(work.resolve("released")).resolve("share/plugin-template");
+        assertThat(template.resolve("pom.xml")).content().contains("ha-api</artifactId><version>0.3.0<");
         shell.type("rm -r src && cp -r '" + template + "/src' .");
         shell.write("pom.xml", Files.readString(template.resolve("pom.xml")));
 
