@@ -11,6 +11,19 @@ import java.util.stream.Stream;
 public record Pvfs2Configuration(List<Pvfs2Setting> lines) {
     private static final Pattern TCP = Pattern.compile("tcp://\\[?([^\\]]+)]?:([0-9]{1,5})");
 
+    public static final Pvfs2Configuration EMPTY = new Pvfs2Configuration(List.of());
+
+    /** The settings for the directories of a server's data and metadata. */
+    public static final List<String> STORAGE = List.of("DataStorageSpace", "MetadataStorageSpace");
+
+    private static final List<String> PATH_PARAMETERS = List.of(
+            "fsconfig", "serverconfig", "pidfile", "server_path", "check_path", "storage_mount", "metadata_mount");
+
+    /** Whether this parameter of a server resource must be an absolute path, and is not. */
+    public static boolean isRelativePath(String parameter, String value) {
+        return PATH_PARAMETERS.contains(parameter) && !value.isEmpty() && !value.startsWith("/");
+    }
+
     /** Where a server listens. */
     public record Endpoint(String host, int port) {}
 
@@ -62,6 +75,26 @@ public record Pvfs2Configuration(List<Pvfs2Setting> lines) {
 
     public List<Pvfs2Setting> aliases() {
         return named("Alias").filter(alias -> alias.fields().size() > 2).toList();
+    }
+
+    public Optional<Pvfs2Setting> alias(String name) {
+        return aliases().stream().filter(alias -> alias.value().equals(name)).findFirst();
+    }
+
+    /** The alias with the {@code HostID} of a server's own file, which versions up to 2.6 have. */
+    public Optional<Pvfs2Setting> aliasOf(Pvfs2Configuration own) {
+        return own.last("HostID").flatMap(id -> aliases().stream()
+                .filter(alias -> urls(alias).anyMatch(id::equals))
+                .findFirst());
+    }
+
+    /** The directories of {@link #STORAGE} for a server, whose own file takes precedence; empty unless both are set. */
+    public List<String> storage(String alias, Pvfs2Configuration own) {
+        List<String> directories = STORAGE.stream()
+                .flatMap(name -> own.last(name, "StorageSpace").or(() -> option(alias, name, "StorageSpace")).stream())
+                .filter(directory -> !directory.isEmpty())
+                .toList();
+        return directories.size() == STORAGE.size() ? directories : List.of();
     }
 
     public static Stream<String> urls(Pvfs2Setting alias) {

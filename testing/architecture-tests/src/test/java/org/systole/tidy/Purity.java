@@ -33,7 +33,7 @@ final class Purity extends TreeScanner<Void, Void> {
                 "no I/O here");
         IMPORTS.put(
                 Pattern.compile("org\\.systole\\.support\\.(?!SecretNames|SecretRule|Redaction|Nearest|XmlParsers"
-                        + "|Booleans|CommandLines|Json\\b).*"),
+                        + "|Booleans|FileSystemTypes|Pvfs2Configuration|CommandLines|Json\\b).*"),
                 "no threads or I/O here");
         IMPORTS.put(Pattern.compile("java\\.util\\.concurrent\\..*"), "no threads here; return an effect");
         IMPORTS.put(

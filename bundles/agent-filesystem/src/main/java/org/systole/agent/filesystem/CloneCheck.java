@@ -1,18 +1,14 @@
 package org.systole.agent.filesystem;
 
-import java.util.List;
 import java.util.Optional;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.linux.Mount;
 import org.systole.api.process.Command;
+import org.systole.support.FileSystemTypes;
 
 /** Refuses, as an instance of a clone, a disk whose file system only one machine may mount. */
 final class CloneCheck {
-    /** Cluster file systems, and those that are never written. crm_verify has the same list. */
-    static final List<String> SHAREABLE =
-            List.of("gfs", "gfs2", "ocfs2", "cvfs", "gpfs", "acfs", "iso9660", "squashfs", "erofs", "cramfs", "romfs");
-
     private CloneCheck() {}
 
     /** Checks a disk before it is mounted. */
@@ -29,17 +25,13 @@ final class CloneCheck {
         return applies(call.settings(), source) ? checkType(call, mount.fsType()) : Optional.empty();
     }
 
-    static boolean isShareable(Settings settings, String type) {
-        return SHAREABLE.contains(type) && !settings.options().contains("lockproto=lock_nolock");
-    }
-
     private static boolean applies(Settings settings, Source source) {
         return settings.isCloned() && !settings.forcesClones() && source.isExclusive();
     }
 
     private static Optional<Result> checkType(Call call, String type) {
         Settings settings = call.settings();
-        if (isShareable(settings, type)) {
+        if (FileSystemTypes.isShareable(type, settings.options())) {
             return Optional.empty();
         }
         return Optional.of(call.steps()

@@ -4,6 +4,7 @@ import java.util.Set;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.process.Command;
+import org.systole.support.FileSystemTypes;
 
 /** Identifies a disk by the UUID of its file system, which is the same under every device name and on every node. */
 final class DiskIdentity {
@@ -44,7 +45,7 @@ final class DiskIdentity {
                             + "; check the disk and its paths");
         }
         String uuid = tag(probe, "UUID=");
-        boolean shareable = CloneCheck.isShareable(settings, tag(probe, "TYPE="));
+        boolean shareable = FileSystemTypes.isShareable(tag(probe, "TYPE="), settings.options());
         return Checked.of(shareable || uuid.isEmpty() ? "" : "the file system with UUID " + uuid);
     }
 

@@ -19,7 +19,6 @@ class DocumentationTest {
                         .metadata().parameters().stream()
                                 .map(parameter -> parameter.name())
                                 .toList());
-        assertThat(strings(rules.resolve("CloneCheck.java"), "SHAREABLE")).isEqualTo(CloneCheck.SHAREABLE);
     }
 
     private static List<String> strings(Path source, String constant) throws Exception {

@@ -76,24 +76,16 @@ final class FsConfig {
 
     /** The server of this alias; empty when the alias is not there or has no tcp address or no storage space. */
     Optional<ServerConfig> server(String name) {
-        return configuration.aliases().stream()
-                .filter(alias -> alias.value().equals(name))
-                .findFirst()
-                .flatMap(alias -> server(alias, new Pvfs2Configuration(List.of())));
+        return configuration.alias(name).flatMap(alias -> server(alias, Pvfs2Configuration.EMPTY));
     }
 
     /** The server a file of its own describes, as up to PVFS2 2.6: found by its HostID among the aliases. */
     Optional<ServerConfig> serverOf(FsConfig own) {
-        String hostId = own.configuration.last("HostID").orElse("");
-        return configuration.aliases().stream()
-                .filter(alias -> Pvfs2Configuration.urls(alias).anyMatch(hostId::equals))
-                .findFirst()
-                .flatMap(alias -> server(alias, own.configuration));
+        return configuration.aliasOf(own.configuration).flatMap(alias -> server(alias, own.configuration));
     }
 
     private Optional<ServerConfig> server(Pvfs2Setting alias, Pvfs2Configuration own) {
-        String data = option(alias, own, "DataStorageSpace", "StorageSpace");
-        String metadata = option(alias, own, "MetadataStorageSpace", "StorageSpace");
+        List<String> storage = configuration.storage(alias.value(), own);
         String fileSystem = configuration
                 .named("Name")
                 .filter(name -> name.section().equals("filesystem"))
@@ -101,20 +93,16 @@ final class FsConfig {
                 .findFirst()
                 .orElse("");
         return Pvfs2Configuration.tcpEndpoint(alias)
-                .filter(tcp -> !data.isEmpty() && !metadata.isEmpty())
+                .filter(tcp -> !storage.isEmpty())
                 .map(tcp -> new ServerConfig(
                         alias.value(),
                         tcp.host(),
                         tcp.port(),
-                        data,
-                        metadata,
-                        option(alias, own, "LogFile"),
+                        storage.get(0),
+                        storage.get(1),
+                        own.last("LogFile")
+                                .or(() -> configuration.option(alias.value(), "LogFile"))
+                                .orElse(""),
                         fileSystem));
-    }
-
-    private String option(Pvfs2Setting alias, Pvfs2Configuration own, String... names) {
-        return own.last(names)
-                .or(() -> configuration.option(alias.value(), names))
-                .orElse("");
     }
 }

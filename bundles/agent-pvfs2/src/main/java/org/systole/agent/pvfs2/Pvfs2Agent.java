@@ -22,6 +22,7 @@ import org.systole.api.linux.ProcessTable.Stat;
 import org.systole.api.process.Command;
 import org.systole.api.process.Deadline;
 import org.systole.support.CommandLines;
+import org.systole.support.Pvfs2Programs;
 
 /**
  * Keeps one PVFS2 (OrangeFS) server: starts it where its address and its storage are, asks it over its protocol, ends
@@ -122,7 +123,7 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
 
     private Result start(Call call) throws InterruptedException {
         Settings settings = call.settings();
-        Optional<String> program = machine.programs().server(settings);
+        Optional<String> program = machine.programs().server(settings.serverPath());
         Checked<FsConfig> file = ConfigReader.current(settings);
         Checked<ServerConfig> config = ConfigReader.read(settings, file);
         if (program.isEmpty() || config.isRefused()) {
@@ -298,7 +299,7 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
                                     : config.refusal().status(),
                             config.refusal().reason());
         }
-        if (machine.programs().server(call.settings()).isEmpty()) {
+        if (machine.programs().server(call.settings().serverPath()).isEmpty()) {
             return noServerProgram(call.settings());
         }
         if (lacksCheckProgram(call.settings())) {
@@ -321,18 +322,18 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
 
     /** Servers since 2.7 are told which one they are by a name, and refuse a second file. */
     private boolean takesOneFile(Call call) throws InterruptedException {
-        String program = machine.programs().server(call.settings()).orElseThrow();
+        String program = machine.programs().server(call.settings().serverPath()).orElseThrow();
         if (call.settings().serverconfig().isEmpty()) {
             return false;
         }
         Command.Completed help = machine.commands()
                 .run(Command.of(program, "-h"), call.deadline().left().dividedBy(2));
-        return (help.out() + help.err()).contains("--alias");
+        return Pvfs2Programs.takesAlias(help.out() + help.err());
     }
 
     /** Servers up to 2.6 have none, and are asked without. */
     private boolean lacksCheckProgram(Settings settings) {
-        return machine.programs().check(settings).isEmpty()
+        return machine.programs().check(settings.checkPath()).isEmpty()
                 && !(settings.alias().isEmpty() && settings.checkPath().isEmpty());
     }
 
@@ -356,7 +357,7 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
         String fsName = settings.fsname().isEmpty() ? server.fsName() : settings.fsname();
         return new ProtocolCheck(
                 machine.commands(),
-                machine.programs().check(settings),
+                machine.programs().check(settings.checkPath()),
                 new ProtocolCheck.Target(
                         host, server.port(), fsName, call.addresses().of(host)));
     }
@@ -376,15 +377,15 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
     }
 
     private PidFile pidFile(Settings settings) {
-        return new PidFile(Path.of(settings.pidFile()), machine.processes(), Programs.serverName(settings));
+        return new PidFile(Path.of(settings.pidFile()), machine.processes(), settings.serverName());
     }
 
     private static Result noServerProgram(Settings settings) {
-        return noProgram(Programs.SERVER, "server_path", settings.serverPath(), "sbin");
+        return noProgram(Pvfs2Programs.SERVER, "server_path", settings.serverPath(), "sbin");
     }
 
     private static Result noCheckProgram(Settings settings) {
-        return noProgram(Programs.CHECK, "check_path", settings.checkPath(), "bin");
+        return noProgram(Pvfs2Programs.CHECK, "check_path", settings.checkPath(), "bin");
     }
 
     /** A failover check counts this result because it names a missing file. */

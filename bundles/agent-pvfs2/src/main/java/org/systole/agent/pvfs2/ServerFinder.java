@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.api.linux.ProcessId;
 import org.systole.api.linux.ProcessTable;
+import org.systole.support.Pvfs2Programs;
 
 /**
  * Finds one particular server among the processes of this node: by the program it executes and the name its arguments
@@ -89,7 +90,7 @@ final class ServerFinder {
 
     /** The usual name counts too: {@code server_path} may be a wrapper, or may have been mistyped since the start. */
     private Optional<List<String>> arguments(ProcessTable.Stat stat) {
-        return Stream.of(Programs.serverName(settings), Programs.SERVER)
+        return Stream.of(settings.serverName(), Pvfs2Programs.SERVER)
                 .distinct()
                 .flatMap(program -> arguments(stat, program).stream())
                 .findFirst();

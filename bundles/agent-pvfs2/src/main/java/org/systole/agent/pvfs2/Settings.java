@@ -3,12 +3,15 @@ package org.systole.agent.pvfs2;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.support.Booleans;
+import org.systole.support.Pvfs2Configuration;
+import org.systole.support.Pvfs2Programs;
 
 /** The parameters of one resource; empty where the configuration is silent. */
 record Settings(
@@ -26,7 +29,8 @@ record Settings(
         String createStorage,
         String storageMount,
         String metadataMount,
-        String storageFree) {
+        String storageFree,
+        SortedMap<String, String> relativePaths) {
 
     static final List<Parameter> PARAMETERS = List.of(
             Parameter.required("fsconfig", "absolute path of the file system's configuration file"),
@@ -84,6 +88,10 @@ record Settings(
                     "any text; systole pvfs2 apply changes it to restart the server with a changed fsconfig"));
 
     static Settings of(Request request) {
+        SortedMap<String, String> relativePaths = new TreeMap<>(request.parameters());
+        relativePaths
+                .entrySet()
+                .removeIf(parameter -> !Pvfs2Configuration.isRelativePath(parameter.getKey(), parameter.getValue()));
         return new Settings(
                 request.resource().value(),
                 request.node().value(),
@@ -101,7 +109,8 @@ record Settings(
                         : request.parameter("create_storage"),
                 normal(request.parameter("storage_mount")),
                 normal(request.parameter("metadata_mount")),
-                request.parameter("storage_free"));
+                request.parameter("storage_free"),
+                relativePaths);
     }
 
     private static String normal(String path) {
@@ -157,25 +166,7 @@ record Settings(
     }
 
     private Optional<Wrong> relativePath() {
-        Map<String, String> paths = new TreeMap<>(Map.of(
-                "fsconfig",
-                fsconfig,
-                "serverconfig",
-                serverconfig,
-                "pidfile",
-                pidfile,
-                "server_path",
-                serverPath,
-                "check_path",
-                checkPath,
-                "metadata_mount",
-                metadataMount,
-                "storage_mount",
-                storageMount));
-        return paths.entrySet().stream()
-                .filter(path -> !path.getValue().isEmpty() && !path.getValue().startsWith("/"))
-                .findFirst()
-                .map(path -> relative(path.getKey(), path.getValue()));
+        return relativePaths.entrySet().stream().findFirst().map(path -> relative(path.getKey(), path.getValue()));
     }
 
     private Wrong relative(String parameter, String path) {
@@ -228,6 +219,11 @@ record Settings(
         }
         String name = alias.isEmpty() ? serverconfig.substring(serverconfig.lastIndexOf('/') + 1) : alias;
         return "/run/pvfs2-server-" + name.replaceAll("[^A-Za-z0-9_.-]", "_") + ".pid";
+    }
+
+    /** The file name of the server program. */
+    String serverName() {
+        return serverPath.isEmpty() ? Pvfs2Programs.SERVER : serverPath.substring(serverPath.lastIndexOf('/') + 1);
     }
 
     /** How messages call this server. */

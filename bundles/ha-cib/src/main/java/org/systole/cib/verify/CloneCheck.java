@@ -4,13 +4,10 @@ import java.util.List;
 import org.systole.cib.verify.BuiltInAgentRule.Use;
 import org.systole.cib.view.CloneSet;
 import org.systole.support.Booleans;
+import org.systole.support.FileSystemTypes;
 
 /** Finds clones of a file system or an address that only one node may have. The agents refuse the same at the start. */
 final class CloneCheck {
-    /** Cluster file systems, and those that are never written. */
-    private static final List<String> SHAREABLE =
-            List.of("gfs", "gfs2", "ocfs2", "cvfs", "gpfs", "acfs", "iso9660", "squashfs", "erofs", "cramfs", "romfs");
-
     private static final String DISKLESS_TYPE = "nfs4?|tmpfs|ramfs|overlay|fuse([.].*)?|bind";
     private static final String LOCAL_TYPE = "ext[234]|xfs|btrfs|jfs|reiserfs|f2fs|vfat|exfat|ntfs3?";
     private static final String DISK_NAME = "/dev/.*|-[LU].*|(LABEL|UUID|PARTLABEL|PARTUUID|ID)=.*";
@@ -31,8 +28,8 @@ final class CloneCheck {
         if (options.contains("bind") || options.contains("rbind") || type.matches(DISKLESS_TYPE)) {
             return false;
         }
-        if (SHAREABLE.contains(type)) {
-            return options.contains("lockproto=lock_nolock");
+        if (FileSystemTypes.isShareable(type, List.of())) {
+            return !FileSystemTypes.isShareable(type, options);
         }
         return type.matches(LOCAL_TYPE) || use.value("device").matches(DISK_NAME) || options.contains("loop");
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.systole.cib.Element;
+import org.systole.support.Pvfs2Configuration;
 
 /**
  * PVFS2 servers: paths that lost their leading slash, and aliases that may not be the ones of the file system's
@@ -13,8 +14,6 @@ final class Pvfs2Rule implements Rule {
     static final String REFUSED_PATH = "pvfs2-relative-path";
 
     private static final Set<String> PATHS = Set.of("fsconfig", "serverconfig", "pidfile", "conf_dir", "fs_conf_dir");
-    private static final Set<String> SERVER_PATHS = Set.of(
-            "fsconfig", "serverconfig", "pidfile", "server_path", "check_path", "storage_mount", "metadata_mount");
 
     @Override
     public void check(Document document, Report report) {
@@ -40,7 +39,7 @@ final class Pvfs2Rule implements Rule {
         if (value.isBlank() || value.startsWith("/")) {
             return;
         }
-        if (SERVER_PATHS.contains(name) && belongsToServer(document, nvpair)) {
+        if (Pvfs2Configuration.isRelativePath(name, value) && belongsToServer(document, nvpair)) {
             report.error(
                     REFUSED_PATH,
                     nvpair,

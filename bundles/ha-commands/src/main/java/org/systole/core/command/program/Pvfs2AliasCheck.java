@@ -1,5 +1,7 @@
 package org.systole.core.command.program;
 
+import static org.systole.support.Pvfs2Configuration.STORAGE;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,8 +19,6 @@ import org.systole.support.Pvfs2Setting;
 
 /** Determines which server of the file system a resource means, and whether it names it as the program requires. */
 record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2Installation installation) {
-    private static final List<String> STORAGE = List.of("DataStorageSpace", "MetadataStorageSpace");
-
     /**
      * The outcome of the check.
      *
@@ -54,7 +54,7 @@ record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2I
 
     private Result checkAlias() {
         String given = server.value("alias");
-        Optional<Pvfs2Setting> named = named(given);
+        Optional<Pvfs2Setting> named = settings.alias(given);
         Optional<Pvfs2Setting> alias = named.or(this::byAddress);
         List<Finding> findings = new ArrayList<>();
         if (named.isEmpty()) {
@@ -69,7 +69,7 @@ record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2I
     }
 
     private Result checkServerFile(Pvfs2Configuration own) {
-        Optional<Pvfs2Setting> alias = byHostId(own);
+        Optional<Pvfs2Setting> alias = settings.aliasOf(own);
         if (alias.isEmpty()) {
             List<String> urls = settings.aliases().stream()
                     .flatMap(Pvfs2Configuration::urls)
@@ -79,14 +79,14 @@ record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2I
                     "the HostID in " + server.value("serverconfig") + " is not an address in " + server.file(),
                     "set it to one of: " + NodeRanges.list(urls, ", ")));
         }
-        List<String> storage = storage(own).orElseGet(() -> configuredStorage(alias.get()));
+        List<String> storage = settings.storage(alias.get().value(), own);
         return new Result(isComplete(storage) ? List.of() : List.of(noStorage(alias.get())), alias, storage);
     }
 
     /** Since PVFS2 2.7, the settings of a server's own file are in the file system's. */
     private Result convert(Optional<Pvfs2Configuration> own, boolean certain) {
-        Optional<Pvfs2Setting> alias = named(server.value("alias"))
-                .or(() -> own.flatMap(this::byHostId))
+        Optional<Pvfs2Setting> alias = settings.alias(server.value("alias"))
+                .or(() -> own.flatMap(settings::aliasOf))
                 .or(this::byAddress);
         String fix = setAlias(alias, "serverconfig=");
         if (!certain) {
@@ -102,7 +102,9 @@ record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2I
             return new Result(findings, alias, List.of());
         }
         List<String> configured = configuredStorage(alias.get());
-        List<String> storage = own.flatMap(Pvfs2AliasCheck::storage).orElse(configured);
+        List<String> storage = own.map(file -> settings.storage(alias.get().value(), file))
+                .filter(Pvfs2AliasCheck::isComplete)
+                .orElse(configured);
         if (!isComplete(storage)) {
             findings.add(noStorage(alias.get()));
         } else if (!storage.equals(configured) && !hasOwnStorage(alias.get())) {
@@ -149,18 +151,6 @@ record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2I
         return (alias.isPresent() ? "" : choice) + Pvfs2Resource.update(server.id(), assignments);
     }
 
-    private Optional<Pvfs2Setting> named(String name) {
-        return settings.aliases().stream()
-                .filter(alias -> alias.value().equals(name))
-                .findFirst();
-    }
-
-    private Optional<Pvfs2Setting> byHostId(Pvfs2Configuration own) {
-        return own.last("HostID").flatMap(id -> settings.aliases().stream()
-                .filter(alias -> Pvfs2Configuration.urls(alias).anyMatch(id::equals))
-                .findFirst());
-    }
-
     /** The only alias with the resource's address and port. Without {@code ip}, the group's addresses count. */
     private Optional<Pvfs2Setting> byAddress() {
         Stream<String> hosts = server.value("ip").isEmpty()
@@ -184,9 +174,7 @@ record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2I
     }
 
     private List<String> configuredStorage(Pvfs2Setting alias) {
-        return STORAGE.stream()
-                .flatMap(name -> settings.option(alias.value(), name, "StorageSpace").stream())
-                .toList();
+        return settings.storage(alias.value(), Pvfs2Configuration.EMPTY);
     }
 
     private boolean hasOwnStorage(Pvfs2Setting alias) {
@@ -194,14 +182,7 @@ record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2I
                 .anyMatch(setting -> setting.server().equals(alias.value()));
     }
 
-    private static Optional<List<String>> storage(Pvfs2Configuration own) {
-        return Optional.of(STORAGE.stream()
-                        .flatMap(name -> own.last(name, "StorageSpace").stream())
-                        .toList())
-                .filter(Pvfs2AliasCheck::isComplete);
-    }
-
     private static boolean isComplete(List<String> storage) {
-        return storage.size() == STORAGE.size() && storage.stream().allMatch(path -> path.startsWith("/"));
+        return !storage.isEmpty() && storage.stream().allMatch(path -> path.startsWith("/"));
     }
 }

@@ -1,6 +1,5 @@
 package org.systole.core.command.program;
 
-import java.io.File;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -17,11 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.process.Bounded;
 import org.systole.api.process.Command;
+import org.systole.support.Pvfs2Programs;
 
 /**
  * What a machine provides for PVFS2 servers. For one thread and one command.
  *
- * @param hasProgram takes an absolute path, or a name that is searched as the agent does
+ * @param hasProgram takes an absolute path or a name
  * @param generation of the server program that is found without {@code server_path}
  * @param resolver the addresses of a host, which are none for an unknown one; empty if the resolver does not respond
  */
@@ -29,9 +29,6 @@ record Pvfs2Installation(
         Predicate<String> hasProgram,
         Supplier<Generation> generation,
         Function<String, Optional<Set<String>>> resolver) {
-    static final String SERVER = "pvfs2-server";
-    static final String CHECK = "pvfs2-check-server";
-
     /** A remedy suggests the first address of a host. */
     private static final Comparator<String> IPV4_FIRST =
             Comparator.comparing((String address) -> address.contains(":")).thenComparing(Comparator.naturalOrder());
@@ -47,11 +44,12 @@ record Pvfs2Installation(
     }
 
     static Pvfs2Installation local() {
+        Pvfs2Programs programs = Pvfs2Programs.installed();
         Map<String, Generation> generations = new TreeMap<>();
         Map<String, Optional<Set<String>>> hosts = new TreeMap<>();
         return new Pvfs2Installation(
-                program -> find(program).isPresent(),
-                () -> find(SERVER)
+                program -> programs.find(program).isPresent(),
+                () -> programs.server("")
                         .map(path -> generations.computeIfAbsent(path, Pvfs2Installation::readGeneration))
                         .orElse(Generation.UNKNOWN),
                 // After one timeout, no further host is looked up.
@@ -60,23 +58,10 @@ record Pvfs2Installation(
                         : hosts.computeIfAbsent(host, Pvfs2Installation::resolve));
     }
 
-    private static Optional<String> find(String program) {
-        String path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:"
-                + System.getenv().getOrDefault("PATH", "");
-        Stream<String> candidates = program.startsWith("/")
-                ? Stream.of(program)
-                : Stream.of(path.split(":", -1))
-                        .filter(directory -> directory.startsWith("/"))
-                        .map(directory -> directory + "/" + program);
-        return candidates
-                .filter(file -> new File(file).isFile() && new File(file).canExecute())
-                .findFirst();
-    }
-
     private static Generation readGeneration(String program) {
         try {
             Command.Completed help = Command.of(program, "-h").run(LIMIT);
-            if ((help.out() + help.err()).contains("--alias")) {
+            if (Pvfs2Programs.takesAlias(help.out() + help.err())) {
                 return Generation.ALIAS;
             }
             return help.ok() ? Generation.SERVER_FILE : Generation.UNKNOWN;

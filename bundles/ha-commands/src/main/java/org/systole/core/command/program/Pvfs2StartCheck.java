@@ -14,6 +14,7 @@ import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
 import org.systole.core.command.session.Terminal;
 import org.systole.support.Pvfs2Configuration;
+import org.systole.support.Pvfs2Programs;
 
 /** Reports in advance why the PVFS2 agent would not start a server with this machine's files and programs. */
 final class Pvfs2StartCheck {
@@ -51,11 +52,11 @@ final class Pvfs2StartCheck {
 
     private List<Finding> check(Pvfs2Resource server, boolean isNode) {
         Optional<Pvfs2Configuration> settings = read(server.file());
-        boolean hasServer = installation.hasProgram().test(program(server, "server_path", Pvfs2Installation.SERVER));
+        boolean hasServer = installation.hasProgram().test(program(server, "server_path", Pvfs2Programs.SERVER));
         Severity severity = isNode || hasServer || settings.isPresent() ? Severity.WARNING : Severity.INFO;
-        requireProgram(server, severity, "server_path", Pvfs2Installation.SERVER);
+        requireProgram(server, severity, "server_path", Pvfs2Programs.SERVER);
         if (!server.value("alias").isEmpty() || !server.value("check_path").isEmpty()) {
-            requireProgram(server, severity, "check_path", Pvfs2Installation.CHECK);
+            requireProgram(server, severity, "check_path", Pvfs2Programs.CHECK);
         }
         if (settings.isEmpty()) {
             share(server.missingFile(severity, "fsconfig"));
