@@ -395,8 +395,7 @@ public interface ClusterAccess {
         /** Whether a majority would be left if this node were lost. */
         public boolean keepsQuorumWithout(String node) {
             NodeId lost = new NodeId(node);
-            return votes().margin()
-                            >= (present.contains(lost) && !votes().nonVoters().contains(lost) ? 1 : 0)
+            return votes().hasMajorityWithout(present.contains(lost) ? List.of(lost) : List.of())
                     || votes().twoNode()
                             .filter(nodes -> nodes.onFailure().contains(lost))
                             .isPresent();

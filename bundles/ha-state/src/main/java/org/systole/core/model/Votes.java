@@ -1,5 +1,6 @@
 package org.systole.core.model;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
@@ -10,7 +11,7 @@ import org.systole.api.model.NodeId;
  * @param present of nodes that hear each other
  * @param expected of all nodes, present or not
  * @param twoNode in two-node mode, the nodes that the other one can do without
- * @param nonVoters the present nodes that have no vote
+ * @param nonVoters the present nodes that have no vote, including workers
  */
 public record Votes(int present, int expected, Optional<Dispensable> twoNode, List<NodeId> nonVoters) {
     /** The nodes after whose failure, or clean shutdown, the other one of two has quorum. */
@@ -36,6 +37,11 @@ public record Votes(int present, int expected, Optional<Dispensable> twoNode, Li
 
     public boolean hasMajority() {
         return margin() >= 0;
+    }
+
+    /** Whether a majority would be left without these nodes, all of which are present. */
+    public boolean hasMajorityWithout(Collection<NodeId> lost) {
+        return lost.stream().filter(node -> !nonVoters.contains(node)).count() <= margin();
     }
 
     /** How many more may be lost; below 0 without a majority. */

@@ -197,9 +197,7 @@ public final class ClusterLayout {
 
     /** The votes of the nodes in a view. */
     public Votes votes(Set<NodeId> present) {
-        List<NodeId> nonVoters = present.stream()
-                .filter(node -> !state.isWorker(node) && !isVoter(node))
-                .toList();
+        List<NodeId> nonVoters = present.stream().filter(node -> !isVoter(node)).toList();
         return new Votes(countVoters(present::contains), voters.size(), Optional.empty(), nonVoters);
     }
 
@@ -208,9 +206,15 @@ public final class ClusterLayout {
         return isTwoNodeMode() || isMajority(condition);
     }
 
+    /** Whether the others have quorum while the node is shut down, provided that they all run. */
+    public boolean toleratesShutdownOf(NodeId node) {
+        return state.isWorker(node) || establishedMembers().size() > 2 || isTwoNodeMode();
+    }
+
     /** Whether the members that are online keep quorum, once the voters have followed the shutdowns so far. */
     boolean keepsQuorumAfterShutdowns() {
-        List<NodeId> candidates = state.fullMembers();
+        List<NodeId> candidates =
+                state.level() < LogLevel.SHUTDOWN_COUNTS_ESTABLISHED ? state.fullMembers() : establishedMembers();
         Set<NodeId> online = new TreeSet<>(candidates);
         online.removeIf(node -> !state.node(node).online());
         SortedSet<NodeId> selected = selectVoters(candidates, online);

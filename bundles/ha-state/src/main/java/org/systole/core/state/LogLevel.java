@@ -257,6 +257,9 @@ public final class LogLevel {
     /** A fencing result with the outcome {@code PENDING} adds its text to the record of an ended attempt. */
     public static final int FENCING_NOTES = 7;
 
+    /** A member that has never joined does not count when a shutdown may have ended the quorum. */
+    public static final int SHUTDOWN_COUNTS_ESTABLISHED = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

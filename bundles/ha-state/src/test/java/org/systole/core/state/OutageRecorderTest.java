@@ -273,6 +273,21 @@ class OutageRecorderTest {
         }
 
         @Test
+        void aPowerCutIsNotPlannedBecauseOneNodeHasShutDownAndAnotherHasNeverJoined() {
+            cluster.apply(new Entry.Voters(TERM, new TreeSet<>(cluster.state().fullMembers()), 100));
+            cluster.apply(new Entry.AddNode(new NodeId("n4"), List.of("192.0.2.4"), false, "", "", 100));
+            List.of("web", "every", "db").forEach(id -> story.run("stop", id, "n2", 1));
+            cluster.apply(new Entry.SetAttribute(new NodeId("n2"), NodeRecord.SHUTDOWN, Optional.of("100"), 100));
+            cluster.apply(new Entry.Drained(TERM, new NodeId("n2"), life("n2", 1, 1), 100));
+            assertThat(cluster.last()).isEqualTo(Verdict.DONE);
+
+            cluster.after(60_000).restored().apply(new Entry.Barrier(TERM, N1, 100));
+            cluster.silent(50_000).joined("n1", life("n1", 2, 2));
+
+            assertThat(story.outages("app")).singleElement().asString().startsWith("unplanned node-lost");
+        }
+
+        @Test
         void aLiveMigrationIsNoOutage() {
             cluster.migrate("migrate_to", "web", "n2", "n3").result("web", "n2", 0);
             cluster.migrate("migrate_from", "web", "n3", "n2").result("web", "n3", 0);

@@ -18,10 +18,10 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.session.Session;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.TargetChecks;
 import org.systole.core.status.RebootDomains;
 import org.systole.core.status.StatusModel;
-import org.systole.support.Booleans;
 
 /** Decides from one snapshot whether this node may take its turn, and whether it may go down. */
 final class RebootReadiness {
@@ -94,15 +94,12 @@ final class RebootReadiness {
 
     /** Why waiting would not help. */
     Optional<String> refusal() {
-        Set<String> workers = WorkerDeclarations.registered(now.cib());
-        long voters = now.report().nodes().size() - (long) workers.size();
-        boolean twoNode = workers.isEmpty()
-                && Booleans.isTrue(now.report().summary().options().getOrDefault("two-node", ""));
-        if (isSingleNode() || workers.contains(self) || voters > 2 || twoNode) {
+        ClusterLayout layout = status.readiness().state().layout();
+        if (isSingleNode() || layout.toleratesShutdownOf(now.self())) {
             return Optional.empty();
         }
         return Optional.of("the cluster would lose its quorum while " + self + " is down. "
-                + (workers.isEmpty()
+                + (layout.isPair()
                         ? "Add a witness, or run: systole property set two-node=true"
                         : "It needs three voters; to add one, run: systole invite"));
     }

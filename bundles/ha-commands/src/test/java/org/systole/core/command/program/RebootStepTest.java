@@ -57,7 +57,8 @@ class RebootStepTest {
                 """
                 <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
                 <configuration><crm_config><cluster_property_set id="options">
-                  <nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+                  <nvpair id="fencing" name="stonith-enabled" value="false"/>
+                  <nvpair id="pair" name="two-node" value="false"/></cluster_property_set></crm_config>
                 <nodes>%s</nodes><resources><primitive id="web" class="lsb" type="web"/></resources>
                 <constraints>%s</constraints>
                 <rsc_defaults><meta_attributes id="m"><nvpair id="s" name="resource-stickiness" value="9"/>

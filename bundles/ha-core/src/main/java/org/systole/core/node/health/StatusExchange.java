@@ -337,7 +337,7 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
 
     /** Otherwise the rest may have elected another leader, which this one has not learned of. */
     private boolean hearsMajority(NodeSnapshot snapshot) {
-        return silentMembers().size() <= snapshot.votes().margin();
+        return snapshot.votes().hasMajorityWithout(silentMembers());
     }
 
     /** This node's own problems, followed by those of other nodes that it does not have itself. */

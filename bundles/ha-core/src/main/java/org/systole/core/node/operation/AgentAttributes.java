@@ -106,12 +106,11 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
 
     /**
      * Of itself a node always knows best. What it said of others while it was cut off must not be written when it is
-     * back: they may have been promoted meanwhile.
+     * back: they may have been promoted meanwhile. An election cuts nobody off, so a majority needs no leader.
      */
     private boolean maySpeakOf(NodeId node) {
         NodeSnapshot here = now.get();
-        return node.equals(here.self())
-                || 2 * here.fullMembers().size() > here.state().fullMembers().size();
+        return node.equals(here.self()) || here.votes().hasMajority();
     }
 
     private void send(Wanted one) {

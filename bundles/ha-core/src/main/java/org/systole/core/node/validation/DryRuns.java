@@ -29,7 +29,7 @@ public record DryRuns(ChangeCheck agents) {
         if (!now.quorate()) {
             // One of two nodes accepts the requests that let it take over.
             String cause = "this node has no quorum, which a change needs";
-            return now.state().layout().isPair()
+            return now.state().layout().isTwoNodeMode()
                     ? new Answer.Done("", List.of(cause))
                     : new Answer.Refused(ExitCode.NO_QUORUM.number(), cause);
         }

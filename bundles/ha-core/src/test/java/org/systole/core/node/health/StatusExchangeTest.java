@@ -21,7 +21,6 @@ import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
-import org.systole.core.model.Votes;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
@@ -92,7 +91,7 @@ class StatusExchangeTest {
                     Optional.empty(),
                     List.of(),
                     100,
-                    new Votes(3, 3));
+                    state.layout().votes(members.keySet()));
         }
 
         List<String> shown() {
@@ -369,6 +368,18 @@ class StatusExchangeTest {
         rounds(1);
 
         assertThat(doubtsOf(second)).containsExactly(outOfTouch(leader, third));
+    }
+
+    @Test
+    void theSilenceOfAMemberWithoutAVoteDoesNotEndTheAnswers() {
+        form();
+        Entry voters = new Entry.Voters(1, new TreeSet<>(List.of(leader.name, second.name)), 100);
+        state = Applier.apply(state, new Position(1, 1), voters).state();
+        third.connected = false;
+
+        rounds(3);
+
+        assertThat(doubtsOf(second)).isEmpty();
     }
 
     @Test

@@ -7,16 +7,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.change.Increment;
+import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
-import org.systole.core.model.Votes;
 import org.systole.core.node.rpc.LeaderRequests;
 import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
@@ -41,6 +44,8 @@ class AgentAttributesTest {
 
     private final List<Asked> asked = new CopyOnWriteArrayList<>();
     private volatile boolean quorate = true;
+    private volatile ClusterState state = SEEDED;
+    private volatile View view = new View(0, new TreeMap<>());
     private final AgentAttributes attributes = new AgentAttributes(
             this::now,
             (verb, limit) -> {
@@ -53,14 +58,14 @@ class AgentAttributesTest {
     private NodeSnapshot now() {
         return new NodeSnapshot(
                 NODE,
-                SEEDED,
-                new View(0, new TreeMap<>()),
+                state,
+                view,
                 Leadership.NONE,
                 quorate,
                 Optional.empty(),
                 List.of(),
                 0,
-                new Votes(1, 1));
+                state.layout().votes(view.members().keySet()));
     }
 
     private CompletableFuture<Answer> take(String value, Duration delay) {
@@ -123,6 +128,37 @@ class AgentAttributesTest {
         assertThat(((Answer.Done) answer).warnings()).singleElement().asString().contains("for node2 is ignored");
         assertThat(asked).isEmpty();
         assertThat(attributes.seen().get(OTHER)).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "survivor of a pair, 12, 1, 1, true",
+        "auto-tie-breaker, 1234, 123, 12, true",
+        "last-man-standing, 12345, 123, 12, true",
+        "election, 123, 123, 12, false"
+    })
+    void aNodeInAMajorityOfTheVotersSpeaksOfOthers(
+            String name, String members, String voters, String present, boolean hasLeader) {
+        state = ClusterState.empty();
+        for (Entry entry : List.of(
+                new Entry.Seed("1", Element.of("cib", "epoch", "1"), nodes(members), 100),
+                new Entry.Voters(1, new TreeSet<>(nodes(voters)), 100))) {
+            state = Applier.apply(state, new Position(1, 1), entry).state();
+        }
+        TreeMap<NodeId, Incarnation> reachable = new TreeMap<>();
+        nodes(present).forEach(node -> reachable.put(node, new Incarnation("uuid", "boot", 1)));
+        view = new View(1, reachable);
+        quorate = hasLeader;
+
+        attributes.take(new Verb.TakeAttribute(OTHER, "score", Optional.of("5"), "agent", Optional.empty()));
+
+        assertThat(asked).extracting(one -> one.verb().node()).containsExactly(OTHER);
+    }
+
+    private static List<NodeId> nodes(String digits) {
+        return digits.chars()
+                .mapToObj(digit -> new NodeId("node" + (char) digit))
+                .toList();
     }
 
     @Test

@@ -3,11 +3,16 @@ package org.systole.core.node.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.cib.change.NodesChange;
+import org.systole.core.command.ClusterAccess;
 import org.systole.core.console.PluginView;
+import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
@@ -15,6 +20,7 @@ import org.systole.core.model.Votes;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.RenderedCib;
 
 class NodeSnapshotTest {
@@ -37,6 +43,28 @@ class NodeSnapshotTest {
         return snapshot.forCommands(List.of(), new RenderedCib(), PluginView.NONE)
                 .cib()
                 .attribute("dc-uuid", "none");
+    }
+
+    @Test
+    void theLossOfAWorkerNeverEndsQuorum() {
+        NodeId worker = new NodeId("worker1");
+        ClusterState state = ClusterState.empty();
+        for (Entry entry : List.of(
+                new Entry.Seed("id", Element.of("cib"), List.of(OURS, GONE, new NodeId("node3")), 100, LogLevel.NEWEST),
+                new Entry.ChangeNodes(new NodesChange.AddWorkers(List.of(worker), false), "", "", 100))) {
+            state = Applier.apply(state, new Position(1, 1), entry).state();
+        }
+        Incarnation life = new Incarnation("uuid", "boot", 1);
+        View view = new View(1, new TreeMap<>(Map.of(OURS, life, new NodeId("node3"), life, worker, life)));
+        Votes votes = state.layout().votes(view.members().keySet());
+
+        ClusterAccess.Snapshot snapshot = new NodeSnapshot(
+                        OURS, state, view, Leadership.NONE, true, Optional.empty(), List.of(), 100, votes)
+                .forCommands(List.of(), new RenderedCib(), PluginView.NONE);
+
+        assertThat(snapshot.keepsQuorumWithout("worker1")).isTrue();
+        assertThat(snapshot.keepsQuorumWithout("node2")).isTrue();
+        assertThat(snapshot.keepsQuorumWithout("node3")).isFalse();
     }
 
     @Test
