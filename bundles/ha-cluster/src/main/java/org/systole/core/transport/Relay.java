@@ -230,8 +230,7 @@ final class Relay extends Protocol {
             down_prot.down(new BytesMessage(to, frame.encode())
                     .setFlag(Message.Flag.OOB)
                     .setFlag(Message.TransientFlag.DONT_BLOCK)
-                    .putHeader(ID, new HeartbeatHeader())
-                    .putHeader(KEEPALIVE_ID, new HeartbeatHeader()));
+                    .putHeader(ID, new HeartbeatHeader()));
         }
     }
 

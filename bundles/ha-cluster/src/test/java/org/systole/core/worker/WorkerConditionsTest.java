@@ -2,7 +2,6 @@ package org.systole.core.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,10 +9,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
-import org.systole.core.model.Incarnation;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.worker.WorkerProtocol.Condition;
-import org.systole.core.worker.WorkerProtocol.Heartbeat;
 
 class WorkerConditionsTest {
     private static final NodeId SELF = new NodeId("a");
@@ -37,17 +34,12 @@ class WorkerConditionsTest {
     }
 
     @Test
-    void aWorkerOfAnEarlierVersionIsNotKnownToHaveAnyKey() throws IOException {
-        NodeId earlier = new NodeId("io1");
+    void aWorkerThatHasNotReportedIsNotKnownToHaveAnyKey() {
+        NodeId silent = new NodeId("io1");
         NodeId current = new NodeId("io2");
-        byte[] heartbeat = WorkerProtocol.bytes(out -> {
-            out.writeUTF(new Incarnation("uuid", "boot", 1).toString());
-            out.writeInt(5);
-        });
-        conditions.report(earlier, Heartbeat.decode(heartbeat).condition());
         conditions.report(current, new Condition(List.of("old", "new"), List.of()));
 
-        assertThat(conditions.withoutAnyOf(List.of("new"), Stream.of(earlier, current)))
-                .containsExactly(earlier);
+        assertThat(conditions.withoutAnyOf(List.of("new"), Stream.of(silent, current)))
+                .containsExactly(silent);
     }
 }

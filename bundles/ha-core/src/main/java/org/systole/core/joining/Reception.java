@@ -141,7 +141,6 @@ public final class Reception implements AutoCloseable {
         if (hello.attribute("worker").isPresent()) {
             List<String> keys;
             try {
-                // Version 0.2.0 cannot use the workers' key, and does not ask for it.
                 keys = hello.attribute("workers-key").isPresent() ? household.workerKey() : household.authKeys();
             } catch (Invitations.Refused e) {
                 return refuse(

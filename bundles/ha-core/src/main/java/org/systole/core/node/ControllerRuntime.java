@@ -238,7 +238,7 @@ final class ControllerRuntime {
     private void afterStep(NodeController controller) {
         now = NodeSnapshot.of(settings.self(), controller);
         stamper.stepped(controller.clockOffset(), now.keepsResources());
-        ownChanges.shows(controller.position().index(), controller.state().version());
+        ownChanges.shows(controller.position().index());
         services.stepped();
     }
 

@@ -38,7 +38,7 @@ public final class RequestPath {
             Function<Verb, CompletableFuture<Answer>> controller) {
         Function<Verb, CompletableFuture<Answer>> here = verb -> validated(now.get(), changeCheck, verb, controller);
         services.onRequest(Dispatch.VERB, (from, body) -> here.apply(VerbCodec.verb(body))
-                .thenApply(answer -> VerbCodec.encode(answer, own.shown().index())));
+                .thenApply(answer -> VerbCodec.encode(answer, own.shown())));
         services.onQuery(Dispatch.INDEX, body -> LeaderRequests.encodeIndex(own));
         this.now = now;
         this.dryRuns = new DryRuns(changeCheck);

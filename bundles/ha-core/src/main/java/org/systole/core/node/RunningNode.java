@@ -181,7 +181,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 new ProblemAlerts(this::now, () -> polledSnapshot().status().health(), plugIns.alerts()::announce));
         StatusExchange exchange = services.add(new StatusExchange(
                 this::now,
-                () -> runtime.ownChanges().shown().index(),
+                () -> runtime.ownChanges().shown(),
                 services::problems,
                 (leader, report) -> dispatch.ask(leader, Dispatch.STATUS, report, ASK_TIMEOUT),
                 runtime::tell));

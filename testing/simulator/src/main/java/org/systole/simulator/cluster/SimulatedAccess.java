@@ -119,9 +119,7 @@ public final class SimulatedAccess implements ClusterAccess {
     /** The controller has handled an event. */
     void stepped() {
         now = null;
-        own.shows(
-                process.controller().position().index(),
-                process.controller().state().version());
+        own.shows(process.controller().position().index());
         services.stepped();
     }
 

@@ -72,8 +72,7 @@ final class Pvfs2Copies {
     Optional<String> unreachable() {
         return failures.values().stream()
                 .findFirst()
-                .map(reason -> "cannot compare " + path + " on " + list(failures.keySet()) + " ("
-                        + (reason.contains("unknown kind") ? "that needs Systole 0.3.0 or later" : reason) + ")");
+                .map(reason -> "cannot compare " + path + " on " + list(failures.keySet()) + " (" + reason + ")");
     }
 
     /** The nodes on which a configured server runs or could run. */

@@ -160,7 +160,6 @@ public final class SeedSearch implements NodeServices.Service {
         return request.length == 0 ? own() : read(restored());
     }
 
-    /** An earlier version responds with its CIB. */
     private static Optional<Element> backupState(byte[] response) {
         try {
             return Optional.of(Xml.parseStored(BackupState.FILE, new String(response, UTF_8)))

@@ -376,13 +376,9 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
         return all;
     }
 
-    /** Earlier versions report no remedy, so that is not compared, and the earliest report only the text. */
     private static boolean isAmong(List<Problem> own, Problem problem) {
-        return problem.code() == ProblemCode.OTHER
-                ? Problem.causes(own).contains(problem.cause())
-                : own.stream()
-                        .anyMatch(mine ->
-                                mine.id().equals(problem.id()) && mine.cause().equals(problem.cause()));
+        return own.stream()
+                .anyMatch(mine -> mine.id().equals(problem.id()) && mine.cause().equals(problem.cause()));
     }
 
     /** A node's problem with itself may call it "this node". */

@@ -56,7 +56,7 @@ public final class LeaderRequests {
         return request.answer;
     }
 
-    /** See {@link org.systole.core.command.ClusterAccess#catchUp}.  */
+    /** See {@link org.systole.core.command.ClusterAccess#catchUp}. */
     public CompletableFuture<Boolean> catchUp(Duration timeout) {
         Optional<NodeId> leader = now.get().leadership().leader();
         if (leader.isEmpty() || leader.get().equals(self)) {
@@ -69,7 +69,7 @@ public final class LeaderRequests {
 
     /** The leader's side of {@link #catchUp}. */
     public static byte[] encodeIndex(OwnChanges own) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(own.shown().index()).array();
+        return ByteBuffer.allocate(Long.BYTES).putLong(own.shown()).array();
     }
 
     /** This node itself takes the requests that can help it to recover. */
@@ -124,12 +124,11 @@ public final class LeaderRequests {
             if (leader.equals(self)) {
                 return here.apply(verb);
             }
-            OwnChanges.Shown before = own.shown();
             Duration left = Duration.ofNanos(Math.max(1_000_000, end - timer.nanoTime()));
             return dispatch.ask(leader, Dispatch.VERB, VerbCodec.encode(verb), left)
                     .thenApply(VerbCodec::answered)
                     .thenCompose(said -> holdBack(said.answer())
-                            ? own.whenShown(verb, before, said.answer(), said.index())
+                            ? own.whenShown(said.answer(), said.index())
                             : CompletableFuture.completedFuture(said.answer()));
         }
 

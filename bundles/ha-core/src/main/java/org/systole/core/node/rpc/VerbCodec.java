@@ -3,7 +3,6 @@ package org.systole.core.node.rpc;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -298,9 +297,9 @@ public final class VerbCodec {
     /**
      * An answer as it arrives.
      *
-     * @param index the last entry of the log that its sender showed; earlier versions do not say
+     * @param index the last entry of the log that its sender showed
      */
-    record Answered(Answer answer, OptionalLong index) {}
+    record Answered(Answer answer, long index) {}
 
     /** The answer without the index. */
     public static Answer answer(byte[] bytes) {
@@ -309,9 +308,7 @@ public final class VerbCodec {
 
     static Answered answered(byte[] bytes) {
         Element e = parse(bytes);
-        return new Answered(
-                answer(e),
-                e.attribute(INDEX).stream().mapToLong(Long::parseLong).findAny());
+        return new Answered(answer(e), Long.parseLong(e.attribute(INDEX, "0")));
     }
 
     private static Answer answer(Element e) {

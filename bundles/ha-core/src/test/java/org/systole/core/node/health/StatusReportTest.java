@@ -62,8 +62,9 @@ class StatusReportTest {
     }
 
     @Test
-    void aProblemOfAnEarlierVersionHasTheCodeOther() {
-        byte[] sent = "<status><node name='n2'><problem text='disk full'/></node></status>".getBytes(UTF_8);
+    void aProblemOfALaterVersionHasTheCodeOther() {
+        byte[] sent =
+                "<status><node name='n2'><problem code='future' text='disk full'/></node></status>".getBytes(UTF_8);
 
         assertThat(StatusReport.decode(sent).nodes().get(NODE).problems())
                 .containsExactly(ProblemCode.OTHER.of(NODE, "disk full"));

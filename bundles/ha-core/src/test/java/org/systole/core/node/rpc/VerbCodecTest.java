@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
@@ -43,13 +42,10 @@ class VerbCodecTest {
     }
 
     @Test
-    void anAnswerSaysHowFarItsSenderWasUnlessThatIsOfAnEarlierVersion() {
+    void anAnswerSaysHowFarItsSenderWas() {
         Answer done = new Answer.Done("changed", List.of("take care"));
-        byte[] earlier = "<done text='changed'><warning text='take care'/></done>".getBytes(StandardCharsets.UTF_8);
 
-        assertThat(VerbCodec.answered(VerbCodec.encode(done, 12)))
-                .isEqualTo(new VerbCodec.Answered(done, OptionalLong.of(12)));
-        assertThat(VerbCodec.answered(earlier)).isEqualTo(new VerbCodec.Answered(done, OptionalLong.empty()));
+        assertThat(VerbCodec.answered(VerbCodec.encode(done, 12))).isEqualTo(new VerbCodec.Answered(done, 12));
     }
 
     @Test
