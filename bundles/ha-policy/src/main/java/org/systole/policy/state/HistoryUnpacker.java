@@ -377,7 +377,7 @@ final class HistoryUnpacker {
             wish = OnFail.RESTART; // on-fail=ignore is about the agent's results, and here no agent ran
         }
         boolean connection = primitive.map(Primitive::connection).orElse(false);
-        if (!connection && answer != null && LASTING.indexOf(answer) > LASTING.indexOf(wish)) {
+        if (!connection && answer != null && outlasts(entry, wish)) {
             role = leftBehind(entry);
             return; // the monitor usually fails after a failed stop, which must not make that a restart
         }
@@ -397,6 +397,12 @@ final class HistoryUnpacker {
         if (banned.isEmpty() && entry.operation().equals("stop")) {
             banned = "stop failed"; // not again where it could not be stopped
         }
+    }
+
+    /** Whether the present failure stays. A monitor that replaced an equally strict one would clear it by recovering. */
+    private boolean outlasts(HistoryEntry later, OnFail wish) {
+        boolean recoverable = answer == OnFail.BLOCK && wish == OnFail.BLOCK && later.recurring() && !failure.recurring();
+        return recoverable || LASTING.indexOf(answer) > LASTING.indexOf(wish);
     }
 
     /** An old failure keeps the resource away from nowhere; what it left behind is to be stopped and started anew. */
