@@ -401,7 +401,8 @@ final class HistoryUnpacker {
 
     /** Whether the present failure stays. A monitor that replaced an equally strict one would clear it by recovering. */
     private boolean outlasts(HistoryEntry later, OnFail wish) {
-        boolean recoverable = answer == OnFail.BLOCK && wish == OnFail.BLOCK && later.recurring() && !failure.recurring();
+        boolean recoverable =
+                answer == OnFail.BLOCK && wish == OnFail.BLOCK && later.recurring() && !failure.recurring();
         return recoverable || LASTING.indexOf(answer) > LASTING.indexOf(wish);
     }
 

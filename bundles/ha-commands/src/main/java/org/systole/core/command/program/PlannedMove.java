@@ -2,6 +2,7 @@ package org.systole.core.command.program;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -67,9 +68,9 @@ final class PlannedMove {
         }
         waitUntilThere();
         session.println(id + " is on " + node + ".");
-        String back = whereItWouldGo();
-        if (!back.isEmpty()) {
-            session.println("Without the constraint " + constraint + " it would move to " + back
+        Optional<String> effect = effectOfRemoval();
+        if (effect.isPresent()) {
+            session.println("Without the constraint " + constraint + " it would " + effect.get()
                     + ", so the constraint is kept. To remove it: systole resource clear " + id);
             return ExitCode.OK;
         }
@@ -149,12 +150,23 @@ final class PlannedMove {
         return everythingThere && ResourceMoves.runningOn(session, id).equals(List.of(node));
     }
 
-    /** Where the planner would put it without the constraint; empty where it would stay. */
-    private String whereItWouldGo() throws Refusal {
-        SortedSet<String> places =
-                places(planWith(constraints -> constraints.mapChildren(c -> c.id().equals(constraint) ? null : c)));
+    /** What the resource would do without the constraint; empty if it would stay. */
+    private Optional<String> effectOfRemoval() throws Refusal {
+        Plan without = planWith(constraints -> constraints.mapChildren(c -> c.id().equals(constraint) ? null : c));
+        SortedSet<String> places = places(without);
         places.remove(node);
-        return String.join(" ", places);
+        if (!places.isEmpty()) {
+            return Optional.of("move to " + String.join(" ", places));
+        }
+        return placed(without).containsAll(placed(planWith(kept -> kept))) ? Optional.empty() : Optional.of("stop");
+    }
+
+    private List<String> placed(Plan plan) throws Refusal {
+        return ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id)).stream()
+                .filter(member -> !plan.placement()
+                        .getOrDefault(new ResourceId(member), new TreeSet<>())
+                        .isEmpty())
+                .toList();
     }
 
     private Plan planWith(UnaryOperator<Element> constraints) throws Refusal {
