@@ -18,7 +18,6 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.state.KeptSecrets;
-import org.systole.support.InputLimit;
 import org.systole.support.PastedText;
 import org.systole.support.SecretRule;
 
@@ -196,7 +195,7 @@ public final class Arguments {
         readFromInput = Optional.of(name);
         Terminal input = terminal.orElseThrow(
                 () -> new UsageError("in a batch, write the value of " + name + " itself, and add --store-secrets"));
-        String secret = Texts.read(input, "-", InputLimit.SECRET).replaceFirst("\\R$", "");
+        String secret = Texts.secret(input, "-");
         if (secret.isEmpty()) {
             throw new UsageError("standard input has no value for " + name);
         }

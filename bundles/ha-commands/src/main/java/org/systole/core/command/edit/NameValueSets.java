@@ -14,7 +14,7 @@ import org.systole.cib.settings.SettingsTable;
 import org.systole.core.command.session.Refusal;
 
 /** Reads and edits an object's name-value pairs. Sets with a rule are left alone. An empty value removes a pair. */
-enum NameValueSets {
+public enum NameValueSets {
     PARAMETERS("instance_attributes"),
     META("meta_attributes"),
     PROPERTIES("cluster_property_set");
@@ -36,6 +36,11 @@ enum NameValueSets {
                 .flatMap(set -> set.children("nvpair"))
                 .forEach(pair -> all.putIfAbsent(pair.attribute("name", ""), pair.attribute("value", "")));
         return all;
+    }
+
+    /** Sets one pair of the resource with this id. */
+    public void set(Draft draft, String resource, String name, String value) throws Refusal {
+        draft.update(write(draft, draft.resources().resource(resource), Map.of(name, value)));
     }
 
     Element write(Draft draft, Element owner, Map<String, String> values) throws Refusal {

@@ -12,6 +12,9 @@ import org.systole.core.command.words.UsageError;
 
 /** A kind of configuration object, with the subcommands that change it. */
 public interface ObjectType {
+    /** The names of the commands, in the order of the help. */
+    List<String> NAMES = List.of("resource", "group", "clone", "constraint", "stonith", "alert", "property");
+
     /** One way to call a subcommand. The usage begins with its name, and lists the options that it accepts. */
     record Subcommand(String usage, String purpose, Action action) {}
 

@@ -61,7 +61,7 @@ final class AttrdUpdater implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
-        List<String> tasks = TASKS.stream().filter(words::has).toList();
+        List<String> tasks = words.given(TASKS);
         if (tasks.size() != 1) {
             throw new UsageError("specify exactly one command: -U VALUE, -B VALUE, -Y, -D, -Q or -R");
         }

@@ -7,14 +7,12 @@ import static org.systole.core.command.words.Subcommand.query;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Option;
-import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.state.NodeRecord;
 
@@ -25,14 +23,14 @@ final class AttributeSubcommands {
 
     private AttributeSubcommands() {}
 
-    static void declare(BiConsumer<Subcommand, Subcommands.Action> table) {
-        table.accept(
+    static void declare(SubcommandTable table) {
+        table.add(
                 query("attribute list [NODE]", "list node attributes, such as promotion scores", VIEWER),
                 AttributeSubcommands::list);
-        table.accept(
+        table.add(
                 change("attribute set NODE NAME=VALUE", "set a node attribute", ADMINISTRATOR, UNTIL_REBOOT),
                 AttributeSubcommands::set);
-        table.accept(
+        table.add(
                 change("attribute delete NODE NAME", "delete a node attribute", ADMINISTRATOR, UNTIL_REBOOT),
                 s -> attribute(s, s.words().operand(3, "the attribute"))
                         .forget(s.words().has(UNTIL_REBOOT.name())));

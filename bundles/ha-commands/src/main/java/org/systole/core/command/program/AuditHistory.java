@@ -2,7 +2,6 @@ package org.systole.core.command.program;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.systole.cib.report.Show;
 import org.systole.core.command.AuditTrail.Change;
 import org.systole.core.command.AuditTrail.Kept;
@@ -18,8 +17,7 @@ final class AuditHistory {
     static ExitCode list(Session session) {
         List<Kept> all = session.cluster().audit().all();
         int first = session.words().has("all") ? 0 : Math.max(0, all.size() - SHOWN);
-        Show show =
-                new Show(Set.of(), session.clock().instant(), session.clock().getZone());
+        Show show = session.show();
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("WHEN", "NODE", "WHO", "WAY", "FROM", "WHAT", "OUTCOME"));
         all.subList(first, all.size()).forEach(kept -> rows.add(row(kept, show)));

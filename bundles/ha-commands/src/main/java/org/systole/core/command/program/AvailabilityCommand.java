@@ -94,7 +94,7 @@ final class AvailabilityCommand {
         }
         Instant time;
         try {
-            time = CrmReport.time("since", text, show.now(), show.zone());
+            time = Common.time("since", text, show.now(), show.zone());
         } catch (UsageError e) {
             throw new UsageError(e.getMessage() + ", or an age such as 12h or 30d");
         }

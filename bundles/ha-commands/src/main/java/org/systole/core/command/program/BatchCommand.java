@@ -16,10 +16,12 @@ import org.systole.core.command.check.Mistakes;
 import org.systole.core.command.check.ProposedChange;
 import org.systole.core.command.check.ServiceImpact;
 import org.systole.core.command.edit.Draft;
+import org.systole.core.command.edit.ObjectType;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Parsed;
+import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.state.KeptSecrets;
@@ -34,7 +36,7 @@ final class BatchCommand {
 
     private BatchCommand() {}
 
-    static ExitCode run(Session given) throws Refusal, UsageError {
+    static ExitCode run(Session given, SubcommandTable table) throws Refusal, UsageError {
         String file = given.words().value("file").orElse("-");
         List<String> lines = Texts.marked(given.terminal(), file, InputLimit.SETTINGS)
                 .lines()
@@ -47,7 +49,7 @@ final class BatchCommand {
         Session session = forcesAll(lines) ? given.with(given.words().with("force", "")) : given;
         Element before = session.cib();
         Set<String> forced = new TreeSet<>();
-        Element after = edit(session, before, file.equals("-") ? "Line " : file + ":", lines, forced);
+        Element after = edit(session, table, before, file.equals("-") ? "Line " : file + ":", lines, forced);
         // As on a command line, --safe permits the stop of what a line names.
         Session naming = session.with(session.words().with("lines", String.join(" ", names(lines))));
         return new DraftSubmitter(naming).submit(before, after, forced);
@@ -69,8 +71,9 @@ final class BatchCommand {
     }
 
     /** Returns the CIB after all lines. An error begins with the prefix and the line number. */
-    static Element edit(Session session, Element cib, String prefix, List<String> lines) throws Refusal {
-        return edit(session, cib, prefix, lines, new TreeSet<>());
+    static Element edit(Session session, SubcommandTable table, Element cib, String prefix, List<String> lines)
+            throws Refusal {
+        return edit(session, table, cib, prefix, lines, new TreeSet<>());
     }
 
     private static List<String> split(String line) throws UsageError {
@@ -82,7 +85,8 @@ final class BatchCommand {
     }
 
     /** Adds the mistakes of the lines with {@code --force}, and the resources that they delete, to {@code forced}. */
-    private static Element edit(Session session, Element cib, String prefix, List<String> lines, Set<String> forced)
+    private static Element edit(
+            Session session, SubcommandTable table, Element cib, String prefix, List<String> lines, Set<String> forced)
             throws Refusal {
         Draft draft = new Draft(cib.childOrEmpty("configuration"));
         SortedMap<ResourceId, Element> withSecrets = SecretReferences.owners(draft.configuration());
@@ -97,9 +101,9 @@ final class BatchCommand {
                         .toList();
                 if (!arguments.isEmpty()) {
                     Parsed parsed = parse(arguments);
-                    Systole.check(session, parsed);
+                    Subcommand declaration = table.check(session, parsed).declaration();
                     Element before = cib.replacing(draft.configuration());
-                    new ObjectCommand(session, parsed).edit(draft, Optional.empty());
+                    new ObjectCommand(session, parsed, declaration).edit(draft, Optional.empty());
                     check(session, new ProposedChange(before, cib.replacing(draft.configuration())), parsed, forced);
                     if (!withSecrets.isEmpty()) {
                         SortedMap<ResourceId, Element> absent = new TreeMap<>(withSecrets);
@@ -149,14 +153,14 @@ final class BatchCommand {
         if (parsed.has("force")) {
             mistakes.forEach(mistake -> forced.add(mistake.key()));
             forced.addAll(ServiceImpact.deleted(line));
-        } else if (!session.words().has("force")) {
+        } else if (!session.isForced()) {
             new DraftSubmitter(session).review().refuse(mistakes, Set.of());
         }
     }
 
     private static Parsed parse(List<String> arguments) throws UsageError {
-        if (!ObjectCommand.NAMES.contains(arguments.get(0))) {
-            throw new UsageError("a line must begin with one of: " + String.join(", ", ObjectCommand.NAMES));
+        if (!ObjectType.NAMES.contains(arguments.get(0))) {
+            throw new UsageError("a line must begin with one of: " + String.join(", ", ObjectType.NAMES));
         }
         Parsed parsed = PcsForms.translate(LINE.parse(arguments));
         for (String given : new TreeSet<>(parsed.options().keySet())) {

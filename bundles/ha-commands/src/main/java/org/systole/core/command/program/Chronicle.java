@@ -3,7 +3,6 @@ package org.systole.core.command.program;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.OperationLine;
@@ -43,8 +42,7 @@ final class Chronicle {
                         "",
                         f.target(),
                         f.outcome().matches("failed|unknown"))));
-        Show show =
-                new Show(Set.of(), session.clock().instant(), session.clock().getZone());
+        Show show = session.show();
         List<Entry> sorted = entries.stream()
                 .sorted(Comparator.comparingLong(Entry::at))
                 .distinct()

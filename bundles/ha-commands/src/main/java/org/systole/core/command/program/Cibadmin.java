@@ -109,11 +109,8 @@ final class Cibadmin implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
-        if (!words.operands().isEmpty()) {
-            throw new UsageError(
-                    "unexpected argument '" + words.operands().get(0) + "'; specify the XML with -x, -X or -p");
-        }
-        List<String> asked = CHANGES.keySet().stream().filter(words::has).toList();
+        words.refuseOperands("specify the XML with -x, -X or -p");
+        List<String> asked = words.given(CHANGES.keySet());
         if (words.has("empty")) {
             session.print(Xml.print(empty()));
             return ExitCode.OK;
@@ -219,10 +216,7 @@ final class Cibadmin implements Command {
 
     private static Optional<Element> given(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
-        long sources = List.of("xml-file", "xml-text", "xml-pipe").stream()
-                .filter(words::has)
-                .count();
-        if (sources > 1) {
+        if (words.given(List.of("xml-file", "xml-text", "xml-pipe")).size() > 1) {
             throw new UsageError("specify only one of -x, -X and -p");
         }
         if (words.has("xml-text")) {

@@ -11,7 +11,6 @@ import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
-import org.systole.support.InputLimit;
 
 /** {@code cibsecret}: keeps values of parameters beside the configuration, which then only refers to them. */
 final class Cibsecret implements Command {
@@ -74,8 +73,6 @@ final class Cibsecret implements Command {
 
     /** Whoever is on the machine can read a command line, and nobody the standard input. */
     private static String value(Session session, String given) throws Refusal {
-        return given.equals("-")
-                ? Texts.read(session.terminal(), "-", InputLimit.SECRET).replaceFirst("\\R$", "")
-                : given;
+        return given.equals("-") ? Texts.secret(session.terminal(), "-") : given;
     }
 }

@@ -61,7 +61,7 @@ public final class Commands {
     /** The public subcommands of {@code systole}, in the order of its help. */
     public static Map<String, List<Subcommand>> subcommandsByTopic() {
         Map<String, List<Subcommand>> topics = new LinkedHashMap<>();
-        for (Subcommands.Entry entry : Subcommands.ALL.below(List.of())) {
+        for (SubcommandTable.Entry entry : Subcommands.ALL.below(List.of())) {
             topics.computeIfAbsent(entry.topic(), topic -> new ArrayList<>()).add(entry.declaration());
         }
         return topics;

@@ -94,7 +94,7 @@ record CompletionWait(Session session) {
         long idleSince = begun;
         CompletableFuture<Boolean> caughtUp =
                 catchesUp ? session.cluster().catchUp(timeout) : CompletableFuture.completedFuture(true);
-        boolean showsProgress = !session.words().has("quiet") && isOnScreen();
+        boolean showsProgress = !session.isQuiet() && isOnScreen();
         List<String> shown = List.of();
         Snapshot seen = null;
         boolean idle = false;

@@ -64,8 +64,7 @@ final class ConfigurationEdit {
             return Optional.empty();
         }
         Element patch = patch(before, changed);
-        CibRequest request = new CibRequest(
-                Operation.PATCH, "", Optional.of(patch), session.terminal().user(), session.program(), "");
+        CibRequest request = session.request(Operation.PATCH, "", Optional.of(patch), "");
         Outcome outcome = CibChanges.apply(now, request);
         if (outcome instanceof Outcome.Refused refused) {
             refuseErrors(before, changed);

@@ -3,7 +3,6 @@ package org.systole.core.command.program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
@@ -55,8 +54,7 @@ final class ConfigurationHistory {
     }
 
     private List<String> row(Version v) {
-        Show show =
-                new Show(Set.of(), session.clock().instant(), session.clock().getZone());
+        Show show = session.show();
         String what = v.what().isEmpty() ? "(the previous version is not stored on this node)" : v.what();
         return List.of(name(v.version()), show.time(v.at()), v.user(), v.client(), what, v.reasonInOneLine());
     }

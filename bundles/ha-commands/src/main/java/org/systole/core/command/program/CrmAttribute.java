@@ -72,9 +72,7 @@ final class CrmAttribute implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
-        if (!words.operands().isEmpty()) {
-            throw new UsageError("unexpected argument '" + words.operands().get(0) + "'; specify the name with -n");
-        }
+        words.refuseOperands("specify the name with -n");
         if (words.has("list-options")) {
             return OptionListing.ofCluster(session);
         }

@@ -44,10 +44,7 @@ final class CrmDiff implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
-        if (!words.operands().isEmpty()) {
-            throw new UsageError(
-                    "unexpected argument '" + words.operand(0, "") + "'; specify files with -o, -n and -p");
-        }
+        words.refuseOperands("specify files with -o, -n and -p");
         if (words.has("cib") && words.has("no-version")) {
             throw new UsageError("--cib and --no-version are mutually exclusive");
         }

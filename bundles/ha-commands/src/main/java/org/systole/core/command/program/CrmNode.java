@@ -49,8 +49,7 @@ final class CrmNode implements Command {
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
         Optional<String> asked = words.lastOf(QUESTIONS);
-        if (asked.isEmpty()
-                || (words.has("remove") && QUESTIONS.stream().filter(words::has).count() > 1)) {
+        if (asked.isEmpty() || (words.has("remove") && words.given(QUESTIONS).size() > 1)) {
             throw new UsageError("specify exactly one command: -l, -n, -i, -p, -q, -N ID or -R NODE");
         }
         Snapshot snapshot = session.snapshot();

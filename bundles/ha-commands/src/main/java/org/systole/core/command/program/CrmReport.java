@@ -2,18 +2,13 @@ package org.systole.core.command.program;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.systole.api.model.NodeId;
@@ -44,8 +39,6 @@ import org.systole.support.SecretRule;
  * reads it. Every node sends its part through the cluster; secrets are masked.
  */
 final class CrmReport implements Command {
-    private static final Pattern TIME =
-            Pattern.compile("(?:(\\d{4})-(\\d{1,2})-(\\d{1,2}))?[ T]*" + "(?:(\\d{1,2}):(\\d{1,2})(?::(\\d{1,2}))?)?");
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss z yyyy", Locale.ROOT);
     private static final int LARGEST = 16 << 20;
 
@@ -80,29 +73,6 @@ final class CrmReport implements Command {
                 List.of("crm_report -f 12:00 outage", "crm -H outage.tar.bz2 history info"));
     }
 
-    /** A time of the caller's, as it is or as a part of it. */
-    static Instant time(String option, String given, Instant now, ZoneId zone) throws UsageError {
-        String wrong = "--" + option + " " + given + " is not a time such as \"2030-1-31 12:00:00\"";
-        Matcher parts = TIME.matcher(given.strip());
-        if (given.isBlank() || !parts.matches()) {
-            throw new UsageError(wrong);
-        }
-        try {
-            LocalDate date = parts.group(1) == null
-                    ? LocalDate.ofInstant(now, zone)
-                    : LocalDate.of(number(parts, 1), number(parts, 2), number(parts, 3));
-            return date.atTime(LocalTime.of(number(parts, 4), number(parts, 5), number(parts, 6)))
-                    .atZone(zone)
-                    .toInstant();
-        } catch (DateTimeException e) {
-            throw new UsageError(wrong + ": " + e.getMessage());
-        }
-    }
-
-    private static int number(Matcher parts, int group) {
-        return parts.group(group) == null ? 0 : Integer.parseInt(parts.group(group));
-    }
-
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
@@ -117,8 +87,8 @@ final class CrmReport implements Command {
         }
         Instant now = session.clock().instant();
         ZoneId zone = session.clock().getZone();
-        Instant from = time("from", words.need("from"), now, zone);
-        Instant to = words.has("to") ? time("to", words.need("to"), now, zone) : now;
+        Instant from = Common.time("from", words.need("from"), now, zone);
+        Instant to = words.has("to") ? Common.time("to", words.need("to"), now, zone) : now;
         String path = words.value("dest")
                 .or(() -> words.operands().stream().findFirst())
                 .orElse("systole-"
@@ -178,12 +148,7 @@ final class CrmReport implements Command {
                             + "\nSubject: \n");
             archive.add(name + "/analysis.txt", "");
             archive.add(name + "/events.txt", "");
-            String status = TextReport.of(
-                    session.snapshot().report(),
-                    new Show(
-                            EnumSet.of(Show.Part.INACTIVE),
-                            session.clock().instant(),
-                            session.clock().getZone()));
+            String status = TextReport.of(session.snapshot().report(), session.show(Show.Part.INACTIVE));
             List<Made> plans = session.cluster().plans().all();
             for (NodeId node : nodes) {
                 String folder = name + "/" + node + "/";

@@ -12,6 +12,7 @@ import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.program.ResourceParameter.Kind;
 import org.systole.core.command.program.ResourceRepair.Extent;
+import org.systole.core.command.program.ResourceRepair.FailedOperation;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -181,12 +182,9 @@ final class CrmResource implements Command {
 
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
-        List<String> asked =
-                TASKS.keySet().stream().filter(session.words()::has).toList();
-        boolean more = asked.size() == 1 && WITH_OPERANDS.contains(asked.get(0));
-        if (!session.words().operands().isEmpty() && !more) {
-            throw new UsageError("unexpected argument '"
-                    + session.words().operands().get(0) + "'; specify the resource with -r and the node with -N");
+        List<String> asked = session.words().given(TASKS.keySet());
+        if (asked.size() != 1 || !WITH_OPERANDS.contains(asked.get(0))) {
+            session.words().refuseOperands("specify the resource with -r and the node with -N");
         }
         if (asked.isEmpty() && session.words().has("wait")) {
             return ExitCode.OK;

@@ -40,9 +40,7 @@ final class CrmSimulate implements Command {
             return new SimulateBatch(session.terminal(), syntax(), session.clock())
                     .run(words.operand(0, "the list"), words.operand(1, "the directory for the results"));
         }
-        if (!words.operands().isEmpty()) {
-            throw new UsageError("unexpected argument '" + words.operand(0, "") + "'; specify a file with -x FILE");
-        }
+        words.refuseOperands("specify a file with -x FILE");
         if (words.has("profile")) {
             return SimulateProfile.run(session);
         }
@@ -65,10 +63,7 @@ final class CrmSimulate implements Command {
     }
 
     private static Element cib(Session session, Parsed words) throws Refusal, UsageError {
-        long sources = List.of("live-check", "xml-file", "xml-pipe").stream()
-                .filter(words::has)
-                .count();
-        if (sources > 1) {
+        if (words.given(List.of("live-check", "xml-file", "xml-pipe")).size() > 1) {
             throw new UsageError("specify only one of: -L, -x FILE, -p");
         }
         return SimulateInput.read(session, words.has("xml-pipe") ? Optional.of("-") : words.nonEmpty("xml-file"));

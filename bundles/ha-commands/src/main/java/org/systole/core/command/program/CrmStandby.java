@@ -45,9 +45,7 @@ final class CrmStandby implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
-        if (!words.operands().isEmpty()) {
-            throw new UsageError("unexpected argument '" + words.operands().get(0) + "'; specify the node with -N");
-        }
+        words.refuseOperands("specify the node with -N");
         NodeAttribute standby = NodeAttributes.attribute(session, "standby");
         if (words.has("update")) {
             return standby.set(checked(words.need("update")), NodeAttributes.untilReboot(words, "forever"));

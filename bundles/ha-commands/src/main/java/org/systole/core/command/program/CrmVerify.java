@@ -36,10 +36,8 @@ final class CrmVerify implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
-        long sources = List.of("live-check", "xml-file", "xml-text", "xml-pipe").stream()
-                .filter(words::has)
-                .count();
-        if (sources != 1 || !words.operands().isEmpty()) {
+        List<String> inputs = words.given(List.of("live-check", "xml-file", "xml-text", "xml-pipe"));
+        if (inputs.size() != 1 || !words.operands().isEmpty()) {
             throw new UsageError("specify exactly one input: -L, -x FILE, -X XML, -p");
         }
 

@@ -43,7 +43,7 @@ final class Crmadmin implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
-        List<String> asked = QUESTIONS.stream().filter(words::has).toList();
+        List<String> asked = words.given(QUESTIONS);
         if (asked.size() != 1) {
             throw new UsageError("specify exactly one command: -D, -S NODE, -N or -P");
         }
@@ -94,14 +94,14 @@ final class Crmadmin implements Command {
         // What fails again and again is never done with, and who waits for all the rest must not wait for it.
         Set<String> failed = now.report().instances().stream()
                 .filter(Instance::failed)
-                .map(i -> i.id().replaceFirst(":[0-9]+$", ""))
+                .map(i -> ResourceTree.primitiveId(i.id()))
                 .collect(Collectors.toSet());
         return ResourceRepair.settled(session.planned(now), failed) ? "S_IDLE" : "S_TRANSITION_ENGINE";
     }
 
     private static void nodes(Session session, Snapshot now) {
         boolean export = session.words().has("bash-export");
-        boolean quiet = session.words().has("quiet");
+        boolean quiet = session.isQuiet();
         String type = session.words().value("nodes").orElse("");
         if (!type.isEmpty() && !List.of(type.split(",")).contains("cluster") && !type.equals("all")) {
             return;

@@ -18,7 +18,6 @@ import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.model.Incarnation;
-import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.DrillConstraint;
 
@@ -72,13 +71,11 @@ record DrillCommand(Session session) {
         DrillPlan plan = DrillPlan.of(session, now, service, drill);
         DrillRun run = new DrillRun(session, plan, drill, check, end);
         for (Verb request : run.firstRequests(now)) {
-            if (session.cluster().dryRun(request).join() instanceof Answer.Refused refused) {
-                throw new Refusal(ExitCode.of(refused.code()).orElse(ExitCode.ERROR), refused.sentence());
-            }
+            session.requireAcceptable(request);
         }
         plan.addData(session);
-        boolean dry = session.words().has("dry-run");
-        if (dry || !session.words().has("yes") || !session.words().has("quiet")) {
+        boolean dry = session.isDryRun();
+        if (dry || !session.words().has("yes") || !session.isQuiet()) {
             session.print((dry ? "Dry run, nothing was changed.\n" : "") + plan.text());
         }
         if (session.words().has("safe") && !plan.others().isEmpty()) {

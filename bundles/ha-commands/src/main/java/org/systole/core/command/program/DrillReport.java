@@ -24,7 +24,7 @@ final class DrillReport {
     }
 
     void print(String line) {
-        if (!session.words().has("quiet")) {
+        if (!session.isQuiet()) {
             session.println(line);
         }
     }

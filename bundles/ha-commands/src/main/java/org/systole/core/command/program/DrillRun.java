@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
-import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Failure;
@@ -329,14 +328,12 @@ final class DrillRun {
     }
 
     private Verb change(Operation operation, String target, Optional<Element> payload) {
-        CibRequest request =
-                new CibRequest(operation, target, payload, session.terminal().user(), session.program(), reason());
-        return new Verb.ChangeConfiguration(request, session.origin());
+        return new Verb.ChangeConfiguration(session.request(operation, target, payload, reason()), session.origin());
     }
 
     private String reason() {
         return OutageRecord.DRILL_REASON
                 + service.id()
-                + session.words().value("reason").map(text -> ": " + text).orElse("");
+                + session.reason().map(text -> ": " + text).orElse("");
     }
 }

@@ -58,7 +58,7 @@ final class FailoverCheck {
         }
         List<ResourceId> resources = names.stream().map(ResourceId::new).toList();
         ExitCode code = session.submit(new Verb.CheckTargets(resources, session.origin()));
-        return session.words().has("dry-run") ? code : print(session, await(session, resources, patience));
+        return session.isDryRun() ? code : print(session, await(session, resources, patience));
     }
 
     /** Requests the checks of these services before a planned move, because the last results can be an hour old. */

@@ -8,14 +8,12 @@ import static org.systole.core.command.words.Subcommand.query;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
-import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
 
@@ -25,17 +23,16 @@ final class FenceSubcommands {
 
     private FenceSubcommands() {}
 
-    static void declare(BiConsumer<Subcommand, Subcommands.Action> table) {
-        table.accept(
+    static void declare(SubcommandTable table) {
+        table.add(
                 change("fence NODE", "power-cycle a node at once, without a shutdown", OPERATOR, NO_WAIT)
                         .withDetails("It waits up to 120 s for the result.\n"),
                 s -> order(s, 1, "reboot"));
-        table.accept(
-                change("fence reboot NODE", "the same as fence NODE", OPERATOR, NO_WAIT), s -> order(s, 2, "reboot"));
-        table.accept(
+        table.add(change("fence reboot NODE", "the same as fence NODE", OPERATOR, NO_WAIT), s -> order(s, 2, "reboot"));
+        table.add(
                 change("fence off NODE", "power off a node at once, and leave it off", OPERATOR, NO_WAIT),
                 s -> order(s, 2, "off"));
-        table.accept(
+        table.add(
                 change(
                                 "fence on NODE",
                                 "switch a fenced node on, or reconnect it",
@@ -44,7 +41,7 @@ final class FenceSubcommands {
                                 Option.flag(' ', "rebooted", "state that the node has rebooted since it was fenced"))
                         .withDetails("After a fabric fencing, it needs --rebooted.\n"),
                 s -> order(s, 2, "on"));
-        table.accept(
+        table.add(
                 change(
                                 "fence confirm NODE",
                                 "declare a node off that could not be fenced; dangerous",
@@ -53,21 +50,21 @@ final class FenceSubcommands {
                         .withDetails(danger("NODE").replace(". ", ".\n")
                                 + "\nWithout --is-off, it changes nothing and exits with 107.\n"),
                 FenceSubcommands::confirm);
-        table.accept(
+        table.add(
                 change(
                         "fence release",
                         "release the circuit breaker, so that fencing resumes; needs --reason",
                         OPERATOR),
                 s -> s.submit(new Verb.ReleaseBrake(s.words().need("reason"), s.origin())));
-        table.accept(query("fence history [NODE]", "list the fencing attempts", VIEWER), FenceSubcommands::history);
-        table.accept(
+        table.add(query("fence history [NODE]", "list the fencing attempts", VIEWER), FenceSubcommands::history);
+        table.add(
                 change("fence forget [NODE]", "clear the fencing history", ADMINISTRATOR),
                 s -> s.submit(new Verb.ForgetFencings(optionalNode(s), s.origin())));
     }
 
     private static ExitCode confirm(Session session) throws Refusal, UsageError {
         NodeId node = session.node(session.words().operand(2, "the node"));
-        if (session.words().has("dry-run")) {
+        if (session.isDryRun()) {
             session.warn("Warning: " + danger(node.value()));
         } else if (!session.words().has("is-off")) {
             throw new Refusal(

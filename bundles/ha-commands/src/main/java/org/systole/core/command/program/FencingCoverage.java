@@ -33,7 +33,7 @@ final class FencingCoverage {
     static ExitCode drill(Session session) throws Refusal, UsageError {
         Duration patience = session.patience(PATIENCE);
         session.submit(new Verb.ProveDevices(session.origin()));
-        if (session.words().has("dry-run")) {
+        if (session.isDryRun()) {
             return ExitCode.OK;
         }
         long until = session.nanoTime() + patience.toNanos();

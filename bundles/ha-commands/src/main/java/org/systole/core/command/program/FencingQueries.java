@@ -14,6 +14,7 @@ import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.FencingTools;
+import org.systole.core.command.check.AgentNames;
 import org.systole.core.command.session.CallerEnvironment;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -74,13 +75,12 @@ final class FencingQueries {
     }
 
     ExitCode installed() {
-        TreeSet<String> types = new TreeSet<>();
-        session.snapshot().agents().values().stream()
-                .flatMap(a -> a.stream())
-                .filter(a -> a.startsWith("stonith:"))
-                .forEach(a -> types.add(a.substring("stonith:".length())));
+        List<String> types = AgentNames.offered(session.snapshot()).stream()
+                .filter(agent -> agent.startsWith(AgentNames.STONITH))
+                .map(agent -> agent.substring(AgentNames.STONITH.length()))
+                .toList();
         types.forEach(session::println);
-        session.data("drivers", List.copyOf(types));
+        session.data("drivers", types);
         return ExitCode.OK;
     }
 
@@ -167,7 +167,7 @@ final class FencingQueries {
                     "Validation of " + type + " failed: "
                             + problems.stream().map(Problem::toString).collect(Collectors.joining("; ")));
         }
-        if (!session.words().has("quiet")) {
+        if (!session.isQuiet()) {
             session.println("Validation of " + type + " succeeded");
         }
         return ExitCode.OK;

@@ -9,7 +9,6 @@ import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 
@@ -20,10 +19,10 @@ final class GivingUp {
     static ExitCode run(Session session) throws Refusal, UsageError {
         session.words().operand(1, "the list of permanently lost nodes");
         List<String> names = session.words().operands();
-        ResourceTree tree = new ResourceTree(session.cib());
+
         SortedSet<NodeId> lost = new TreeSet<>();
         for (String name : names.subList(1, names.size())) {
-            lost.add(new NodeId(tree.node(name).attribute("uname", name)));
+            lost.add(session.node(name));
         }
         if (!session.words().has("confirm")) {
             throw new Refusal(
@@ -33,7 +32,7 @@ final class GivingUp {
                             + ". A resource that is still running on one of them would run twice and destroy its data.");
         }
         LostMajority majority = session.cluster().lostMajority();
-        if (session.words().has("dry-run")) {
+        if (session.isDryRun()) {
             try {
                 majority.check(lost);
             } catch (LostMajority.Refused e) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +34,6 @@ import org.systole.policy.Plan;
 
 /** What a snapshot tells beyond the view: the same that {@code systole status} and {@code systole why} print. */
 public final class Insights {
-    private static final Set<String> RESOURCES = Set.of("primitive", "group", "clone", "master");
 
     private final Snapshot snapshot;
     private final Session.Forecast forecast;
@@ -140,28 +138,20 @@ public final class Insights {
         List<Element> path = new ResourceTree(snapshot.cib())
                 .anyPath(id)
                 .orElseThrow(() -> new IllegalArgumentException("There is no resource '" + id + "'."));
-        Set<String> names = new LinkedHashSet<>();
-        path.forEach(e -> names.add(e.id()));
-        ResourceTree.last(path)
-                .descendants()
-                .filter(e -> RESOURCES.contains(e.name()))
-                .forEach(e -> names.add(e.id()));
+        Set<String> names = ResourceTree.relatives(path);
         List<Cause> causes = planned().plan().orElseThrow().reasons().stream()
-                .filter(r -> names.contains(plain(r.resource().value())))
+                .filter(r ->
+                        names.contains(ResourceTree.primitiveId(r.resource().value())))
                 .map(Insights::cause)
                 .distinct()
                 .toList();
         return new Story(id, operations(names), causes, constraints(names));
     }
 
-    private static String plain(String instance) {
-        return instance.replaceFirst(":[0-9]+$", "");
-    }
-
     private List<Operation> operations(Set<String> names) {
         return report.nodes().stream()
                 .flatMap(n -> n.history().stream()
-                        .filter(h -> names.contains(plain(h.resource())))
+                        .filter(h -> names.contains(ResourceTree.primitiveId(h.resource())))
                         .flatMap(h -> h.operations().stream().map(o -> operation(n.name(), h.resource(), o))))
                 .sorted(Comparator.comparing(Operation::at).reversed())
                 .toList();

@@ -38,7 +38,7 @@ final class Invitation {
 
     /** @param who the machine that is meant, if it is a certain one, with a comma behind */
     static ExitCode to(Session session, Optional<Replace> place, String who) throws Refusal {
-        if (session.words().has("dry-run")) {
+        if (session.isDryRun()) {
             session.cluster().users(); // like an invitation, this is only for administrators
             session.data("token", "");
             session.data("changed", true);
@@ -56,7 +56,7 @@ final class Invitation {
                 + place.map(p -> " as " + p.next() + " in place of " + p.old()).orElse(""));
         session.data("token", token);
         session.data("changed", true);
-        if (session.words().has("quiet")) {
+        if (session.isQuiet()) {
             session.println(token);
             return ExitCode.OK;
         }

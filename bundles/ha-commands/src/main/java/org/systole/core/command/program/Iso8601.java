@@ -50,9 +50,7 @@ final class Iso8601 implements Command {
     @Override
     public ExitCode run(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
-        if (!words.operands().isEmpty()) {
-            throw new UsageError("unexpected argument '" + words.operand(0, "") + "'; specify a date with --date");
-        }
+        words.refuseOperands("specify a date with --date");
         ZoneId zone = session.clock().getZone();
         Optional<OffsetDateTime> date = Optional.empty();
         if (words.has("now")) {

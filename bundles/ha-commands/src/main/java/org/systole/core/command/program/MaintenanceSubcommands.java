@@ -4,7 +4,6 @@ import static org.systole.core.command.words.Subcommand.Access.OPERATOR;
 import static org.systole.core.command.words.Subcommand.change;
 
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -18,7 +17,6 @@ import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.Option;
-import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;
 
 /** Declares the subcommands for planned work, and runs {@code systole maintenance}. */
@@ -31,16 +29,16 @@ final class MaintenanceSubcommands {
 
     private MaintenanceSubcommands() {}
 
-    static void declare(BiConsumer<Subcommand, Subcommands.Action> table) {
-        table.accept(
+    static void declare(SubcommandTable table) {
+        table.add(
                 change("maintenance on [NODE|RESOURCE]", "leave resources as they are while you work", OPERATOR)
                         .withDetails(DETAILS),
                 s -> set(s, true));
-        table.accept(
+        table.add(
                 change("maintenance off [NODE|RESOURCE]", "let the cluster manage them again", OPERATOR)
                         .withDetails(DETAILS),
                 MaintenanceSubcommands::end);
-        table.accept(
+        table.add(
                 change("move RESOURCE NODE", "move a resource; keeps a constraint only if one is needed", OPERATOR)
                         .withDetails(
                                 """
@@ -48,7 +46,7 @@ final class MaintenanceSubcommands {
     """),
                 s -> PlannedMove.run(
                         s, s.words().operand(1, "the resource"), s.words().operand(2, "the target node")));
-        table.accept(
+        table.add(
                 change("rebalance", "move resources back to their preferred nodes, one at a time", OPERATOR)
                         .withDetails(
                                 """
@@ -56,13 +54,13 @@ final class MaintenanceSubcommands {
     resource is skipped, and one that fails ends the command.
     """),
                 s -> new RebalanceCommand(s).run());
-        table.accept(
+        table.add(
                 change("standby NODE", "move all resources off a node", OPERATOR),
                 s -> new NodeAttribute(s, s.words().operand(1, "the node"), "standby").set("on", false));
-        table.accept(
+        table.add(
                 change("online NODE", "end the standby of a node", OPERATOR),
                 s -> NodeAttribute.online(s, s.words().operand(1, "the node"), PairFilter.NONE));
-        table.accept(
+        table.add(
                 change(
                                 "drain NODE",
                                 "stop the resources of a node, and let it leave the cluster",
@@ -79,7 +77,7 @@ final class MaintenanceSubcommands {
     /** The modes of the cluster, of nodes and of resources are independent, so ending one may not be enough. */
     private static ExitCode end(Session session) throws Refusal, UsageError {
         ExitCode code = set(session, false);
-        List<String> left = session.words().has("dry-run") ? List.of() : inMaintenance(session.snapshot());
+        List<String> left = session.isDryRun() ? List.of() : inMaintenance(session.snapshot());
         if (!left.isEmpty()) {
             session.remark("Still in maintenance mode: " + String.join(", ", left) + ".");
         }

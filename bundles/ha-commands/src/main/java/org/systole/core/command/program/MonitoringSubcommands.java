@@ -6,16 +6,14 @@ import static org.systole.core.command.words.Subcommand.Access.VIEWER;
 import static org.systole.core.command.words.Subcommand.change;
 import static org.systole.core.command.words.Subcommand.query;
 
-import java.util.function.BiConsumer;
 import org.systole.core.command.words.Option;
-import org.systole.core.command.words.Subcommand;
 
 /** The subcommands of {@code systole} that show the cluster's state, problems and history. */
 final class MonitoringSubcommands {
     private MonitoringSubcommands() {}
 
-    static void declare(BiConsumer<Subcommand, Subcommands.Action> table) {
-        table.accept(
+    static void declare(SubcommandTable table) {
+        table.add(
                 query("status", "show cluster health and pending actions", VIEWER, ObjectCommand.FULL)
                         .withDetails(
                                 """
@@ -23,7 +21,7 @@ final class MonitoringSubcommands {
     there are problems.
     """),
                 Status::print);
-        table.accept(
+        table.add(
                 query(
                                 "why RESOURCE [NODE]",
                                 "explain where a resource runs, or why it is stopped",
@@ -35,14 +33,14 @@ final class MonitoringSubcommands {
     then lists what keeps it off each node, and its failures.
     """),
                 Why::run);
-        table.accept(
+        table.add(
                 query("diagnose", "list problems and how to fix them", VIEWER)
                         .withDetails(
                                 """
     It covers failures, blocked steps and the configuration. Exits with 1 if it finds anything.
     """),
                 Diagnosis::print);
-        table.accept(
+        table.add(
                 query(
                                 "availability [SERVICE]",
                                 "show each service's availability and outages",
@@ -58,30 +56,30 @@ final class MonitoringSubcommands {
     Exits with 105 if nothing is recorded for the service, and with 111 if the cluster does not record outages yet.
     """),
                 s -> new AvailabilityCommand(s).run());
-        table.accept(
+        table.add(
                 query("history", "show recent operations, fencing and outages", VIEWER)
                         .withDetails("It lists the last ten outages with their phases.\n"),
                 Chronicle::print);
-        table.accept(
+        table.add(
                 query("history plans", "list the scheduler's plans", VIEWER, Subcommands.EVERYTHING)
                         .withDetails("Each has its time, duration, reason and steps.\n"),
                 PlanHistory::list);
-        table.accept(
+        table.add(
                 query("history plan PLAN", "print the input of a plan, for systole simulate", ADMINISTRATOR),
                 PlanHistory::show);
-        table.accept(
+        table.add(
                 query(
                         "history audit",
                         "show who requested which change, and the result",
                         VIEWER,
                         Subcommands.EVERYTHING),
                 AuditHistory::list);
-        table.accept(
+        table.add(
                 change(
                         "acknowledge [PROBLEM [for=TIME]]",
                         "accept an intended problem, or list the accepted ones",
                         OPERATOR),
                 AcknowledgeCommand::add);
-        table.accept(change("unacknowledge PROBLEM", "count a problem again", OPERATOR), AcknowledgeCommand::remove);
+        table.add(change("unacknowledge PROBLEM", "count a problem again", OPERATOR), AcknowledgeCommand::remove);
     }
 }

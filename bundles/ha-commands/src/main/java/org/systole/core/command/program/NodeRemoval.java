@@ -7,20 +7,18 @@ import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
-import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
 
 /** Takes a node that is down out of the cluster, with what names it in the configuration. */
 final class NodeRemoval {
     private NodeRemoval() {}
 
-    /** {@code systole remove NODE}: says first what names it. */
-    static ExitCode run(Session session) throws Refusal, UsageError {
-        String name = session.words().operand(1, "the node");
+    /** Refuses while the configuration refers to the node, unless the caller chooses to clean or keep the references. */
+    static ExitCode run(Session session, String name, boolean clean, boolean keep) throws Refusal {
         NodeId node = certainlyOff(session, name);
         List<Element> naming = naming(session.cib(), node.value());
-        boolean clean = session.words().has("clean");
-        if (!naming.isEmpty() && !clean && !session.words().has("keep")) {
+
+        if (!naming.isEmpty() && !clean && !keep) {
             throw new Refusal(
                     ExitCode.UNSAFE,
                     "Nothing was changed, because the configuration still refers to " + node + ": "

@@ -2,16 +2,13 @@ package org.systole.core.command.program;
 
 import java.util.List;
 import org.systole.api.model.NodeId;
-import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.NodesChange.Witness;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
-import org.systole.core.request.Verb;
 
 /** {@code systole witness} and {@code systole worker}: nodes that only vote, and nodes that never do. */
 final class NodeRole {
@@ -25,8 +22,7 @@ final class NodeRole {
                     + "' to make the node a witness, or 'systole witness " + name + " off' to undo that");
         }
         NodeId node = NodeRemoval.certainlyOff(session, name);
-        return session.submit(new Verb.ChangeNodes(
-                new Witness(node, more.isEmpty()), session.terminal().user(), session.program()));
+        return session.submit(new Witness(node, more.isEmpty()));
     }
 
     static ExitCode addWorkers(Session session) throws Refusal, UsageError {
@@ -44,17 +40,14 @@ final class NodeRole {
                     "Nothing was changed, because --new applies only to new names, and these may be running resources: "
                             + NodeRanges.fold(awaited) + ". If one is switched off, run: systole fence confirm NODE");
         }
-        ExitCode code = session.submit(new Verb.ChangeNodes(
-                new NodesChange.AddWorkers(nodes, !idle), session.terminal().user(), session.program()));
+        ExitCode code = session.submit(new NodesChange.AddWorkers(nodes, !idle));
         session.warn(NodesChange.AddWorkers.COPY_NOTE);
         return code;
     }
 
     static ExitCode identify(Session session) throws Refusal, UsageError {
-        Element node = new ResourceTree(session.cib()).node(session.words().operand(1, "the node"));
-        NodesChange change = new NodesChange.Identify(
-                new NodeId(node.attribute("uname", node.id())), session.words().operand(2, "the machine"));
-        return session.submit(new Verb.ChangeNodes(change, session.terminal().user(), session.program()));
+        NodeId node = session.node(session.words().operand(1, "the node"));
+        return session.submit(new NodesChange.Identify(node, session.words().operand(2, "the machine")));
     }
 
     static List<String> expand(String ranges) throws UsageError {

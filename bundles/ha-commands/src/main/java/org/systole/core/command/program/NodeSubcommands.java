@@ -10,7 +10,6 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
-import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 
 /** The small subcommands of {@code systole} that concern a node. */
@@ -37,12 +36,10 @@ final class NodeSubcommands {
                 .map(NodeLine::name)
                 .sorted(Comparator.comparing(self::equals))
                 .toList();
-        if (session.words().has("dry-run")) {
+        if (session.isDryRun()) {
             for (String node : online) {
                 Verb drain = new Verb.Drain(new NodeId(node), session.origin());
-                if (session.cluster().dryRun(drain).join() instanceof Answer.Refused refused) {
-                    throw new Refusal(ExitCode.of(refused.code()).orElse(ExitCode.ERROR), refused.sentence());
-                }
+                session.requireAcceptable(drain);
             }
             session.data("changed", true);
             session.println("All nodes that are online (" + String.join(", ", online)

@@ -12,7 +12,6 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Times;
-import org.systole.core.request.Verb;
 import org.systole.core.state.Capabilities;
 
 /** {@code systole timings [keepalive=TIME] [deadtime=TIME]}: how nodes watch each other, for all of them at once. */
@@ -58,8 +57,7 @@ final class NodeTimings {
                     + " ms, so one lost packet would get a healthy node fenced; use deadtime=" + 4 * keepalive
                     + "ms or more");
         }
-        return session.submit(new Verb.ChangeNodes(
-                new Pace(keepalive, deadtime), session.terminal().user(), session.program()));
+        return session.submit(new Pace(keepalive, deadtime));
     }
 
     private static String words(Pace pace) {

@@ -15,7 +15,7 @@ final class NotifyTest {
     static ExitCode run(Session session) throws Refusal, UsageError {
         String recipient =
                 session.words().operands().stream().skip(2).findFirst().orElse("");
-        boolean sends = !session.words().has("dry-run");
+        boolean sends = !session.isDryRun();
         List<Told> told = session.cluster().testMessages().send(recipient, sends);
         if (sends && !told.isEmpty()) {
             session.record("test messages: " + told.size());

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
-import org.systole.cib.report.ClusterReport;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.edit.AgentCatalog;
@@ -26,8 +25,6 @@ import org.systole.core.command.words.UsageError;
 
 /** {@code systole resource}, {@code systole constraint} and the like. Each run submits at most one patch. */
 final class ObjectCommand {
-    static final List<String> NAMES =
-            List.of("resource", "group", "clone", "constraint", "stonith", "alert", "property");
 
     static final Option FORCE = Option.flag(' ', "force", "skip the name, parameter and safety checks");
     static final Option FULL = Option.ignored(' ', "full", "");
@@ -42,14 +39,12 @@ final class ObjectCommand {
 
     private final Session session;
     private final Parsed parsed;
+    private final Subcommand declaration;
     private final String name;
     private final ObjectType type;
 
-    ObjectCommand(Session session) {
-        this(session, session.words());
-    }
-
-    ObjectCommand(Session session, Parsed parsed) {
+    ObjectCommand(Session session, Parsed parsed, Subcommand declaration) {
+        this.declaration = declaration;
         this.session = session;
         this.parsed = parsed;
         this.name = parsed.operands().get(0);
@@ -58,7 +53,8 @@ final class ObjectCommand {
 
     static Stream<Subcommand> declarations() {
         var types = ObjectType.all(null); // only the actions use the agents
-        return NAMES.stream().flatMap(name -> subcommands(types.get(name)).map(form -> declaration(name, form)));
+        return ObjectType.NAMES.stream()
+                .flatMap(name -> subcommands(types.get(name)).map(form -> declaration(name, form)));
     }
 
     private static Stream<ObjectType.Subcommand> subcommands(ObjectType type) {
@@ -103,7 +99,7 @@ final class ObjectCommand {
 
     /** Applies the subcommand to the draft. Returns false if it is a query. */
     boolean edit(Draft draft, Optional<Terminal> terminal) throws Refusal, UsageError {
-        Subcommand declaration = Subcommands.ALL.require(parsed.operands()).declaration();
+
         ObjectType.Subcommand form = subcommands(type)
                 .filter(candidate -> declaration.usage().equals(name + " " + candidate.usage()))
                 .findFirst()
@@ -148,7 +144,7 @@ final class ObjectCommand {
             List<String> ids = ResourceTree.primitivesIn(resource);
             snapshot.report().instances().stream()
                     .filter(instance -> !instance.managed())
-                    .map(ObjectCommand::resourceId)
+                    .map(instance -> ResourceTree.primitiveId(instance.id()))
                     .filter(ids::contains)
                     .distinct()
                     .forEach(id -> session.warn("Warning: " + id
@@ -156,17 +152,12 @@ final class ObjectCommand {
         }
     }
 
-    static String resourceId(ClusterReport.Instance instance) {
-        return instance.id().replaceFirst(":\\d+$", "");
-    }
-
     /** {@code systole complete -- ARGUMENT...}, which the shell completion calls. */
-    static ExitCode complete(Session session) throws Refusal {
-        Subcommands.ALL
-                .next(session.words().operands().stream().skip(1).toList())
-                .forEach(session::println);
+    static ExitCode complete(Session session, SubcommandTable table) throws Refusal {
+        List<String> typed = session.words().operands().stream().skip(1).toList();
+        table.next(typed).forEach(session::println);
         new Completion(new AgentCatalog(session), new Draft(session.cib().childOrEmpty("configuration")))
-                .candidates(session.words().operands().stream().skip(1).toList())
+                .candidates(typed)
                 .forEach(session::println);
         return ExitCode.OK;
     }

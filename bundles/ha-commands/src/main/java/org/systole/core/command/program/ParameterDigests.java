@@ -23,7 +23,7 @@ final class ParameterDigests {
         String node = CrmResource.node(session).orElseThrow(() -> new UsageError("--node is required"));
         ResourceTree tree = new ResourceTree(session.cib());
         Element resource = tree.resource(id);
-        String uname = tree.node(node).attribute("uname", node);
+        String uname = session.node(node).value();
         if (!resource.name().equals("primitive")) {
             throw new Refusal(
                     ExitCode.UNIMPLEMENTED,

@@ -256,7 +256,7 @@ public final class PlanForecast implements Session.Forecast {
     }
 
     private static String primitive(ResourceId instance) {
-        return instance.value().replaceFirst(":[0-9]+$", "");
+        return ResourceTree.primitiveId(instance.value());
     }
 
     private static String places(Set<NodeId> nodes) {

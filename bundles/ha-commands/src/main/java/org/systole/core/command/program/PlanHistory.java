@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.cib.report.Show;
 import org.systole.core.command.ExitCode;
@@ -25,8 +24,7 @@ final class PlanHistory {
     static ExitCode list(Session session) {
         List<Made> all = session.cluster().plans().all();
         int first = session.words().has("all") ? 0 : Math.max(0, all.size() - SHOWN);
-        Show show =
-                new Show(Set.of(), session.clock().instant(), session.clock().getZone());
+        Show show = session.show();
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("PLAN", "WHEN", "TOOK", "WHY", "WHAT"));
         all.subList(first, all.size())

@@ -114,18 +114,18 @@ final class PlannedMove {
         Duration patience = session.patience(PATIENCE);
         long end = session.nanoTime() + patience.toNanos();
         List<String> members = List.copyOf(ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id)));
-        while (!there()) {
+        boolean arrived = session.await(end, () -> {
             failedThere |= FailedActions.unrecovered(session.snapshot()).stream()
                     .anyMatch(failure -> failure.node().equals(node) && members.contains(failure.resource()));
-            if (session.nanoTime() - end >= 0) {
-                cancelIfFailedThere();
-                throw new Refusal(
-                        ExitCode.TIMEOUT,
-                        id + " is not on " + node + " after " + patience.toSeconds()
-                                + "s. The move is still requested: systole why " + id
-                                + " shows what blocks it, and systole resource clear " + id + " cancels it.");
-            }
-            session.pause(ResourceRepair.LOOK_EVERY_MILLIS);
+            return there();
+        });
+        if (!arrived) {
+            cancelIfFailedThere();
+            throw new Refusal(
+                    ExitCode.TIMEOUT,
+                    id + " is not on " + node + " after " + patience.toSeconds()
+                            + "s. The move is still requested: systole why " + id
+                            + " shows what blocks it, and systole resource clear " + id + " cancels it.");
         }
     }
 

@@ -28,7 +28,7 @@ final class PluginChanges {
 
     PluginChanges(Session session) {
         this.session = session;
-        this.dryRun = session.words().has("dry-run");
+        this.dryRun = session.isDryRun();
     }
 
     ExitCode run(String subcommand, String argument) throws Refusal, UsageError {
@@ -194,7 +194,7 @@ final class PluginChanges {
         if (!rollout.succeeded()) {
             throw new Refusal(ExitCode.ERROR, rollout.message());
         }
-        if (!session.words().has("quiet")) {
+        if (!session.isQuiet()) {
             session.println(rollout.message());
         }
         session.snapshot().plugins().plugin(rollout.plugin()).stream()

@@ -5,7 +5,7 @@ import org.systole.core.console.ProductVersion;
 
 /** Name and version, as commands print them. */
 final class Product {
-    static final String NAME = "systole";
+
     static final String VERSION = ProductVersion.VALUE;
     static final String NAME_AND_VERSION = "Systole " + VERSION;
 

@@ -52,7 +52,7 @@ record Pvfs2Apply(Session session) {
         copies.warnOfOfflineNodes();
         if (!copied && !restarted && !retried) {
             session.println("Nothing to do: all nodes and running servers already have this version.");
-        } else if (!session.words().has("dry-run")) {
+        } else if (!session.isDryRun()) {
             awaitReports(file);
         }
         return ExitCode.OK;
@@ -61,16 +61,13 @@ record Pvfs2Apply(Session session) {
     /** The nodes report their versions every few seconds, and the next command must not see the old ones. */
     private void awaitReports(Pvfs2File file) throws Refusal {
         long end = session.nanoTime() + REPORT_PATIENCE.toNanos();
-        while (session.nanoTime() - end < 0
-                && session.snapshot()
-                        .status()
-                        .health()
-                        .all()
-                        .anyMatch(problem -> problem.subject().equals(file.path())
-                                && (problem.code() == ProblemCode.SHARED_FILE
-                                        || problem.code() == ProblemCode.SHARED_FILE_CONFLICT))) {
-            session.pause(ResourceRepair.LOOK_EVERY_MILLIS);
-        }
+        session.await(end, () -> session.snapshot()
+                .status()
+                .health()
+                .all()
+                .noneMatch(problem -> problem.subject().equals(file.path())
+                        && (problem.code() == ProblemCode.SHARED_FILE
+                                || problem.code() == ProblemCode.SHARED_FILE_CONFLICT)));
     }
 
     /** An earlier version of the file may be why they failed. A new server is left to {@code setup}. */
@@ -81,7 +78,7 @@ record Pvfs2Apply(Session session) {
                         !server.awaitsFirstStart() && server.primitive().targetRole() != TargetRole.STOPPED)
                 .map(Pvfs2Server::id)
                 .toList()));
-        if (!retried.isEmpty() && !session.words().has("dry-run")) {
+        if (!retried.isEmpty() && !session.isDryRun()) {
             starts.await();
             List<String> down = starts.notRunning(retried);
             if (!down.isEmpty()) {

@@ -138,7 +138,7 @@ final class Pvfs2Copies {
         String action = path + " to " + list(outdated)
                 + (replaces ? ", keeping the replaced version as " + SharedFiles.backup(path) : "");
         session.data("changed", true);
-        if (session.words().has("dry-run")) {
+        if (session.isDryRun()) {
             session.println("Would copy " + action + ".");
             return true;
         }
@@ -154,7 +154,7 @@ final class Pvfs2Copies {
                     "Cannot write " + path + " on every node (" + refused
                             + "), so no server was restarted. Fix that, and run this command again.");
         }
-        if (!session.words().has("quiet")) {
+        if (!session.isQuiet()) {
             session.println("Copied " + action + ".");
         }
         return true;

@@ -7,6 +7,7 @@ import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Pvfs2Server;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.SharedFiles;
+import org.systole.core.command.edit.NameValueSets;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
@@ -58,13 +59,13 @@ record Pvfs2Restart(Session session, Pvfs2File file, List<Pvfs2File> previous) {
                                 + ". Does something else change that file? See systole diagnose.");
             }
             restart(servers, copies);
-            if (session.words().has("dry-run")) {
+            if (session.isDryRun()) {
                 return true;
             }
             servers.stream().filter(id -> !restarted.contains(id)).forEach(restarted::add);
             copies = copies.refreshed();
         }
-        if (!restarted.isEmpty() && !session.words().has("quiet")) {
+        if (!restarted.isEmpty() && !session.isQuiet()) {
             session.println("Restarted " + NodeRanges.list(restarted, ", ") + ". Clients that have the file system"
                     + " mounted use the new version after they remount it.");
         }
@@ -77,12 +78,12 @@ record Pvfs2Restart(Session session, Pvfs2File file, List<Pvfs2File> previous) {
             setVersion(servers, file);
         } catch (Refusal e) {
             boolean certain = e.code() == ExitCode.CONFIGURATION || e.code() == ExitCode.UNSAFE;
-            if (!certain || session.words().has("dry-run")) {
+            if (!certain || session.isDryRun()) {
                 throw e;
             }
             throw new Refusal(e.code(), e.getMessage() + quietly().restore(copies, List.of()));
         }
-        if (!session.words().has("dry-run")) {
+        if (!session.isDryRun()) {
             starts.await();
             List<String> down = starts.notRunning(servers);
             if (!down.isEmpty()) {
@@ -95,10 +96,7 @@ record Pvfs2Restart(Session session, Pvfs2File file, List<Pvfs2File> previous) {
     /** The epoch makes the value differ even if the same version was applied before. */
     private void setVersion(List<String> servers, Pvfs2File wanted) throws Refusal {
         String value = wanted.version() + "." + session.cib().attribute("epoch", "0");
-        new Pvfs2Starts(session)
-                .change(servers.stream()
-                        .map(id -> "resource update " + id + " fsconfig_version=" + value)
-                        .toList());
+        new Pvfs2Starts(session).set(servers, NameValueSets.PARAMETERS, "fsconfig_version", value);
     }
 
     private Pvfs2Restart quietly() {

@@ -33,14 +33,14 @@ record Pvfs2Review(Session session, Pvfs2File file) {
         Finding stall = retries.stall();
         if (stall.severity() != Finding.Severity.INFO) {
             session.warn("Warning: " + stall.sentence() + "; " + stall.fix());
-        } else if (!session.words().has("quiet")) {
+        } else if (!session.isQuiet()) {
             session.println("The " + stall.sentence() + ".");
         }
     }
 
     void refuse(List<String> problems) throws Refusal {
         List<String> distinct = problems.stream().distinct().toList();
-        if (!distinct.isEmpty() && !session.words().has("force")) {
+        if (!distinct.isEmpty() && !session.isForced()) {
             throw new Refusal(
                     ExitCode.CONFIGURATION,
                     String.join("\n", distinct) + "\nNothing was changed; --force skips these checks.");

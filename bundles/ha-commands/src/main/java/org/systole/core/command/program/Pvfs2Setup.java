@@ -19,6 +19,7 @@ import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.check.ProposedChange;
 import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
@@ -27,7 +28,7 @@ import org.systole.core.request.Verb;
 import org.systole.support.CommandLines;
 
 /** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
-record Pvfs2Setup(Session session) {
+record Pvfs2Setup(Session session, SubcommandTable table) {
     private static final int MAX_SERVERS = 1024;
     private static final int MAX_PRINTED_LINES = 40;
     private static final int EXCERPT_LINES = 7;
@@ -50,13 +51,13 @@ record Pvfs2Setup(Session session) {
         }
         Map<String, String> disks = disks(layout, expand(operands.subList(3, operands.size())));
         List<String> commands = commands(layout, disks, file.path());
-        Element after = BatchCommand.edit(session, before, "Generated command ", commands);
+        Element after = BatchCommand.edit(session, table, before, "Generated command ", commands);
         Optional<Pvfs2SetupRollout> rollout = Pvfs2SetupRollout.of(session, file, before, after);
         review.requireSafe(
                 after, rollout.map(Pvfs2SetupRollout::runningVersions).orElse(List.of()));
         new DraftSubmitter(session).review().refuseMistakes(new ProposedChange(before, after), Set.of());
         print(commands.stream().map(command -> "systole " + command).toList());
-        if (!commands.isEmpty() && !session.words().has("dry-run")) {
+        if (!commands.isEmpty() && !session.isDryRun()) {
             printPlan(before, after);
         }
         if (rollout.isPresent()) {
@@ -65,7 +66,7 @@ record Pvfs2Setup(Session session) {
         ExitCode code = new DraftSubmitter(session).submit(before, after);
         if (rollout.isPresent()) {
             rollout.get().startServers(disks);
-        } else if (!session.words().has("dry-run")) {
+        } else if (!session.isDryRun()) {
             finishWithoutRollout(file, disks);
         }
         return code;
@@ -93,13 +94,8 @@ record Pvfs2Setup(Session session) {
     }
 
     private void printPlan(Element before, Element after) throws Refusal {
-        CibRequest request = new CibRequest(
-                CibRequest.Operation.PATCH,
-                "",
-                Optional.of(ConfigurationEdit.patch(before, after)),
-                session.terminal().user(),
-                session.program(),
-                "");
+        CibRequest request = session.request(
+                CibRequest.Operation.PATCH, "", Optional.of(ConfigurationEdit.patch(before, after)), "");
         print(session.forecast()
                 .of(session.snapshot(), new Verb.ChangeConfiguration(request, session.origin()))
                 .lines()
@@ -108,7 +104,7 @@ record Pvfs2Setup(Session session) {
     }
 
     private void print(List<String> lines) {
-        (session.words().has("dry-run") ? lines : abbreviate(lines)).forEach(session::println);
+        (session.isDryRun() ? lines : abbreviate(lines)).forEach(session::println);
     }
 
     /** The servers are alike, so the first and the last stand for many. Effects on anything else are always shown. */
@@ -234,12 +230,8 @@ record Pvfs2Setup(Session session) {
 
     private List<String> nodes(Element cib) throws Refusal {
         List<String> witnesses = Verifier.witnessesIn(session.cib());
-        List<String> nodes = cib.childOrEmpty("configuration")
-                .childOrEmpty("nodes")
-                .children("node")
-                .map(node -> node.attribute("uname", node.id()))
-                .filter(node -> !witnesses.contains(node))
-                .toList();
+        List<String> nodes = new ResourceTree(cib)
+                .nodes().stream().filter(node -> !witnesses.contains(node)).toList();
         if (nodes.isEmpty()) {
             throw new Refusal(ExitCode.CONFIGURATION, "The cluster has no nodes yet; start it first.");
         }

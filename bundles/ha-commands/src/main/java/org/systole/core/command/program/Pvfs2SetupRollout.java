@@ -102,7 +102,7 @@ final class Pvfs2SetupRollout {
     }
 
     void startServers(Map<String, String> disks) throws Refusal, UsageError {
-        if (!session.words().has("dry-run")) {
+        if (!session.isDryRun()) {
             Pvfs2Starts starts = new Pvfs2Starts(session);
             starts.retry(starts.notRunning(awaited()));
             try {

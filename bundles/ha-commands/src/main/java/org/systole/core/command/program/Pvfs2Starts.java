@@ -15,6 +15,9 @@ import org.systole.cib.report.ClusterReport;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Primitive;
 import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.check.ProposedChange;
+import org.systole.core.command.edit.Draft;
+import org.systole.core.command.edit.NameValueSets;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
@@ -25,11 +28,16 @@ record Pvfs2Starts(Session session) {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final int MAX_EXPLAINED = 8;
 
-    /** Submits batch lines as one change. */
-    void change(List<String> commands) throws Refusal {
-        if (!commands.isEmpty()) {
+    /** Sets a parameter or a meta attribute of these servers, in one change. An empty value removes it. */
+    void set(List<String> servers, NameValueSets kind, String name, String value) throws Refusal {
+        if (!servers.isEmpty()) {
             Element before = session.cib();
-            Element after = BatchCommand.edit(session, before, "Generated command ", commands);
+            Draft draft = new Draft(before.childOrEmpty("configuration"));
+            for (String server : servers) {
+                kind.set(draft, server, name, value);
+            }
+            Element after = before.replacing(draft.configuration());
+            new DraftSubmitter(session).review().refuseMistakes(new ProposedChange(before, after), Set.of());
             session.change(CibRequest.Operation.PATCH, ConfigurationEdit.patch(before, after));
         }
     }

@@ -41,7 +41,7 @@ record RebalanceCommand(Session session) {
                 session.println(id + " is not moved to " + node + ": " + obstacle.get() + ".");
                 continue;
             }
-            if (session.words().has("dry-run")) {
+            if (session.isDryRun()) {
                 session.println(id + " would move to " + node + ".");
             }
             move(id, node);

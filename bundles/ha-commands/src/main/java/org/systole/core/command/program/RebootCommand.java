@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.RebootTurnChanges;
 import org.systole.cib.report.ClusterReport.NodeLine;
@@ -17,7 +16,6 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Subcommand;
@@ -36,8 +34,8 @@ final class RebootCommand {
 
     private RebootCommand() {}
 
-    static void declare(BiConsumer<Subcommand, Subcommands.Action> add) {
-        add.accept(
+    static void declare(SubcommandTable table) {
+        table.add(
                 Subcommand.change(
                                 "reboot [-- COMMAND...]",
                                 "reboot this node in its turn, after a command such as an upgrade",
@@ -53,7 +51,7 @@ final class RebootCommand {
                 108 it is running already; 124 timed out; 130 interrupted
     """),
                 RebootCommand::dryRun);
-        add.accept(
+        table.add(
                 Subcommand.change(
                         "reboot release NODE",
                         "end the turn of a node whose reboot has failed, so that the others continue",
@@ -114,7 +112,7 @@ final class RebootCommand {
         if (operands.size() > command.size() + 1) {
             throw strayOperand(operands.get(1));
         }
-        if (!session.words().has("dry-run")) {
+        if (!session.isDryRun()) {
             throw new UsageError("reboot works only from a shell on the node, as the first argument of systole");
         }
         Snapshot now = session.snapshot();
@@ -159,15 +157,14 @@ final class RebootCommand {
     private static ExitCode release(Session session) throws Refusal, UsageError {
         Snapshot now = session.snapshot();
         String name = session.words().operand(2, "the node");
-        String node = new ResourceTree(now.cib()).node(name).attribute("uname", name);
+        String node = session.node(name).value();
         Optional<RebootTurn> turn =
                 Turns.of(now.cib().childOrEmpty("configuration")).ofNode(node);
         if (turn.isEmpty()) {
             return session.unchanged("Node " + node + " has no turn to reboot; nothing to do.");
         }
         boolean online = now.report().node(node).filter(NodeLine::online).isPresent();
-        if (!turn.get().isHalted(session.clock().instant(), online)
-                && !session.words().has("force")) {
+        if (!turn.get().isHalted(session.clock().instant(), online) && !session.isForced()) {
             throw new Refusal(
                     ExitCode.UNSAFE,
                     "Nothing was changed: " + turn.get().describe() + ", and has not failed. With --force, it may"

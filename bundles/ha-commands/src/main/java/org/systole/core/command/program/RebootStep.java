@@ -71,7 +71,7 @@ final class RebootStep {
         }
         if (operands.size() < 5
                 || !operands.get(4).matches("\\d{1,9}")
-                || session.words().has("dry-run")
+                || session.isDryRun()
                 || !session.terminal().way().equals("socket")) {
             throw new UsageError("this is an internal part of systole reboot");
         }

@@ -8,9 +8,9 @@ import org.systole.cib.change.NodeMentions;
 import org.systole.cib.change.NodesChange.Replace;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
-import org.systole.core.request.Verb;
 
 /** {@code systole replace OLD [NEW]}: a machine takes the place of one that is certainly down. */
 final class Replacement {
@@ -26,23 +26,15 @@ final class Replacement {
         NodeId next = new NodeId(name);
         tell(session, old, next);
         session.data("token", "");
-        if (!next.equals(old) && isNode(session.cib(), next)) {
-            return session.submit(new Verb.ChangeNodes(
-                    new Replace(old, next, List.of(), false), session.terminal().user(), session.program()));
+        if (!next.equals(old) && new ResourceTree(session.cib()).nodes().contains(name)) {
+            return session.submit(new Replace(old, next, List.of(), false));
         }
         return Invitation.to(session, Optional.of(new Replace(old, next, List.of(), false)), next + ", ");
     }
 
-    private static boolean isNode(Element cib, NodeId name) {
-        return cib.childOrEmpty("configuration")
-                .childOrEmpty("nodes")
-                .children("node")
-                .anyMatch(n -> n.attribute("uname", n.id()).equals(name.value()));
-    }
-
     /** What follows the name, and what does not. */
     private static void tell(Session session, NodeId old, NodeId next) {
-        if (session.words().has("quiet")) {
+        if (session.isQuiet()) {
             return;
         }
         Element configuration = session.cib().childOrEmpty("configuration");

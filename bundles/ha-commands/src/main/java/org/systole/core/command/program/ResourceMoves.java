@@ -141,7 +141,7 @@ record ResourceMoves(Session session, String id, boolean promoted, Optional<Stri
         Element resource = new ResourceTree(session.cib()).resource(id);
         List<String> members = ResourceTree.primitivesIn(resource);
         return session.snapshot().report().instances().stream()
-                .filter(i -> i.id().equals(id) || members.contains(i.id().replaceFirst(":[0-9]+$", "")))
+                .filter(i -> i.id().equals(id) || members.contains(ResourceTree.primitiveId(i.id())))
                 .toList();
     }
 

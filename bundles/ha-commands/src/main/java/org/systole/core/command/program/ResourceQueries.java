@@ -61,7 +61,7 @@ final class ResourceQueries {
                             ? Element.of("node", "text()", node)
                             : Element.of("node", "state", "promoted", "text()", node)));
             session.answer(Element.of("nodes", "resource", id).withChildren(found));
-        } else if (session.words().has("quiet")) {
+        } else if (session.isQuiet()) {
             nodes.keySet().forEach(session::println);
         } else if (nodes.isEmpty()) {
             session.println("resource " + id + " is NOT running");

@@ -1,5 +1,6 @@
 package org.systole.core.command.program;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.report.ClusterReport;
+import org.systole.cib.settings.Literals;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
@@ -20,7 +22,6 @@ import org.systole.policy.Plan;
 
 /** Forgetting failures, and waiting until the cluster has nothing left to do. */
 final class ResourceRepair {
-    static final long LOOK_EVERY_MILLIS = 100;
 
     private ResourceRepair() {}
 
@@ -30,6 +31,33 @@ final class ResourceRepair {
         ALL,
         /** All but those with a failure that waits for an operator. */
         ALL_BUT_HELD
+    }
+
+    /** Selects the failures of one operation. Without an action, it selects all. */
+    record FailedOperation(Optional<String> action, Optional<String> interval) {
+        /** The end of the name of its fail count, such as {@code #monitor_10000}; empty without an action. */
+        String suffix(Session session) throws UsageError {
+            if (action.isEmpty()) {
+                return "";
+            }
+            String time = interval.orElse("0");
+            Duration span = Literals.duration(time)
+                    .orElseThrow(() -> new UsageError(
+                            session.wording("--interval ", "interval=") + time + " is not a duration such as 10s"));
+            return "#" + action.get() + "_" + span.toMillis();
+        }
+
+        /** Those of the resources that have such a failure on the node, or on any node. */
+        private List<String> only(Session session, Optional<NodeId> node, List<String> resources) throws UsageError {
+            String operation = suffix(session);
+            return operation.isEmpty()
+                    ? resources
+                    : resources.stream()
+                            .filter(r -> session.cluster().attributes().entrySet().stream()
+                                    .filter(n -> node.isEmpty() || n.getKey().equals(node.get()))
+                                    .anyMatch(n -> n.getValue().containsKey("fail-count-" + r + operation)))
+                            .toList();
+        }
     }
 
     /** Marks a primitive as failed, although no monitor has found a failure. */

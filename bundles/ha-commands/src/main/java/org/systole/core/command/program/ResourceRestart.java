@@ -150,11 +150,6 @@ final class ResourceRestart {
         }
     }
 
-    /** Something to wait for. */
-    private interface Condition {
-        boolean holds() throws Refusal;
-    }
-
     /** How many instances in it run, and are neither just starting nor failed. */
     private long up() throws Refusal {
         return ResourceMoves.instances(session, id).stream()
@@ -163,16 +158,13 @@ final class ResourceRestart {
                 .count();
     }
 
-    private void await(String what, Condition condition) throws Refusal {
-        while (!condition.holds()) {
-            if (session.nanoTime() - end >= 0) {
-                throw new Refusal(
-                        ExitCode.TIMEOUT,
-                        id + " was not " + what
-                                + " within the timeout. Its original configuration was restored; systole why "
-                                + id + " shows the cause.");
-            }
-            session.pause(ResourceRepair.LOOK_EVERY_MILLIS);
+    private void await(String what, Session.Condition condition) throws Refusal {
+        if (!session.await(end, condition)) {
+            throw new Refusal(
+                    ExitCode.TIMEOUT,
+                    id + " was not " + what
+                            + " within the timeout. Its original configuration was restored; systole why "
+                            + id + " shows the cause.");
         }
     }
 }

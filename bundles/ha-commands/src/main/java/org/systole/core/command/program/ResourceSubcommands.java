@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.program.ResourceRepair.Extent;
+import org.systole.core.command.program.ResourceRepair.FailedOperation;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -33,9 +34,9 @@ record ResourceSubcommands(Session session, Map<String, String> operands) {
         ExitCode run(ResourceSubcommands call) throws Refusal, UsageError;
     }
 
-    static void declare(BiConsumer<Subcommand, Subcommands.Action> table) {
+    static void declare(SubcommandTable table) {
         BiConsumer<Subcommand, Action> add =
-                (declaration, action) -> table.accept(declaration, s -> action.run(parse(s, declaration)));
+                (declaration, action) -> table.add(declaration, s -> action.run(parse(s, declaration)));
         add.accept(
                 change(
                         "resource move RESOURCE [NODE] [lifetime=TIME]",
@@ -73,7 +74,7 @@ record ResourceSubcommands(Session session, Map<String, String> operands) {
         add.accept(
                 change("resource fail RESOURCE NODE", "mark it as failed, so that the cluster recovers it", OPERATOR),
                 c -> ResourceRepair.fail(c.session, c.need("resource"), c.need("node")));
-        table.accept(query("resource failcount", "list the fail counts", VIEWER), ResourceSubcommands::failCounts);
+        table.add(query("resource failcount", "list the fail counts", VIEWER), ResourceSubcommands::failCounts);
     }
 
     private static ResourceSubcommands parse(Session session, Subcommand declaration) throws UsageError {

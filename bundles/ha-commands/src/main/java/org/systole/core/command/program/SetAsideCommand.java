@@ -53,9 +53,7 @@ final class SetAsideCommand {
         List<String> overwritten = new ArrayList<>();
         List<Verb> secrets = secrets(session, wanted, overwritten);
         List<Verb> users = users(session, wanted.users(), overwritten);
-        if (!overwritten.isEmpty()
-                && !session.words().has("yes")
-                && !session.words().has("dry-run")) {
+        if (!overwritten.isEmpty() && !session.words().has("yes") && !session.isDryRun()) {
             throw new Refusal(
                     ExitCode.UNSAFE,
                     "Nothing was changed, because these would be replaced or removed permanently: "
@@ -146,7 +144,7 @@ final class SetAsideCommand {
 
     private static ExitCode resolve(Session session, Log log) throws Refusal {
         session.data("changed", true);
-        if (!session.words().has("dry-run")) {
+        if (!session.isDryRun()) {
             try {
                 log.resolve();
             } catch (IOException e) {

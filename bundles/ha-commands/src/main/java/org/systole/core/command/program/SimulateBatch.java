@@ -1,11 +1,8 @@
 package org.systole.core.command.program;
 
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Terminal;
@@ -13,6 +10,7 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 import org.systole.policy.simulate.SimulateReport;
+import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
 /**
@@ -20,8 +18,6 @@ import org.systole.support.InputLimit;
  * error then.
  */
 final class SimulateBatch {
-    private static final Pattern WORD = Pattern.compile("(?:[^\\s'\"\\\\]|'[^']*'|\"[^\"]*\"|\\\\.)+");
-    private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\\\(.)");
 
     private static final Set<SimulateReport.Part> SCORES =
             Set.of(SimulateReport.Part.SCORES, SimulateReport.Part.QUIET);
@@ -102,26 +98,10 @@ final class SimulateBatch {
 
     /** Splits as a shell would: quotes keep blanks, a backslash keeps the next character. */
     static List<String> words(String text) throws UsageError {
-        List<String> words = new ArrayList<>();
-        Matcher matcher = WORD.matcher(text);
-        int end = 0;
-        while (matcher.find()) {
-            blank(text, end, matcher.start());
-            end = matcher.end();
-            words.add(QUOTED.matcher(matcher.group())
-                    .replaceAll(m -> Matcher.quoteReplacement(first(m.group(1), m.group(2), m.group(3)))));
-        }
-        blank(text, end, text.length());
-        return words;
-    }
-
-    private static void blank(String text, int from, int to) throws UsageError {
-        if (!text.substring(from, to).isBlank()) {
+        try {
+            return CommandLines.split(text);
+        } catch (IllegalArgumentException e) {
             throw new UsageError("a quote is not closed in the options: " + text);
         }
-    }
-
-    private static String first(String one, String two, String three) {
-        return one != null ? one : two != null ? two : three;
     }
 }

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
@@ -57,10 +56,10 @@ final class SimulateInput {
     static SimulateReport report(Element cib, Parsed words, Clock clock) throws UsageError, Refusal {
         Moment moment = moment(cib, words, clock);
         List<Modification> changes = new ArrayList<>();
-        for (Map.Entry<Modification.Kind, String> option : SimulateOptions.CHANGES.entrySet()) {
-            for (String value : words.values(option.getValue())) {
-                Modification change = new Modification(option.getKey(), value);
-                check(option.getValue(), SimulateReport.problem(cib, change, moment.now()));
+        for (Modification.Kind kind : Modification.Kind.values()) {
+            for (String value : words.values(SimulateOptions.name(kind))) {
+                Modification change = new Modification(kind, value);
+                check(SimulateOptions.name(kind), SimulateReport.problem(cib, change, moment.now()));
                 changes.add(change);
             }
         }

@@ -1,8 +1,8 @@
 package org.systole.core.command.program;
 
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.systole.core.command.words.Option;
@@ -53,25 +53,13 @@ final class SimulateOptions {
             Common.VERBOSE,
             Common.QUIET);
 
-    /** Names of the options that change what is there before the plan is made. */
-    static final Map<Modification.Kind, String> CHANGES = changes();
-
     private SimulateOptions() {}
 
-    private static Map<Modification.Kind, String> changes() {
-        Map<Modification.Kind, String> names = new EnumMap<>(Modification.Kind.class);
-        names.put(Modification.Kind.QUORUM, "quorum");
-        names.put(Modification.Kind.WATCHDOG, "watchdog");
-        names.put(Modification.Kind.NODE_UP, "node-up");
-        names.put(Modification.Kind.NODE_DOWN, "node-down");
-        names.put(Modification.Kind.NODE_FAIL, "node-fail");
-        names.put(Modification.Kind.NODE_STANDBY, "node-standby");
-        names.put(Modification.Kind.TICKET_GRANT, "ticket-grant");
-        names.put(Modification.Kind.TICKET_REVOKE, "ticket-revoke");
-        names.put(Modification.Kind.TICKET_STANDBY, "ticket-standby");
-        names.put(Modification.Kind.TICKET_ACTIVATE, "ticket-activate");
-        names.put(Modification.Kind.INJECT, "op-inject");
-        return names;
+    /** The option that makes this change before the plan is made. */
+    static String name(Modification.Kind kind) {
+        return kind == Modification.Kind.INJECT
+                ? "op-inject"
+                : kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** What the text is to show. */

@@ -110,7 +110,7 @@ final class StonithAdmin implements Command {
                     "Devices and levels are stored in the configuration, so that every node has"
                             + " them: use systole stonith create, or systole stonith level add.");
         }
-        List<String> asked = TASKS.stream().filter(words::has).toList();
+        List<String> asked = words.given(TASKS);
         if (asked.size() != 1 || !words.operands().isEmpty()) {
             throw new UsageError("specify exactly one command: --" + String.join(", --", TASKS));
         }

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Pvfs2Server;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.edit.NameValueSets;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
@@ -31,10 +32,11 @@ record StorageInitialization(Session session, String file) {
             starts.await();
         } finally {
             List<String> down = starts.notRunning(ids);
-            starts.change(ids.stream()
-                    .filter(id -> !down.contains(id))
-                    .map(id -> "resource meta " + id + " " + Pvfs2Server.INITIALIZE + "=")
-                    .toList());
+            starts.set(
+                    ids.stream().filter(id -> !down.contains(id)).toList(),
+                    NameValueSets.META,
+                    Pvfs2Server.INITIALIZE,
+                    "");
         }
         List<String> down = starts.notRunning(ids);
         if (!down.isEmpty()) {

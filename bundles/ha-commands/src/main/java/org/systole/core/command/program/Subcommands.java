@@ -6,69 +6,51 @@ import static org.systole.core.command.words.Subcommand.Access.VIEWER;
 import static org.systole.core.command.words.Subcommand.change;
 import static org.systole.core.command.words.Subcommand.query;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.session.Texts;
-import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
-import org.systole.core.command.words.Subcommand;
-import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 import org.systole.policy.simulate.SimulateReport.Part;
-import org.systole.support.InputLimit;
 
-/** Every subcommand of {@code systole}, with what runs it. Read-only once it is constructed. */
+/** Declares every subcommand of {@code systole}, and reads the arguments of those that only call an operation. */
 final class Subcommands {
     static final Option EVERYTHING = Option.flag('a', "all", "all entries, not only the last 60");
-    private static final Option YES = Option.flag('y', "yes", "proceed even if resources stop or a node is fenced");
+
     private static final Option FILE = Option.value('f', "file", "FILE", "the input; - for standard input");
 
-    private static final List<Option> FOR_CHANGES =
-            List.of(Common.DRY_RUN, Syntax.SAFE, YES, Syntax.WAIT, Common.TIMEOUT, Common.REASON, Common.QUIET);
+    static final SubcommandTable ALL = new Subcommands().table;
 
-    static final Subcommands ALL = new Subcommands();
-
-    private final Map<String, Entry> byName = new LinkedHashMap<>();
-    private String topic;
-
-    interface Action {
-        ExitCode run(Session session) throws Refusal, UsageError;
-    }
-
-    /** The topic is a heading of the help. Without one, the subcommand is only for Systole's own scripts. */
-    record Entry(Subcommand declaration, String topic, Action action) {}
+    private final SubcommandTable table = new SubcommandTable();
 
     private Subcommands() {
-        topic = "Set up";
-        local(
+        table.beginTopic("Set up");
+        table.local(
                 LocalSubcommands.CONFIGURE,
                 LocalSubcommands.NODE,
                 LocalSubcommands.JOIN,
                 LocalSubcommands.MIGRATE,
                 LocalSubcommands.CLIENTS,
                 LocalSubcommands.ARCHIVE);
-        topic = "Monitor";
-        MonitoringSubcommands.declare(this::add);
-        topic = "Configure";
-        ObjectCommand.declarations().forEach(declaration -> add(declaration, s -> new ObjectCommand(s).run()));
-        ResourceSubcommands.declare(this::add);
-        topic = "Automate";
+        table.beginTopic("Monitor");
+        MonitoringSubcommands.declare(table);
+        table.beginTopic("Configure");
+        ObjectCommand.declarations()
+                .forEach(
+                        declaration -> table.add(declaration, s -> new ObjectCommand(s, s.words(), declaration).run()));
+        ResourceSubcommands.declare(table);
+        table.beginTopic("Automate");
         configuration();
-        add(
+        table.add(
                 query(
                         "config xml [XPATH]",
                         "print the configuration and the status as XML, or a part of them",
@@ -77,52 +59,59 @@ final class Subcommands {
                         Option.flag(' ', "show-access", "with --user: mark what the user may read and write")),
                 s -> CibQuery.run(
                         s, s.words().operands().stream().skip(2).findFirst().orElse("")));
-        add(
+        table.add(
                 query("wait", "wait until no actions are pending", VIEWER, Common.TIMEOUT)
                         .withDetails("It waits for 100 s unless --timeout is given.\n"),
                 CompletionWait::untilIdle);
-        topic = "Maintain";
-        MaintenanceSubcommands.declare(this::add);
+        table.beginTopic("Maintain");
+        MaintenanceSubcommands.declare(table);
         tickets();
-        topic = "Nodes";
+        table.beginTopic("Nodes");
         nodes();
-        AttributeSubcommands.declare(this::add);
-        topic = "Recover";
-        FenceSubcommands.declare(this::add);
+        AttributeSubcommands.declare(table);
+        table.beginTopic("Recover");
+        FenceSubcommands.declare(table);
         recovery();
-        topic = "Test";
+        table.beginTopic("Test");
         checks();
-        topic = "Administer";
+        table.beginTopic("Administer");
         administration();
-        topic = "";
-        add(
+        table.beginTopic("");
+        table.add(
                 query("complete ARGUMENT...", "list what can follow, for the shell's completion", VIEWER),
-                ObjectCommand::complete);
-        add(query("backup-state", "the node's part of a backup", ADMINISTRATOR), NodeSubcommands::backupState);
-        add(RebootCommand.step(), RebootStep::run);
+                s -> ObjectCommand.complete(s, table));
+        table.add(query("backup-state", "the node's part of a backup", ADMINISTRATOR), NodeSubcommands::backupState);
+        table.add(RebootCommand.step(), RebootStep::run);
     }
 
     private void configuration() {
-        add(query("config export", "print the configuration as YAML", VIEWER), Apply::export);
-        add(
+        table.add(query("config export", "print the configuration as YAML", VIEWER), Apply::export);
+        table.add(
                 query("config history", "list the versions of the configuration", VIEWER, EVERYTHING)
                         .withDetails("Each has its time, user, command, changes and reason.\n"),
                 s -> new ConfigurationHistory(s).list());
-        add(query("config show VERSION", "print a version as XML", VIEWER), s -> new ConfigurationHistory(s).show());
-        add(
+        table.add(query("config show VERSION", "print a version as XML", VIEWER), s -> new ConfigurationHistory(s)
+                .show());
+        table.add(
                 query("config diff VERSION [VERSION]", "compare two versions, or one with the current one", VIEWER),
                 s -> new ConfigurationHistory(s).difference());
-        add(query("config blame ID", "show who changed an object", VIEWER), s -> new ConfigurationHistory(s).blame());
-        add(
-                change("config rollback VERSION", "return to a version", ADMINISTRATOR, YES, ObjectCommand.FORCE),
+        table.add(query("config blame ID", "show who changed an object", VIEWER), s -> new ConfigurationHistory(s)
+                .blame());
+        table.add(
+                change(
+                        "config rollback VERSION",
+                        "return to a version",
+                        ADMINISTRATOR,
+                        Common.YES,
+                        ObjectCommand.FORCE),
                 s -> new ConfigurationHistory(s).rollback());
-        add(
+        table.add(
                 change(
                                 "apply",
                                 "create or update the objects of a YAML or XML file",
                                 ADMINISTRATOR,
                                 FILE,
-                                YES,
+                                Common.YES,
                                 ObjectCommand.FORCE,
                                 Option.flag(' ', "prune", "remove objects that are missing from the file's sections"),
                                 Option.value(
@@ -136,7 +125,7 @@ final class Subcommands {
     Options and node attributes that the file does not name are left unchanged.
     """),
                 Apply::run);
-        add(
+        table.add(
                 change(
                                 "batch",
                                 "apply several commands as one change, or none of them",
@@ -147,12 +136,12 @@ final class Subcommands {
                                 """
     Each line is a resource, group, clone, constraint, stonith, alert or property command, quoted as in a shell.
     """),
-                BatchCommand::run);
+                s -> BatchCommand.run(s, table));
         pvfs2();
     }
 
     private void pvfs2() {
-        add(
+        table.add(
                 change(
                                 "pvfs2 setup FS_CONF ALIAS=DEVICE[,MOUNT-POINT]...",
                                 "create the groups of a PVFS2 file system",
@@ -177,8 +166,8 @@ final class Subcommands {
     ALIAS may be a range, and %alias in DEVICE stands for each alias. Copies FS_CONF to the nodes, and waits
     until the servers run. If it adds a server to a running file system, it restarts the others.
     """),
-                s -> new Pvfs2Setup(s).run());
-        add(
+                s -> new Pvfs2Setup(s, table).run());
+        table.add(
                 change(
                                 "pvfs2 apply FS_CONF",
                                 "make all PVFS2 servers use a changed configuration file",
@@ -193,15 +182,15 @@ final class Subcommands {
     }
 
     private void nodes() {
-        add(change("invite", "print a token with which a new machine can join", ADMINISTRATOR), Invitation::run);
-        add(
+        table.add(change("invite", "print a token with which a new machine can join", ADMINISTRATOR), Invitation::run);
+        table.add(
                 change(
                         "worker add NODES",
                         "let nodes such as io[001-256] join without a vote",
                         ADMINISTRATOR,
                         Option.flag(' ', "new", "they run no resources, so nothing waits for them to join")),
                 NodeRole::addWorkers);
-        add(
+        table.add(
                 query("worker key", "print the workers' key, as authkeys for a boot image", ADMINISTRATOR)
                         .withDetails(
                                 """
@@ -209,60 +198,65 @@ final class Subcommands {
     is down or cut off. Keep other hosts off the cluster network; see docs/reference/security.md.
     """),
                 Invitation::workerKey);
-        add(
+        table.add(
                 change(
                         "remove NODE",
                         "remove a node that is down",
                         ADMINISTRATOR,
                         Option.flag(' ', "clean", "also remove its constraints and fencing levels"),
                         Option.flag(' ', "keep", "keep its constraints and fencing levels")),
-                NodeRemoval::run);
-        add(
+                s -> NodeRemoval.run(
+                        s,
+                        s.words().operand(1, "the node"),
+                        s.words().has("clean"),
+                        s.words().has("keep")));
+        table.add(
                 change("replace NODE [NEW]", "replace a node that is down; prints a join token", ADMINISTRATOR)
                         .withDetails(
                                 """
     NEW, a new machine or an existing node, takes over all references in the configuration.
     """),
                 Replacement::run);
-        add(
+        table.add(
                 change("witness NODE [off]", "make a node that is down a witness, or a regular node", ADMINISTRATOR)
                         .withDetails("The role applies from the node's next start.\n"),
                 NodeRole::run);
-        add(
+        table.add(
                 change("timings [keepalive=TIME] [deadtime=TIME]", "show or set the heartbeat timings", ADMINISTRATOR)
                         .withDetails("A change applies to all nodes at once.\n"),
                 NodeTimings::run);
     }
 
     private void recovery() {
-        add(
+        table.add(
                 change("identify NODE MACHINE", "say which of two machines with one name is the node", ADMINISTRATOR),
                 NodeRole::identify);
-        add(
+        table.add(
                 change(
                         "give-up NODE...",
                         "recover quorum after a majority is permanently lost",
                         ADMINISTRATOR,
                         Option.flag(' ', "confirm", "confirm that these nodes are off and will stay off")),
                 GivingUp::run);
-        add(
+        table.add(
                 query("set-aside show", "list the changes in a Raft log that this node set aside", ADMINISTRATOR),
                 SetAsideCommand::show);
-        add(
+        table.add(
                 change(
                         "set-aside restore",
                         "use the configuration of that log",
                         ADMINISTRATOR,
-                        YES,
+                        Common.YES,
                         ObjectCommand.FORCE),
                 SetAsideCommand::restore);
-        add(change("set-aside dismiss", "keep the current configuration", ADMINISTRATOR), SetAsideCommand::dismiss);
+        table.add(
+                change("set-aside dismiss", "keep the current configuration", ADMINISTRATOR), SetAsideCommand::dismiss);
     }
 
     private void checks() {
-        add(DrillCommand.DECLARATION, s -> new DrillCommand(s).run());
+        table.add(DrillCommand.DECLARATION, s -> new DrillCommand(s).run());
         Option file = Option.value('f', "file", "FILE", "an XML file instead of the cluster; needs no node");
-        add(
+        table.add(
                 query(
                                 "verify",
                                 "check the configuration, and show each mistake with its remedy",
@@ -274,20 +268,20 @@ final class Subcommands {
                                 Common.VERBOSE)
                         .withDetails("Exits with 78 if there are errors.\n"),
                 Subcommands::verify);
-        add(
+        table.add(
                 query("simulate", "show what the cluster would do, such as after a failure", VIEWER, file)
                         .withOptions(SimulateOptions.ALL.stream()
                                 .filter(option -> option.name().matches("node-.*|op-inject"))
                                 .map(option -> Option.value(' ', option.name(), option.argument(), option.help()))
                                 .toList()),
                 Subcommands::simulate);
-        add(query("fencing drivers", "list the installed fencing drivers", VIEWER), s -> new FencingQueries(s)
+        table.add(query("fencing drivers", "list the installed fencing drivers", VIEWER), s -> new FencingQueries(s)
                 .installed());
-        add(
+        table.add(
                 query("fencing check", "show which devices can fence each node", VIEWER)
                         .withDetails("It also shows which nodes can use them, and their last device check.\n"),
                 FencingCoverage::print);
-        add(
+        table.add(
                 query(
                         "fencing drill",
                         "check the fence devices now; nothing is switched",
@@ -295,7 +289,7 @@ final class Subcommands {
                         Common.DRY_RUN,
                         Common.TIMEOUT),
                 FencingCoverage::drill);
-        add(
+        table.add(
                 query(
                                 "failover check [RESOURCE...]",
                                 "validate services on the nodes that may take them over",
@@ -309,11 +303,11 @@ final class Subcommands {
     failed, and with 124 if a node has not finished.
     """),
                 FailoverCheck::print);
-        add(
+        table.add(
                 query("notify test [RECIPIENT]", "send a test alert", ADMINISTRATOR, Common.DRY_RUN)
                         .withDetails("Exits with 1 if a message was not delivered.\n"),
                 NotifyTest::run);
-        local(LocalSubcommands.AGENT, LocalSubcommands.FENCE_DEVICE);
+        table.local(LocalSubcommands.AGENT, LocalSubcommands.FENCE_DEVICE);
     }
 
     private static ExitCode verify(Session session) throws Refusal, UsageError {
@@ -338,21 +332,22 @@ final class Subcommands {
     }
 
     private void tickets() {
-        add(query("ticket list", "list the tickets of this site", VIEWER), Subcommands::listTickets);
+        table.add(query("ticket list", "list the tickets of this site", VIEWER), Subcommands::listTickets);
         Option force = Option.flag(' ', "force", "proceed even if another site may hold it, or resources stop");
-        add(
+        table.add(
                 change("ticket grant TICKET", "grant it to this site, bypassing booth", ADMINISTRATOR, force),
                 setTicket(Tickets.GRANTED, true));
-        add(
+        table.add(
                 change("ticket revoke TICKET", "revoke it, bypassing booth", ADMINISTRATOR, force),
                 setTicket(Tickets.GRANTED, false));
-        add(
+        table.add(
                 change("ticket standby TICKET", "stop its resources cleanly, and keep it", ADMINISTRATOR),
                 setTicket(Tickets.STANDBY, true));
-        add(change("ticket activate TICKET", "end its standby", ADMINISTRATOR), setTicket(Tickets.STANDBY, false));
+        table.add(
+                change("ticket activate TICKET", "end its standby", ADMINISTRATOR), setTicket(Tickets.STANDBY, false));
     }
 
-    private static Action setTicket(String attribute, boolean value) {
+    private static SubcommandTable.Action setTicket(String attribute, boolean value) {
         return session -> {
             String ticket = session.words().operand(2, "the ticket");
             if (ticket.isEmpty()) {
@@ -379,26 +374,22 @@ final class Subcommands {
     }
 
     private void secrets() {
-        add(
+        table.add(
                 change(
                         "secret set RESOURCE PARAMETER",
                         "store a value outside the configuration; prompts for it, or reads standard input",
                         ADMINISTRATOR,
                         ObjectCommand.FORCE),
-                s -> secret(s)
-                        .set(
-                                Texts.read(s.terminal(), Terminal.PASSWORD, InputLimit.SECRET)
-                                        .replaceFirst("\\R$", ""),
-                                false));
-        add(query("secret show RESOURCE PARAMETER", "print a stored value", ADMINISTRATOR), s -> secret(s)
+                s -> secret(s).set(Texts.secret(s.terminal(), Terminal.PASSWORD), false));
+        table.add(query("secret show RESOURCE PARAMETER", "print a stored value", ADMINISTRATOR), s -> secret(s)
                 .print());
-        add(
+        table.add(
                 change("secret stash RESOURCE PARAMETER", "move a value out of the configuration", ADMINISTRATOR),
                 s -> secret(s).stash());
-        add(
+        table.add(
                 change("secret unstash RESOURCE PARAMETER", "move it back into the configuration", ADMINISTRATOR),
                 s -> secret(s).unstash());
-        add(
+        table.add(
                 change("secret delete RESOURCE PARAMETER", "delete a stored value and its parameter", ADMINISTRATOR),
                 s -> ResourceSecret.ofAny(
                                 s,
@@ -413,9 +404,9 @@ final class Subcommands {
     }
 
     private void administration() {
-        add(query("plugin list", "list the plug-ins of all nodes", VIEWER), PluginCommand::run);
-        add(query("plugin show NAME", "show a plug-in on each node", VIEWER), PluginCommand::run);
-        add(
+        table.add(query("plugin list", "list the plug-ins of all nodes", VIEWER), PluginCommand::run);
+        table.add(query("plugin show NAME", "show a plug-in on each node", VIEWER), PluginCommand::run);
+        table.add(
                 query(
                                 "plugin inspect NAME",
                                 "show its components, settings and calls",
@@ -423,7 +414,7 @@ final class Subcommands {
                                 Option.value(' ', "node", "NODE", "on this node instead of the local one"))
                         .withDetails("Exits with 102 if the node does not respond.\n"),
                 PluginCommand::run);
-        add(
+        table.add(
                 change(
                                 "plugin install FILE",
                                 "install a jar or a .cfg file on all nodes",
@@ -431,23 +422,26 @@ final class Subcommands {
                                 Option.flag(' ', "base64", "the file is Base64 text"))
                         .withDetails("If FILE is -, it reads standard input.\n"),
                 PluginCommand::run);
-        add(change("plugin remove NAME", "remove a plug-in from all nodes", ADMINISTRATOR, YES), PluginCommand::run);
-        add(change("plugin rollback NAME", "return to its previous version", ADMINISTRATOR), PluginCommand::run);
-        add(
+        table.add(
+                change("plugin remove NAME", "remove a plug-in from all nodes", ADMINISTRATOR, Common.YES),
+                PluginCommand::run);
+        table.add(change("plugin rollback NAME", "return to its previous version", ADMINISTRATOR), PluginCommand::run);
+        table.add(
                 change("plugin resume NAME", "resume calls that a crash suspended", ADMINISTRATOR)
                         .withDetails(
                                 """
     NAME is a plug-in, one of its types, an alert, a resource or a fence device.
     """),
                 PluginResume::run);
-        add(query("user list", "list the user accounts", ADMINISTRATOR), UserAccounts::run);
-        add(change("user add NAME ROLE", "add a user; prompts for the password", ADMINISTRATOR), UserAccounts::run);
-        add(change("user role NAME ROLE", "change a user's role", ADMINISTRATOR), UserAccounts::run);
-        add(change("user password NAME", "prompt for a user's new password", ADMINISTRATOR), UserAccounts::run);
-        add(change("user remove NAME", "remove a user", ADMINISTRATOR), UserAccounts::run);
+        table.add(query("user list", "list the user accounts", ADMINISTRATOR), UserAccounts::run);
+        table.add(
+                change("user add NAME ROLE", "add a user; prompts for the password", ADMINISTRATOR), UserAccounts::run);
+        table.add(change("user role NAME ROLE", "change a user's role", ADMINISTRATOR), UserAccounts::run);
+        table.add(change("user password NAME", "prompt for a user's new password", ADMINISTRATOR), UserAccounts::run);
+        table.add(change("user remove NAME", "remove a user", ADMINISTRATOR), UserAccounts::run);
         secrets();
-        local(LocalSubcommands.BACKUP, LocalSubcommands.RESTORE);
-        add(
+        table.local(LocalSubcommands.BACKUP, LocalSubcommands.RESTORE);
+        table.add(
                 query(
                         "report",
                         "create a support archive with data from all nodes",
@@ -459,79 +453,7 @@ final class Subcommands {
                         Option.value(' ', "output", "FILE", "the archive; - for standard output"),
                         Common.DRY_RUN),
                 SupportReport::run);
-        add(query("version", "show the node's version", VIEWER), NodeSubcommands::version);
-        add(query("help [SUBCOMMAND...]", "list the subcommands, or explain one", VIEWER), SystoleHelp::print);
-    }
-
-    private void add(Subcommand declaration, Action action) {
-        Subcommand complete = declaration
-                .withOptions(declaration.changes() ? FOR_CHANGES : List.of())
-                .withOptions(Syntax.OUTPUT.subList(0, 2));
-        byName.put(declaration.name(), new Entry(complete, topic, action));
-    }
-
-    private void local(Subcommand... declarations) {
-        for (Subcommand declaration : declarations) {
-            byName.put(declaration.name(), new Entry(declaration, topic, session -> {
-                throw new UsageError(declaration.name() + " works only from a shell, as the first argument of systole");
-            }));
-        }
-    }
-
-    /** The public subcommands whose names begin with these keywords. */
-    List<Entry> below(List<String> keywords) {
-        return byName.values().stream()
-                .filter(entry -> !entry.topic().isEmpty()
-                        && Collections.indexOfSubList(entry.declaration().path(), keywords) == 0)
-                .toList();
-    }
-
-    /** The keywords that can follow these. */
-    List<String> next(List<String> keywords) {
-        return below(keywords).stream()
-                .flatMap(entry -> entry.declaration().path().stream()
-                        .skip(keywords.size())
-                        .limit(1))
-                .distinct()
-                .toList();
-    }
-
-    /** The subcommand with the longest name that the operands begin with. */
-    Optional<Entry> find(List<String> operands) {
-        List<String> keywords = operands.stream()
-                .limit(3)
-                .takeWhile(operand -> !operand.contains(" "))
-                .toList();
-        return IntStream.iterate(keywords.size(), length -> length > 0, length -> length - 1)
-                .mapToObj(length -> byName.get(String.join(" ", keywords.subList(0, length))))
-                .filter(Objects::nonNull)
-                .findFirst();
-    }
-
-    Entry require(List<String> operands) throws UsageError {
-        Optional<Entry> found = find(operands);
-        boolean hasStrayKeyword = found.map(Entry::declaration)
-                .filter(d -> !d.usage().contains("...")
-                        && operands.size() > d.usage().split("\\s", -1).length
-                        && !next(d.path()).isEmpty())
-                .isPresent();
-        if (found.isPresent() && !hasStrayKeyword) {
-            return found.get();
-        }
-        int known = 0;
-        while (known < operands.size() && !below(operands.subList(0, known + 1)).isEmpty()) {
-            known++;
-        }
-        List<String> choices = next(operands.subList(0, known));
-        if (known > 0 && operands.size() == known + 2 && choices.contains(operands.get(known + 1))) {
-            List<String> swapped = new ArrayList<>(operands);
-            Collections.swap(swapped, known, known + 1);
-            throw new UsageError("the name comes last. Did you mean 'systole " + String.join(" ", swapped) + "'?");
-        }
-        throw new UsageError(
-                known == operands.size()
-                        ? "the subcommand (" + String.join(", ", choices) + ") is missing"
-                        : "unknown " + (String.join(" ", operands.subList(0, known)) + " subcommand '").stripLeading()
-                                + operands.get(known) + "'." + DidYouMean.hint(operands.get(known), choices));
+        table.add(query("version", "show the node's version", VIEWER), NodeSubcommands::version);
+        table.add(query("help [SUBCOMMAND...]", "list the subcommands, or explain one", VIEWER), SystoleHelp::print);
     }
 }

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -74,7 +73,7 @@ final class SupportReport {
                         + ".tar.gz");
         NodeReports reports = session.cluster().reports();
         session.data("file", session.terminal().place(file));
-        if (session.words().has("dry-run")) {
+        if (session.isDryRun()) {
             session.println("Dry run, nothing was changed. The report would be written to " + file + ".");
             return ExitCode.OK;
         }
@@ -146,9 +145,9 @@ final class SupportReport {
     private static Wanted wanted(Session session, Instant now, int nodes) throws UsageError {
         ZoneId zone = session.clock().getZone();
         Instant to =
-                session.words().has("to") ? CrmReport.time("to", session.words().need("to"), now, zone) : now;
+                session.words().has("to") ? Common.time("to", session.words().need("to"), now, zone) : now;
         Instant from = session.words().has("from")
-                ? CrmReport.time("from", session.words().need("from"), now, zone)
+                ? Common.time("from", session.words().need("from"), now, zone)
                 : to.minus(USUAL);
         if (!from.isBefore(to)) {
             throw new UsageError("--from " + from.atZone(zone).toLocalDateTime() + " is not before --to "
@@ -186,10 +185,7 @@ final class SupportReport {
 
     private void cluster() {
         Snapshot snapshot = session.snapshot();
-        Show show = new Show(
-                EnumSet.of(Show.Part.INACTIVE),
-                session.clock().instant(),
-                session.clock().getZone());
+        Show show = session.show(Show.Part.INACTIVE);
         archive.folder(name + "/cluster");
         text("cluster/cib.xml", Xml.print(Secrets.masked(snapshot.cib())));
         text("cluster/crm_mon.txt", TextReport.of(snapshot.report(), show));

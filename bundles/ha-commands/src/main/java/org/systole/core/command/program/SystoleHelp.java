@@ -55,7 +55,7 @@ final class SystoleHelp {
             return overview();
         }
         String list = Subcommands.ALL.below(operands).stream()
-                .map(Subcommands.Entry::declaration)
+                .map(SubcommandTable.Entry::declaration)
                 .filter(declaration -> !declaration.path().equals(operands))
                 .map(declaration -> "  " + declaration.synopsis() + "\n        " + declaration.purpose() + "\n")
                 .collect(Collectors.joining());
@@ -72,7 +72,7 @@ final class SystoleHelp {
     /** All subcommands, and the options of those that a node runs. An option may come before its subcommand. */
     static Syntax syntax() {
         List<Subcommand> all = Subcommands.ALL.below(List.of()).stream()
-                .map(Subcommands.Entry::declaration)
+                .map(SubcommandTable.Entry::declaration)
                 .toList();
         Map<Option, Set<String>> users = new LinkedHashMap<>();
         all.stream()

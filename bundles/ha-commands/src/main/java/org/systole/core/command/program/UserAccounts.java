@@ -18,7 +18,6 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Role;
 import org.systole.core.request.NotAllowed;
 import org.systole.core.request.Verb;
-import org.systole.support.InputLimit;
 
 /** {@code systole user}: who comes in by a password, and what for. */
 final class UserAccounts {
@@ -90,11 +89,10 @@ final class UserAccounts {
 
     /** A dry run needs none. */
     private static Optional<String> password(Session session, String name) throws Refusal {
-        if (session.words().has("dry-run")) {
+        if (session.isDryRun()) {
             return Optional.of("");
         }
-        String typed = Texts.read(session.terminal(), Terminal.PASSWORD, InputLimit.SECRET)
-                .replaceFirst("\\R$", "");
+        String typed = Texts.secret(session.terminal(), Terminal.PASSWORD);
         Optional<String> problem = PasswordDigest.problem(typed);
         if (problem.isPresent()) {
             throw new Refusal(ExitCode.DATA, "Invalid password for " + name + ": " + problem.get() + ".");

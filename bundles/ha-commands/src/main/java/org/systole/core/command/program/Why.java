@@ -94,14 +94,14 @@ final class Why {
                 .map(p -> ResourceTree.primitivesIn(ResourceTree.last(p)))
                 .orElse(List.of());
         return report.instances().stream()
-                .filter(i -> members.contains(i.id().replaceFirst(":[0-9]+$", "")))
+                .filter(i -> members.contains(ResourceTree.primitiveId(i.id())))
                 .toList();
     }
 
     /** The primitives of the resource, each with whether it runs anywhere. */
     private Map<String, Boolean> running(String id) {
         Map<String, Boolean> running = new LinkedHashMap<>();
-        instances(id).forEach(i -> running.merge(i.id().replaceFirst(":[0-9]+$", ""), i.active(), Boolean::logicalOr));
+        instances(id).forEach(i -> running.merge(ResourceTree.primitiveId(i.id()), i.active(), Boolean::logicalOr));
         return running;
     }
 
@@ -116,7 +116,7 @@ final class Why {
         (causes.isEmpty() ? placement(path) : causes)
                 .forEach(l -> out.append("  ").append(l).append('\n'));
         general().forEach(l -> out.append("  ").append(l).append('\n'));
-        Map<String, Set<String>> byNode = reasons(names(path));
+        Map<String, Set<String>> byNode = reasons(ResourceTree.relatives(path));
         byNode.getOrDefault("", Set.of())
                 .forEach(l -> out.append("  ").append(l).append('\n'));
         for (NodeLine line : report.nodes()) {
@@ -128,7 +128,7 @@ final class Why {
                 here.add("the node is " + line.state() + remedy(line));
             }
             here.addAll(byNode.getOrDefault(line.name(), Set.of()));
-            here.addAll(failures(names(path), line.name()));
+            here.addAll(failures(ResourceTree.relatives(path), line.name()));
             if (here.isEmpty() && !showsScores) {
                 node.ifPresent(name -> out.append("  Nothing keeps it off " + name + ".\n"));
                 continue;
@@ -140,7 +140,8 @@ final class Why {
                     .append('\n');
             here.forEach(l -> out.append("    ").append(l).append('\n'));
         }
-        blocked(names(path)).forEach(l -> out.append("  ").append(l).append('\n'));
+        blocked(ResourceTree.relatives(path))
+                .forEach(l -> out.append("  ").append(l).append('\n'));
         return out.append(showsScores ? "" : "For the scores, run: systole why " + id + " --scores\n")
                 .toString();
     }
@@ -157,17 +158,6 @@ final class Why {
                 .filter(reason -> !reason.equals("-"))
                 .map(reason -> "Reason: " + reason + ".")
                 .toList();
-    }
-
-    /** The resource, what is around it and what is in it: a reason for any of them counts. */
-    private static Set<String> names(List<Element> path) {
-        Set<String> names = new LinkedHashSet<>();
-        path.forEach(e -> names.add(e.id()));
-        ResourceTree.last(path)
-                .descendants()
-                .filter(e -> List.of("primitive", "group", "clone").contains(e.name()))
-                .forEach(e -> names.add(e.id()));
-        return names;
     }
 
     private String verdict(String id) {
@@ -247,7 +237,8 @@ final class Why {
         Map<String, Set<String>> out = new LinkedHashMap<>();
         snapshot.plan().stream()
                 .flatMap(p -> p.reasons().stream())
-                .filter(r -> names.contains(r.resource().value().replaceFirst(":[0-9]+$", "")))
+                .filter(r ->
+                        names.contains(ResourceTree.primitiveId(r.resource().value())))
                 .filter(r -> showsScores || !isOnlyScore(r))
                 .forEach(r -> out.computeIfAbsent(r.node(), n -> new LinkedHashSet<>())
                         .add(showsScores ? sentence(r) : r.sentence()));
@@ -268,7 +259,7 @@ final class Why {
     private List<String> failures(Set<String> names, String node) {
         return report.failures().stream()
                 .filter(f -> f.node().equals(node))
-                .filter(f -> names.contains(f.resource().replaceFirst(":[0-9]+$", "")))
+                .filter(f -> names.contains(ResourceTree.primitiveId(f.resource())))
                 .map(Why::failure)
                 .toList();
     }

@@ -1,6 +1,7 @@
 package org.systole.core.command.session;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,7 +55,7 @@ public final class ResourceTree {
 
     /** From the outermost resource to the one with this id; an instance number such as {@code :0} is ignored. */
     public Optional<List<Element>> path(String id) {
-        String plain = id.replaceFirst(":[0-9]+$", "");
+        String plain = primitiveId(id);
         return paths.stream()
                 .filter(p -> last(p).id().equals(id) || last(p).id().equals(plain))
                 .findFirst();
@@ -155,6 +156,19 @@ public final class ResourceTree {
                                         all.stream()
                                                 .map(n -> n.id() + " (" + n.attribute("uname", "") + ")")
                                                 .toList())));
+    }
+
+    /** The id without the number of a clone's instance. */
+    public static String primitiveId(String instance) {
+        return instance.replaceFirst(":[0-9]+$", "");
+    }
+
+    /** The ids of the last resource of the path, of those that contain it, and of its members. */
+    public static Set<String> relatives(List<Element> path) {
+        Set<String> ids = new LinkedHashSet<>();
+        path.forEach(resource -> ids.add(resource.id()));
+        last(path).descendants().filter(part -> KINDS.contains(part.name())).forEach(member -> ids.add(member.id()));
+        return ids;
     }
 
     public static Element last(List<Element> path) {

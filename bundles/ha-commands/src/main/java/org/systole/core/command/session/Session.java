@@ -17,6 +17,7 @@ import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.change.NodesChange;
 import org.systole.cib.report.Show;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.Snapshot;
@@ -24,6 +25,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.access.GuardedCluster;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.NotAllowed;
 import org.systole.core.request.Verb;
@@ -39,6 +41,8 @@ import org.systole.support.SecretRule;
 public final class Session {
     /** How long a change is waited for unless the command line says otherwise. */
     public static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final long POLL_MILLIS = 100;
 
     private final Surroundings surroundings;
     private final Terminal terminal;
@@ -222,6 +226,22 @@ public final class Session {
         }
     }
 
+    /** Something to wait for. */
+    public interface Condition {
+        boolean holds() throws Refusal;
+    }
+
+    /** Polls the condition until {@link #nanoTime} reaches the deadline. Returns whether it holds. */
+    public boolean await(long deadline, Condition condition) throws Refusal {
+        while (!condition.holds()) {
+            if (nanoTime() - deadline >= 0) {
+                return false;
+            }
+            pause(POLL_MILLIS);
+        }
+        return true;
+    }
+
     /** The cluster, as far as the caller may see and change it. */
     public ClusterAccess cluster() {
         return surroundings.cluster();
@@ -259,8 +279,8 @@ public final class Session {
     }
 
     /** Formats times in the node's zone. */
-    public Show show() {
-        return new Show(Set.of(), clock().instant(), clock().getZone());
+    public Show show(Show.Part... parts) {
+        return new Show(Set.of(parts), clock().instant(), clock().getZone());
     }
 
     /**
@@ -373,9 +393,13 @@ public final class Session {
     /** The same with another reason than the user's. */
     public ExitCode change(Operation operation, String target, Optional<Element> payload, String reason)
             throws Refusal {
-        CibRequest request = new CibRequest(operation, target, payload, terminal.user(), program(), reason);
-
+        CibRequest request = request(operation, target, payload, reason);
         return submit(new Verb.ChangeConfiguration(request, origin(), isForced(), secrets.values()));
+    }
+
+    /** A configuration change in the caller's name. */
+    public CibRequest request(Operation operation, String target, Optional<Element> payload, String reason) {
+        return new CibRequest(operation, target, payload, terminal.user(), program(), reason);
     }
 
     /** Asks for a configuration change to what the payload names. */
@@ -395,6 +419,18 @@ public final class Session {
      */
     public ExitCode submit(Verb verb) throws Refusal {
         return new ChangeSubmitter(this).submit(verb);
+    }
+
+    /** Requests a change of the cluster's nodes. */
+    public ExitCode submit(NodesChange change) throws Refusal {
+        return submit(new Verb.ChangeNodes(change, terminal.user(), program()));
+    }
+
+    /** Throws if the cluster would refuse the request. It changes, prints and records nothing. */
+    public void requireAcceptable(Verb verb) throws Refusal {
+        if (cluster().dryRun(verb).join() instanceof Answer.Refused refused) {
+            throw new Refusal(ExitCode.of(refused.code()).orElse(ExitCode.ERROR), refused.sentence());
+        }
     }
 
     /** Ends a command that has found nothing to change. */

@@ -77,4 +77,9 @@ public final class Texts {
             throw new Refusal(ExitCode.CANNOT_CREATE, e.getMessage());
         }
     }
+
+    /** A password or another secret value, without its line end. */
+    public static String secret(Terminal terminal, String path) throws Refusal {
+        return read(terminal, path, InputLimit.SECRET).replaceFirst("\\R$", "");
+    }
 }

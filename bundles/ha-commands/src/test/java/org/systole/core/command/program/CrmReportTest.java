@@ -83,14 +83,14 @@ class CrmReportTest {
     @Test
     void timesAreReadAsPeopleWriteThem() throws UsageError {
         Instant now = Instant.parse("2030-02-03T12:00:00Z");
-        assertThat(CrmReport.time("from", "2029-1-31 4:05", now, ZoneOffset.UTC))
+        assertThat(Common.time("from", "2029-1-31 4:05", now, ZoneOffset.UTC))
                 .isEqualTo(Instant.parse("2029-01-31T04:05:00Z"));
-        assertThat(CrmReport.time("from", "13:05:10", now, ZoneOffset.UTC))
+        assertThat(Common.time("from", "13:05:10", now, ZoneOffset.UTC))
                 .isEqualTo(Instant.parse("2030-02-03T13:05:10Z"));
-        assertThat(CrmReport.time("from", "2029-1-31", now, ZoneOffset.UTC))
+        assertThat(Common.time("from", "2029-1-31", now, ZoneOffset.UTC))
                 .isEqualTo(Instant.parse("2029-01-31T00:00:00Z"));
         for (String wrong : List.of("", "yesterday", "2029-13-1", "25:00", "99999999999")) {
-            assertThatThrownBy(() -> CrmReport.time("from", wrong, now, ZoneOffset.UTC))
+            assertThatThrownBy(() -> Common.time("from", wrong, now, ZoneOffset.UTC))
                     .isInstanceOf(UsageError.class)
                     .hasMessageContaining("--from");
         }

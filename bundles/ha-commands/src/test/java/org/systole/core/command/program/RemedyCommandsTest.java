@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.edit.ObjectType;
 import org.systole.core.command.program.RemedyTexts.Text;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.FakeCluster;
@@ -171,7 +172,7 @@ class RemedyCommandsTest {
             }
             Optional<Subcommand> local = Subcommands.ALL
                     .find(arguments.subList(0, 1))
-                    .map(Subcommands.Entry::declaration)
+                    .map(SubcommandTable.Entry::declaration)
                     .filter(declaration -> declaration.access() == Subcommand.Access.LOCAL);
             if (local.isPresent()) {
                 parseLocal(local.get(), arguments.subList(1, arguments.size()));
@@ -203,7 +204,7 @@ class RemedyCommandsTest {
         Optional<String> stray = parsed.options().keySet().stream()
                 .filter(option -> !declaration.accepts(option))
                 .findFirst();
-        if (stray.isPresent() || !ObjectCommand.NAMES.contains(operands.get(0))) {
+        if (stray.isPresent() || !ObjectType.NAMES.contains(operands.get(0))) {
             return stray.map(option -> "--" + option + " does not apply");
         }
         return parseObjectArguments(arguments);

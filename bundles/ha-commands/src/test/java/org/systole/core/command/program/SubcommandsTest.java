@@ -312,7 +312,7 @@ class SubcommandsTest {
     }
 
     private static Stream<Subcommand> declarations() {
-        return Subcommands.ALL.below(List.of()).stream().map(Subcommands.Entry::declaration);
+        return Subcommands.ALL.below(List.of()).stream().map(SubcommandTable.Entry::declaration);
     }
 
     private ExitCode run(String line, Role role) {

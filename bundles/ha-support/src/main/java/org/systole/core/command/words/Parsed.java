@@ -1,6 +1,7 @@
 package org.systole.core.command.words;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +51,18 @@ public record Parsed(Map<String, List<String>> options, List<String> operands) {
             throw new UsageError(called + " is missing");
         }
         return operands.get(index);
+    }
+
+    /** For a command that takes only options; the hint names the one to use. */
+    public void refuseOperands(String hint) throws UsageError {
+        if (!operands.isEmpty()) {
+            throw new UsageError("unexpected argument '" + operands.get(0) + "'; " + hint);
+        }
+    }
+
+    /** Those of these options that were given. */
+    public List<String> given(Collection<String> names) {
+        return names.stream().filter(this::has).toList();
     }
 
     /** Which of these options was given last. */
