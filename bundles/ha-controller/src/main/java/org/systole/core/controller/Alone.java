@@ -120,7 +120,10 @@ final class Alone {
 
     /** A worker that cannot reach a quorum keeps its resources, because only its fencing releases them. */
     boolean freezesAsWorker() {
-        return known.isWorker() && !known.inMajority() && !leaves() && !grace.canBeReplacedWhileRunning(known.self());
+        return known.isWorker()
+                && !known.inMajority()
+                && !leaves()
+                && !known.fencingMethods().canBeReplacedWhileRunning(known.self());
     }
 
     boolean keepsResources() {

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices.Device;
-import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingEffect;
@@ -17,15 +16,13 @@ import org.systole.core.state.NodeRecord;
  */
 final class FabricFencedNodes {
     private final Knowledge known;
-    private final UnfencingDevices unfencing;
 
     FabricFencedNodes(Knowledge known) {
         this.known = known;
-        this.unfencing = new UnfencingDevices(known);
     }
 
     boolean hasFabricDevice(NodeId node) {
-        return FencingTopology.of(known.fencingDevices(), known.state.fencing().reports()).of(node).levels().stream()
+        return known.fencingMethods().levels(node).levels().stream()
                 .flatMap(level -> level.devices().stream())
                 .anyMatch(this::isFabric);
     }
@@ -52,7 +49,7 @@ final class FabricFencedNodes {
     private boolean holdsName(NodeRecord node) {
         return mayStillRun(node)
                 && (node.fencingEffect() != FencingEffect.UNDECLARED
-                        || !unfencing.of(node).isEmpty());
+                        || !known.fencingMethods().unfencingDevices(node).isEmpty());
     }
 
     /** Why the node's name cannot be released for another machine, or empty if it can. */
@@ -90,11 +87,11 @@ final class FabricFencedNodes {
                 .filter(attempt -> attempt.target().equals(node) && attempt.cuts())
                 .filter(attempt -> attempt.outcome() == Fencing.Outcome.CONFIRMED)
                 .reduce((earlier, later) -> later)
-                .filter(unfencing::endedBoot)
+                .filter(known.fencingMethods()::endedBoot)
                 .isPresent();
     }
 
     private boolean isFabric(Device device) {
-        return device.isFabric(unfencing.traits(device));
+        return device.isFabric(known.fencingMethods().traits(device));
     }
 }

@@ -1,6 +1,5 @@
 package org.systole.core.controller;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
+import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
@@ -26,7 +26,7 @@ import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
 /**
- * Whether the cluster would keep quorum and fence a node that failed now. It asks the controller's own decisions about
+ * Whether the cluster would keep quorum and fence a node that failed now. It applies the controller's own rules to
  * a view without that node, and makes no plan. Immutable.
  */
 public final class FailoverReadiness {
@@ -36,7 +36,8 @@ public final class FailoverReadiness {
     private final ClusterState state;
     private final View view;
     private final long at;
-    private final List<NodeId> fullMembers;
+    private final ClusterLayout layout;
+    private final FencingMethods methods;
 
     /** The view without the workers, which neither vote nor fence. */
     private final SortedMap<NodeId, Incarnation> presentMembers;
@@ -49,10 +50,11 @@ public final class FailoverReadiness {
         this.state = state;
         this.view = view;
         this.at = at;
-        this.fullMembers = state.fullMembers();
+        this.methods = new FencingMethods(state);
+        this.layout = methods.layout();
         this.presentMembers = new TreeMap<>(view.members());
         presentMembers.keySet().removeIf(state::isWorker);
-        this.fencing = new FencingReadiness(state);
+        this.fencing = new FencingReadiness(methods);
         this.atWorkerLimit = isAtWorkerLimit(state, at);
     }
 
@@ -96,13 +98,12 @@ public final class FailoverReadiness {
 
     /** A device of the node's first fencing level after which the node stays off or cut off. */
     public Optional<String> deviceWithoutReboot(NodeId node) {
-        UnfencingDevices traits = new UnfencingDevices(without(node));
-        return fencing.levels(node).levels().stream()
+        return methods.levels(node).levels().stream()
                 .filter(level ->
                         level.devices().stream().anyMatch(device -> device.agentClass() != FenceAgentClass.EVIDENCE))
                 .limit(1)
                 .flatMap(level -> level.devices().stream())
-                .filter(device -> device.staysOff(traits.traits(device)))
+                .filter(device -> device.staysOff(methods.traits(device)))
                 .map(device -> device.id())
                 .findFirst();
     }
@@ -141,18 +142,20 @@ public final class FailoverReadiness {
         return ProblemCode.MAINTENANCE.of("", "the cluster is in maintenance mode");
     }
 
-    /** What the coordinator would know, whichever of the other nodes that is. */
-    private Knowledge without(NodeId lost) {
+    /** The view after a loss, and its coordinator, whichever of the other nodes that is. */
+    private record Survivors(View view, NodeId coordinator) {
+        Set<NodeId> nodes() {
+            return view.members().keySet();
+        }
+    }
+
+    private Survivors without(NodeId lost) {
         SortedMap<NodeId, Incarnation> others = new TreeMap<>(presentMembers);
         others.remove(lost);
-        NodeId self = state.coordinator()
+        NodeId coordinator = state.coordinator()
                 .filter(node -> others.containsKey(node))
                 .orElse(others.isEmpty() ? lost : others.firstKey());
-        Knowledge known = new Knowledge(
-                ControllerSettings.of(self, fullMembers, Duration.ZERO), new PolicyBrain(), others.get(self));
-        known.state = state;
-        known.view = new View(view.number() + 1, others);
-        return known;
+        return new Survivors(new View(view.number() + 1, others), coordinator);
     }
 
     /** What happens from the failure of the node until its services may start elsewhere. */
@@ -161,8 +164,8 @@ public final class FailoverReadiness {
     }
 
     private Coverage outsideMaintenance(NodeId lost) {
-        Knowledge known = without(lost);
-        Optional<Problem> obstacle = quorum(known);
+        Survivors rest = without(lost);
+        Optional<Problem> obstacle = quorum(rest);
         if (obstacle.isPresent()) {
             return Coverage.none(obstacle.get());
         }
@@ -174,13 +177,13 @@ public final class FailoverReadiness {
         }
         String detection =
                 "detected in " + state.node(lost).deadtime().plusMillis(999).toSeconds() + " s, ";
-        if (!state.fencingEnabled() || (state.node(lost).harmless() && known.inMajority())) {
+        if (!state.fencingEnabled() || (state.node(lost).harmless() && layout.isMajority(rest.nodes()::contains))) {
             return new Coverage(Optional.empty(), true, detection + "not fenced");
         }
         if (state.fencing().held(lost, state, at).isPresent()) {
             return Coverage.none(breaker("the next failed node"));
         }
-        Coverage coverage = fencing.of(lost, known);
+        Coverage coverage = fencing.of(lost, rest.view(), rest.coordinator());
         String condition = atWorkerLimit && state.isWorker(lost)
                 ? ", but after the recent losses perhaps only if its device reports it as off (worker-fencing-limit)"
                 : "";
@@ -195,34 +198,34 @@ public final class FailoverReadiness {
                                 + condition);
     }
 
-    private Optional<Problem> quorum(Knowledge known) {
-        if (known.inMajority()) {
+    private Optional<Problem> quorum(Survivors rest) {
+        if (layout.isMajority(rest.nodes()::contains)) {
             return Optional.empty();
         }
-        if (known.view.members().isEmpty()) {
+        if (rest.nodes().isEmpty()) {
             return Optional.of(ProblemCode.FAILOVER_NO_QUORUM.of(
                     "", state.roll().workers().isEmpty() ? "no other node is online" : "no other voter is online"));
         }
-        if (state.layout().isTwoNodeMode()) {
-            return new TakeoverFencing(known)
-                    .whyNoTakeover(known.me(), known.layout().holdsVote(known.self()))
+        if (layout.isTwoNodeMode()) {
+            return new TakeoverFencing(methods)
+                    .whyNoTakeover(state.node(rest.coordinator()), layout.holdsVote(rest.coordinator()))
                     .map(cause -> ProblemCode.TWO_NODE.of("", cause));
         }
         return Optional.of(
-                known.layout().isPair()
+                layout.isPair()
                         ? ProblemCode.TWO_NODE.of("", TwoNodeQuorum.NO_FAILOVER)
                         : ProblemCode.FAILOVER_NO_QUORUM.of(
                                 "",
                                 "one more failure would leave fewer than the "
-                                        + known.layout().majority()
+                                        + layout.majority()
                                         + " votes that quorum needs"
                                         + (resetsWithoutQuorum() ? WATCHDOG_RESETS : "")));
     }
 
     /** Whether a loss of quorum would make a watchdog reset one of the nodes that are online. */
     public boolean resetsWithoutQuorum() {
-        return state.layout().reliesOnWatchdogs()
-                && fullMembers.stream()
+        return layout.reliesOnWatchdogs()
+                && state.fullMembers().stream()
                         .map(state::node)
                         .anyMatch(node ->
                                 node.online() && node.certainlyOffMillis().isPresent());
@@ -241,13 +244,13 @@ public final class FailoverReadiness {
         Set<String> problems = new LinkedHashSet<>(Problem.causes(fencing.problems()));
         for (NodeRecord record : state.nodes().values()) {
             NodeId node = record.node();
-            if (!state.layout().isWitness(node)) {
-                Knowledge known = without(node);
-                Coverage coverage = quorum(known)
-                        .filter(problem -> state.layout().isTwoNodeMode()
-                                && !fencing.devices(node).isEmpty())
+            if (!layout.isWitness(node)) {
+                Survivors rest = without(node);
+                Coverage coverage = quorum(rest)
+                        .filter(problem ->
+                                layout.isTwoNodeMode() && !fencing.devices(node).isEmpty())
                         .map(Coverage::none)
-                        .orElseGet(() -> fencing.of(node, known));
+                        .orElseGet(() -> fencing.of(node, rest.view(), rest.coordinator()));
                 targets.add(new FencingReport.Target(node.value(), coverage.verified(), fencing.devices(node)));
                 if (!coverage.verified()) {
                     problems.add(coverage.obstacle()
@@ -303,9 +306,8 @@ public final class FailoverReadiness {
                 || state.options().value("no-quorum-policy").equalsIgnoreCase("freeze")) {
             return Optional.empty();
         }
-        QuorumGrace grace = new QuorumGrace(without(state.roll().workers().first()));
         return state.roll().workers().stream()
-                .filter(worker -> grace.canBeReplacedWhileRunning(fencing.levels(worker)))
+                .filter(methods::canBeReplacedWhileRunning)
                 .findFirst()
                 .map(worker -> ProblemCode.SETTINGS
                         .of(

@@ -1,6 +1,5 @@
 package org.systole.core.controller;
 
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +14,6 @@ import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingRound;
 import org.systole.core.fencing.config.FencingRound.Try;
-import org.systole.core.fencing.config.FencingTimes;
-import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.fencing.config.FencingTopology.Levels;
 import org.systole.core.state.Demand;
@@ -40,9 +37,6 @@ final class FencingDecisions {
     private static final String REBOOT = "reboot";
 
     private final Knowledge known;
-    private final Executors executors;
-    private final Watchdogs watchdogs;
-    private final UnfencingDevices unfencing;
     private final LateUnfencingGuard lateUnfencing;
     private final WorkerUnfencing workerUnfencing;
     private final AbandonedFencings abandoned;
@@ -55,13 +49,10 @@ final class FencingDecisions {
 
     FencingDecisions(Knowledge known) {
         this.known = known;
-        this.executors = new Executors(known);
-        this.watchdogs = new Watchdogs(known);
-        this.unfencing = new UnfencingDevices(known);
-        this.workerUnfencing = new WorkerUnfencing(known, unfencing);
-        this.lateUnfencing = new LateUnfencingGuard(known, unfencing);
+        this.workerUnfencing = new WorkerUnfencing(known);
+        this.lateUnfencing = new LateUnfencingGuard(known);
         this.abandoned = new AbandonedFencings(known);
-        this.interrupted = new InterruptedReboots(known, unfencing);
+        this.interrupted = new InterruptedReboots(known);
     }
 
     void forget() {
@@ -142,9 +133,9 @@ final class FencingDecisions {
             return;
         }
         Levels levels = kind == Kind.ON ? levels(target, kind) : lateUnfencing.usable(target, levels(target, kind));
-        FencingRound round = round(target, levels, kind, action(target, fence));
+        FencingRound round = attempts().round(target, levels, kind, action(target, fence));
         if (round.tries().isEmpty()) {
-            problems.put(target, whyNoAttempt(target, levels, kind));
+            problems.put(target, attempts().whyNoAttempt(target, levels, kind));
             return;
         }
         if (kind == Kind.ON && isGivenUp(target, round)) {
@@ -178,33 +169,8 @@ final class FencingDecisions {
         }
     }
 
-    /** The attempts in the order in which they are made. */
-    FencingRound round(NodeId target, Levels levels, Kind kind, String action) {
-        List<Level> configured = levels.levels().stream()
-                .map(level -> action.equals(REBOOT) ? level.forReboot() : level)
-                .map(level -> kind == Kind.ON
-                        ? WorkerUnfencing.nextAttempt(known.state, known.state.node(target), level)
-                        : level)
-                .toList();
-        FencingRound devices = FencingRound.of(configured, level -> executors.of(target, level, kind), kind, budget());
-        Optional<Duration> watchdog = kind == Kind.ON ? Optional.empty() : watchdogs.wait(target);
-        return watchdog.map(w -> devices.thenWatchdog(known.self(), w)).orElse(devices);
-    }
-
-    /** Why no attempt to fence a member could begin until an operator acts. A missing driver may be about to load. */
-    Optional<String> lastingObstacle(NodeId target) {
-        if (watchdogs.covers(target)) {
-            return Optional.empty();
-        }
-        if (levels(target, Kind.OFF).levels().isEmpty()) {
-            return Optional.of(target + " cannot be fenced, because no device covers it. Add it to pcmk_host_list or"
-                    + " pcmk_host_map of a device, or stop it with: systole drain " + target);
-        }
-        return known.view.members().keySet().stream()
-                        .noneMatch(node -> known.layout().operatesDevices(node, target))
-                ? Optional.of(target + " cannot be fenced, because no other voter is running, and a node cannot confirm"
-                        + " its own fencing. Start another voter, or stop it with: systole drain " + target)
-                : Optional.empty();
+    private FencingAttempts attempts() {
+        return new FencingAttempts(known.fencingMethods(), known.view, known.self());
     }
 
     private String whyWaiting(NodeId target, FencingRound round) {
@@ -216,14 +182,6 @@ final class FencingDecisions {
         return target + " is waiting to be fenced: other nodes are using " + busy + ", up to pcmk_action_limit";
     }
 
-    private String whyNoAttempt(NodeId target, Levels levels, Kind kind) {
-        if (kind == Kind.OFF && watchdogs.covers(target)) {
-            return target + " must be fenced, and no device can do that; waiting for its watchdog to reset it. If it"
-                    + " is not reset, switch it off and run: systole fence confirm " + target;
-        }
-        return executors.nobody(target, levels, kind) + watchdogs.trouble(target);
-    }
-
     /** What the cluster wants a node switched on by is asked of all those devices; all else goes by the topology. */
     private Levels levels(NodeId target, Kind kind) {
         if (known.state.fencing().demand(target).filter(Demand::finishesReboot).isPresent()) {
@@ -231,13 +189,12 @@ final class FencingDecisions {
             return new Levels(devices.isEmpty() ? List.of() : List.of(new Level(devices)), List.of());
         }
         NodeRecord node = known.state.node(target);
-        List<Device> lacking = kind == Kind.ON && isAutomatic(node) ? unfencing.lacking(node) : List.of();
+        List<Device> lacking =
+                kind == Kind.ON && isAutomatic(node) ? known.fencingMethods().dueUnfencing(node) : List.of();
         if (!lacking.isEmpty()) {
             return new Levels(List.of(new Level(lacking)), List.of());
         }
-        Levels all = FencingTopology.of(
-                        known.fencingDevices(), known.state.fencing().reports())
-                .of(target);
+        Levels all = known.fencingMethods().levels(target);
         return kind == Kind.ON && !node.online()
                 ? new Levels(all.levels().stream().map(this::withoutOnTarget).toList(), all.unusable())
                 : all;
@@ -245,9 +202,7 @@ final class FencingDecisions {
 
     /** The cluster makes no request beside that of an operator, so it continues one whose whole round has failed. */
     private boolean isAutomatic(NodeRecord node) {
-        Levels all = FencingTopology.of(
-                        known.fencingDevices(), known.state.fencing().reports())
-                .of(node.node());
+        Levels all = known.fencingMethods().levels(node.node());
         return known.state
                         .fencing()
                         .demand(node.node())
@@ -255,13 +210,16 @@ final class FencingDecisions {
                         .isPresent()
                 || (needsUnfencing(node)
                         && vain(node.node())
-                                >= round(node.node(), all, Kind.ON, FencingOrder.ON)
+                                >= attempts()
+                                        .round(node.node(), all, Kind.ON, FencingOrder.ON)
                                         .tries()
                                         .size());
     }
 
     private boolean needsUnfencing(NodeRecord node) {
-        return node.online() && !unfencing.lacking(node).isEmpty() && !Unfencing.mayStillUseStorage(known.state, node);
+        return node.online()
+                && !known.fencingMethods().dueUnfencing(node).isEmpty()
+                && !Unfencing.mayStillUseStorage(known.state, node);
     }
 
     /** A node that is off cannot unfence itself. It gets power first, and is unfenced when it has joined. */
@@ -297,10 +255,6 @@ final class FencingDecisions {
 
     private int vain(NodeId target) {
         return known.state.fencing().demand(target).map(Demand::tries).orElse(0);
-    }
-
-    private Duration budget() {
-        return FencingTimes.limited(known.state.options().fencingTimeout());
     }
 
     private void shout(NodeId target, String why) {
@@ -363,7 +317,8 @@ final class FencingDecisions {
      * again.
      */
     private boolean mustNotReboot(Try next) {
-        return next.level().devices().stream().allMatch(d -> d.leavesPowerOn(unfencing.traits(d)));
+        return next.level().devices().stream()
+                .allMatch(d -> d.leavesPowerOn(known.fencingMethods().traits(d)));
     }
 
     private void propose(NodeId target, Walk.Fence fence, Try next) {
@@ -391,12 +346,15 @@ final class FencingDecisions {
 
     private FencingEffect effect(Try next) {
         List<Device> devices = next.level().devices();
-        if (devices.stream().allMatch(d -> d.leavesPowerOn(unfencing.traits(d)))) {
+        if (devices.stream()
+                .allMatch(d -> d.leavesPowerOn(known.fencingMethods().traits(d)))) {
             return FencingEffect.ACCESS_CUT;
         }
-        if (devices.stream().anyMatch(unfencing::cutsPower)) {
+        if (devices.stream().anyMatch(known.fencingMethods()::cutsPower)) {
             return FencingEffect.POWER_CUT;
         }
-        return devices.stream().anyMatch(unfencing::mayCutPower) ? FencingEffect.UNDECLARED : FencingEffect.UNKNOWN;
+        return devices.stream().anyMatch(known.fencingMethods()::mayCutPower)
+                ? FencingEffect.UNDECLARED
+                : FencingEffect.UNKNOWN;
     }
 }

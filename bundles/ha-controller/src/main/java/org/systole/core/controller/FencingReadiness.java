@@ -21,12 +21,12 @@ import org.systole.core.fencing.config.DeviceOptions;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingRound.Try;
-import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.fencing.config.FencingTopology.Levels;
 import org.systole.core.fencing.config.SharedOutlets;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.model.View;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.DeviceReports;
@@ -37,7 +37,7 @@ import org.systole.core.state.NodeRecord;
 public final class FencingReadiness {
     private final ClusterState state;
     private final DeviceReports reports;
-    private final FencingDevices devices;
+    private final FencingMethods methods;
     private final Map<String, List<DeviceReport>> checks = new TreeMap<>();
     private final Map<NodeId, Levels> levels = new TreeMap<>();
     private final List<SortedSet<NodeId>> sharedOutlets;
@@ -54,22 +54,18 @@ public final class FencingReadiness {
         }
     }
 
-    FencingReadiness(ClusterState state) {
-        this.state = state;
+    FencingReadiness(FencingMethods methods) {
+        this.methods = methods;
+        this.state = methods.state();
         this.reports = state.fencing().reports();
-        this.devices = FencingDevices.of(state);
+        FencingDevices devices = methods.devices();
         devices.all().forEach(device -> checks.putIfAbsent(device.id(), reports.on(device.id(), device.digest())));
-        state.nodes()
-                .keySet()
-                .forEach(node ->
-                        levels.put(node, FencingTopology.of(devices, reports).of(node)));
+        state.nodes().keySet().forEach(node -> levels.put(node, methods.levels(node)));
         this.sharedOutlets = SharedOutlets.find(devices, state.nodes().keySet());
     }
 
-    Levels levels(NodeId target) {
-        return levels.containsKey(target)
-                ? levels.get(target)
-                : FencingTopology.of(devices, reports).of(target);
+    private Levels levels(NodeId target) {
+        return levels.containsKey(target) ? levels.get(target) : methods.levels(target);
     }
 
     List<DeviceUse> devices(NodeId target) {
@@ -81,9 +77,8 @@ public final class FencingReadiness {
                         .filter(report -> !report.node().equals(target))
                         .collect(Collectors.partitioningBy(report -> passed(report, target)));
                 List<String> executors = state.nodes().values().stream()
-                        .filter(node -> !node.node().equals(target)
-                                && !state.isWorker(node.node())
-                                && Executors.drives(node, device))
+                        .filter(node ->
+                                methods.layout().operatesDevices(node.node(), target) && device.canBeOperatedBy(node))
                         .map(node -> node.node().value())
                         .toList();
                 uses.add(new DeviceUse(
@@ -104,8 +99,8 @@ public final class FencingReadiness {
         return report.ok() || report.nodes().contains(target);
     }
 
-    /** Takes what the coordinator knows after the loss. Without quorum, it is the survivor of two nodes. */
-    Coverage of(NodeId target, Knowledge known) {
+    /** Takes the view and the coordinator after the loss. Without quorum, it is the survivor of two nodes. */
+    Coverage of(NodeId target, View view, NodeId self) {
         Optional<Problem> shared = sharedOutlets.stream()
                 .filter(nodes -> nodes.contains(target))
                 .findFirst()
@@ -118,9 +113,9 @@ public final class FencingReadiness {
             return Coverage.none(ProblemCode.FAILOVER_NO_FENCING.of(target, ambiguous.get()));
         }
         Levels levels = levels(target);
-        TakeoverFencing takeover = new TakeoverFencing(known);
-        boolean takesOver = state.layout().isTwoNodeMode() && !known.inMajority();
-        List<Try> tries = new FencingDecisions(known)
+        TakeoverFencing takeover = new TakeoverFencing(methods);
+        boolean takesOver = methods.layout().needsTakeover(view.members().keySet());
+        List<Try> tries = new FencingAttempts(methods, view, self)
                 .round(target, levels, Kind.OFF, state.options().fencingAction())
                 .tries();
         List<Try> usable = tries.stream()
@@ -135,8 +130,7 @@ public final class FencingReadiness {
                     ? withoutAttempt(target, levels)
                     : target + " cannot be fenced: "
                             + failure(usable.get(usable.size() - 1), target).orElseThrow();
-            return Coverage.none(ProblemCode.FAILOVER_NO_FENCING.of(
-                    target, cause + (state.isWorker(target) ? "" : withoutWatchdog(known))));
+            return Coverage.none(ProblemCode.FAILOVER_NO_FENCING.of(target, cause + withoutWatchdog(target)));
         }
         return new Coverage(
                 Optional.empty(),
@@ -144,7 +138,7 @@ public final class FencingReadiness {
                 method(
                         target,
                         tries.subList(0, tries.indexOf(working.get()) + 1),
-                        takesOver ? takeover.delay() : null));
+                        takesOver ? takeover.delays().of(state.node(self), true) : null));
     }
 
     private static String withoutAttempt(NodeId target, Levels levels) {
@@ -156,8 +150,8 @@ public final class FencingReadiness {
                         + " cannot be fenced: no other online node has the drivers for a whole fencing level and may use them";
     }
 
-    private static String withoutWatchdog(Knowledge known) {
-        return known.layout().reliesOnWatchdogs()
+    private String withoutWatchdog(NodeId target) {
+        return methods.layout().reliesOnWatchdogOf(target)
                 ? ". Its watchdog is not running, or needs longer than stonith-watchdog-timeout"
                 : "";
     }
@@ -249,10 +243,10 @@ public final class FencingReadiness {
                 .ifPresent(warning -> all.add(ProblemCode.FENCE_DEVICE.of(device, device + ": " + warning))));
         Predicate<Device> delays =
                 device -> device.parameters().getOrDefault("delay", "").strip().matches("0*[1-9].*");
-        if (state.layout().isTwoNodeMode()) {
-            devices.all().stream()
+        if (methods.layout().isTwoNodeMode()) {
+            methods.devices().all().stream()
                     .filter(delays)
-                    .filter(device -> !state.layout().establishedMembers().stream()
+                    .filter(device -> !methods.layout().establishedMembers().stream()
                             .allMatch(node -> device.covers(node, reports)))
                     .forEach(device -> all.add(ProblemCode.TWO_NODE
                             .of(

@@ -27,12 +27,10 @@ final class InterruptedReboots {
     private static final long LATEST_SECONDS = 600;
 
     private final Knowledge known;
-    private final UnfencingDevices traits;
     private final SortedSet<IntentId> settled = new TreeSet<>();
 
-    InterruptedReboots(Knowledge known, UnfencingDevices traits) {
+    InterruptedReboots(Knowledge known) {
         this.known = known;
-        this.traits = traits;
     }
 
     void decide() {
@@ -116,8 +114,8 @@ final class InterruptedReboots {
         FencingDevices all = known.fencingDevices();
         return leftOff.stream()
                 .flatMap(id -> all.device(id).stream())
-                .filter(device -> traits.cutsPower(device)
-                        && !device.staysOff(traits.traits(device))
+                .filter(device -> known.fencingMethods().cutsPower(device)
+                        && !device.staysOff(known.fencingMethods().traits(device))
                         && !FencingDevices.isSbd(device.type()))
                 .toList();
     }

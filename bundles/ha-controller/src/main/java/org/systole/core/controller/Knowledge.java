@@ -46,6 +46,7 @@ final class Knowledge {
     private final List<Effect> effects = new ArrayList<>();
     private final Map<Long, TicketHolder> tickets = new TreeMap<>();
     private final FencingDeviceCache fencingDevices = new FencingDeviceCache();
+    private FencingMethods fencingMethods = new FencingMethods(EMPTY);
     private long lastTicket;
     private View countedView;
     private Roll countedRoll;
@@ -76,6 +77,11 @@ final class Knowledge {
     /** The same object for as long as the devices and the attributes of the nodes are unchanged. */
     FencingDevices fencingDevices() {
         return fencingDevices.of(state);
+    }
+
+    FencingMethods fencingMethods() {
+        fencingMethods = fencingMethods.at(state, fencingDevices());
+        return fencingMethods;
     }
 
     /** Takes in what the clocks say. */

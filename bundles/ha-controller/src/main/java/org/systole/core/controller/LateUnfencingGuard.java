@@ -17,11 +17,9 @@ import org.systole.core.state.NodeRecord;
  */
 final class LateUnfencingGuard {
     private final Knowledge known;
-    private final UnfencingDevices unfencing;
 
-    LateUnfencingGuard(Knowledge known, UnfencingDevices unfencing) {
+    LateUnfencingGuard(Knowledge known) {
         this.known = known;
-        this.unfencing = unfencing;
     }
 
     /** The levels whose effect no late order can undo. */
@@ -33,7 +31,7 @@ final class LateUnfencingGuard {
             return levels;
         }
         List<Level> usable = levels.levels().stream()
-                .filter(level -> level.devices().stream().anyMatch(unfencing::cutsPower))
+                .filter(level -> level.devices().stream().anyMatch(known.fencingMethods()::cutsPower))
                 .toList();
         List<String> reasons = new ArrayList<>(levels.unusable());
         if (usable.size() < levels.levels().size()) {
@@ -59,6 +57,6 @@ final class LateUnfencingGuard {
                 .filter(later -> later.target().equals(attempt.executor()))
                 .filter(later -> later.outcome() == Fencing.Outcome.CONFIRMED)
                 .filter(later -> !attempt.devices().containsAll(later.devices()))
-                .anyMatch(unfencing::endedBoot);
+                .anyMatch(known.fencingMethods()::endedBoot);
     }
 }

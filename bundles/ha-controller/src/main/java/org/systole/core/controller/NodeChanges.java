@@ -15,8 +15,6 @@ import org.systole.cib.change.NodesChange.Replace;
 import org.systole.cib.change.NodesChange.Witness;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
-import org.systole.core.fencing.config.FencingDevices;
-import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Verb;
@@ -88,10 +86,7 @@ final class NodeChanges {
     private static boolean covers(ClusterState state, NodeId node) {
         return !state.fencingEnabled()
                 || state.roll().witnesses().contains(node)
-                || !FencingTopology.of(FencingDevices.of(state), state.fencing().reports())
-                        .of(node)
-                        .levels()
-                        .isEmpty();
+                || !new FencingMethods(state).levels(node).levels().isEmpty();
     }
 
     /** Only on the coordinator. */
@@ -185,7 +180,7 @@ final class NodeChanges {
                 .flatMapToLong(OptionalLong::stream)
                 .mapToObj(Duration::ofMillis)
                 .filter(needed -> next.layout().reliesOnWatchdogs()
-                        && SelfFencing.waited(next, needed).compareTo(needed) < 0)
+                        && next.options().watchdogTimeout().orElse(needed).compareTo(needed) < 0)
                 .max(Duration::compareTo)
                 .map(needed -> "; watchdog fencing is not used until stonith-watchdog-timeout is " + needed.toSeconds()
                         + " s or more")

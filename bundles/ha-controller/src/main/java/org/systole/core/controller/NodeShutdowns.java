@@ -154,8 +154,8 @@ final class NodeShutdowns {
         evaluated = plan;
         for (NodeRecord node : known.state.nodes().values()) {
             if (needsFencing(known.state, node, plan)
-                    && new FencingReadiness(known.state)
-                            .of(node.node(), known)
+                    && new FencingReadiness(known.fencingMethods())
+                            .of(node.node(), known.view, known.self())
                             .obstacle()
                             .isEmpty()) {
                 managedSince.putIfAbsent(node.node(), known.nowMillis);

@@ -6,7 +6,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingTimes;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
@@ -18,20 +20,18 @@ import org.systole.core.state.NodeRecord;
  */
 final class OutstandingGrace {
     private final Knowledge known;
-    private final Knowledge previous;
-    private final QuorumGrace previousGrace;
+    private final FencingDeviceCache devices = new FencingDeviceCache();
     private final SortedMap<NodeId, Long> endsMillis = new TreeMap<>();
+    private ClusterState previous = ClusterState.empty();
 
     OutstandingGrace(Knowledge known) {
         this.known = known;
-        this.previous = new Knowledge(known.settings, known.brain, known.incarnation);
-        this.previousGrace = new QuorumGrace(previous);
     }
 
     /** Runs after each event. Returns whether a wait has just ended. */
     boolean update() {
-        if (previous.state.seeded() && !known.state.resolvesLike(previous.state)) {
-            previous.state.nodes().values().forEach(this::configurationChanged);
+        if (previous.seeded() && !known.state.resolvesLike(previous)) {
+            configurationChanged();
         }
         if (known.state.graceEnds() > known.state.time() && hasMissedAConfiguration()) {
             Duration left = FencingTimes.limited(Duration.ofSeconds(known.state.graceEnds() - known.state.time()));
@@ -40,24 +40,29 @@ final class OutstandingGrace {
                     .keySet()
                     .forEach(node -> endsMillis.merge(node, known.nowMillis + left.toMillis(), Math::max));
         }
-        previous.state = known.state;
+        previous = known.state;
         boolean waited = holdsStarts();
         endsMillis.values().removeIf(end -> known.nowMillis >= end);
         return waited && !holdsStarts();
     }
 
     private boolean hasMissedAConfiguration() {
-        return !previous.state.seeded()
-                || previous.state.version().adminEpoch()
-                        != known.state.version().adminEpoch()
-                || known.state.version().epoch() > previous.state.version().epoch() + 1;
+        return !previous.seeded()
+                || previous.version().adminEpoch() != known.state.version().adminEpoch()
+                || known.state.version().epoch() > previous.version().epoch() + 1;
     }
 
-    private void configurationChanged(NodeRecord node) {
+    private void configurationChanged() {
         Duration grace = FencingTimes.limited(previous.layout().quorumGrace());
-        if (!grace.isZero() && !node.idle() && previousGrace.needsPowerCut(node.node())) {
-            long untilNoticed = 2 * node.deadtime().toMillis();
-            endsMillis.merge(node.node(), known.nowMillis + untilNoticed + grace.toMillis(), Math::max);
+        if (grace.isZero()) {
+            return;
+        }
+        FencingMethods methods = new FencingMethods(previous, devices.of(previous));
+        for (NodeRecord node : previous.nodes().values()) {
+            if (!node.idle() && methods.needsPowerCut(node.node())) {
+                long untilNoticed = 2 * node.deadtime().toMillis();
+                endsMillis.merge(node.node(), known.nowMillis + untilNoticed + grace.toMillis(), Math::max);
+            }
         }
     }
 

@@ -144,7 +144,7 @@ final class PowerReadings {
     /** With {@code missing_as_off}, an agent reports a machine that it cannot find as off. */
     private boolean isReadable(Device device) {
         String missingAsOff = device.parameters().getOrDefault("missing_as_off", "");
-        return Executors.drives(known.me(), device) && !Booleans.parse(missingAsOff, !missingAsOff.isEmpty());
+        return device.canBeOperatedBy(known.me()) && !Booleans.parse(missingAsOff, !missingAsOff.isEmpty());
     }
 
     private boolean wasAttempted(NodeId worker) {

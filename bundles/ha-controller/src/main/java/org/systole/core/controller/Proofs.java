@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
-import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
@@ -109,7 +108,7 @@ final class Proofs {
         long turn = turn();
         List<Device> due = devices.all().stream()
                 .filter(device -> !underWay.contains(device.id()) && isDue(device, turn))
-                .filter(device -> Executors.drives(known.me(), device))
+                .filter(device -> device.canBeOperatedBy(known.me()))
                 .sorted(Comparator.comparingLong(
                         device -> last(device).map(DeviceReport::at).orElse(Long.MIN_VALUE)))
                 .limit(CONCURRENT_CHECKS - underWay.size())
@@ -136,10 +135,7 @@ final class Proofs {
 
     /** Without one, only a check can show that a device lists the node. */
     private boolean hasDevice(NodeId node) {
-        return !FencingTopology.of(known.fencingDevices(), known.state.fencing().reports())
-                .of(node)
-                .levels()
-                .isEmpty();
+        return !known.fencingMethods().levels(node).levels().isEmpty();
     }
 
     private Optional<DeviceReport> last(Device device) {

@@ -55,10 +55,7 @@ final class RebootEvidence {
                 && known.state.fencingEnabled()
                 && !known.inMaintenance()
                 && node.resources().entrySet().stream().anyMatch(entry -> isExclusive(entry.getKey(), entry.getValue()))
-                && !new FencingReadiness(known.state)
-                        .levels(node.node())
-                        .levels()
-                        .isEmpty();
+                && !known.fencingMethods().levels(node.node()).levels().isEmpty();
     }
 
     private boolean isExclusive(ResourceId id, ResourceRecord record) {

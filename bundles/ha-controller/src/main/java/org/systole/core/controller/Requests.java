@@ -291,7 +291,9 @@ final class Requests {
                 && known.state.node(v.node()).online()
                 && !known.state.node(v.node()).witness()
                 && known.view.members().containsKey(v.node());
-        return cutsMember ? new FencingDecisions(known).lastingObstacle(v.node()) : Optional.empty();
+        return cutsMember
+                ? new FencingAttempts(known.fencingMethods(), known.view, known.self()).lastingObstacle(v.node())
+                : Optional.empty();
     }
 
     /** SBD and watchdogs cannot fence a node that is down, so the request would never be fulfilled. */
@@ -301,8 +303,8 @@ final class Requests {
                 || !known.state.node(v.node()).isDownAndIdle()) {
             return Optional.empty();
         }
-        return new FencingReadiness(known.state)
-                .of(v.node(), known)
+        return new FencingReadiness(known.fencingMethods())
+                .of(v.node(), known.view, known.self())
                 .obstacle()
                 .map(problem -> v.node() + " is already down, and no device can switch it off: " + problem.cause());
     }

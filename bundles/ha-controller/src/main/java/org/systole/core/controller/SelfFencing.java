@@ -1,10 +1,8 @@
 package org.systole.core.controller;
 
-import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.systole.api.model.NodeId;
-import org.systole.core.state.ClusterState;
 
 /**
  * Feeds the machine's watchdog as long as this node is healthy: its controller handles events, and, where others count
@@ -32,15 +30,6 @@ final class SelfFencing {
     SelfFencing(Knowledge known, Participant participant) {
         this.known = known;
         this.participant = participant;
-    }
-
-    /**
-     * How long others wait until a node with a watchdog is certainly off.
-     *
-     * @param needed what the node says it takes; counts where the option is negative
-     */
-    static Duration waited(ClusterState state, Duration needed) {
-        return state.options().watchdogTimeout().orElse(needed);
     }
 
     /** These members of the view may not be with this node any more. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
@@ -27,7 +28,7 @@ final class Takeover {
     static final long MERGE_MILLIS = 5000;
 
     private final Knowledge known;
-    private final TakeoverFencing fencing;
+    private final Supplier<TakeoverFencing> fencing;
     private final RebootCompletion reboots;
     private final long view;
 
@@ -41,14 +42,14 @@ final class Takeover {
     private boolean busy;
     private boolean cancelled;
 
-    Takeover(Knowledge known, TakeoverFencing fencing, RebootCompletion reboots) {
+    Takeover(Knowledge known, Supplier<TakeoverFencing> fencing, RebootCompletion reboots) {
         this.reboots = reboots;
         this.known = known;
         this.fencing = fencing;
         this.view = known.view.number();
         this.checksFirst = !known.serviceNetworkUp;
         this.notBefore = known.nowMillis
-                + fencing.delay().toMillis()
+                + delay().toMillis()
                 + (expectsQuorum() ? GRACE_MILLIS : 0)
                 - (checksFirst ? MERGE_MILLIS : 0);
     }
@@ -68,6 +69,11 @@ final class Takeover {
             due.putIfAbsent(
                     known.peer().node(), new Walk.Fence(known.state.options().fencingAction(), ""));
         }
+    }
+
+    /** How long this node lets its peer fence first. */
+    private Duration delay() {
+        return fencing.get().delays().of(known.me(), known.serviceNetworkUp);
     }
 
     private boolean expectsQuorum() {
@@ -98,16 +104,14 @@ final class Takeover {
         if (busy || known.nowMillis < notBefore) {
             return;
         }
-        List<FencingOrder> orders = fencing.orders();
+        List<FencingOrder> orders = fencing.get().orders(known.self(), known.incarnation, known.at());
         FencingOrder order = orders.get(failures % orders.size());
         boolean retries = failures >= orders.size();
         if ((retries || checksFirst) && !checked) {
             // Both nodes may be retrying. The delay counts from when the device responds, or they would race.
             execute(new TakeoverStep.CheckDevices(order), orders.size(), () -> {
                 checked = true;
-                notBefore = known.nowMillis
-                        + MERGE_MILLIS
-                        + (retries ? fencing.delay().toMillis() : 0);
+                notBefore = known.nowMillis + MERGE_MILLIS + (retries ? delay().toMillis() : 0);
             });
             return;
         }
@@ -129,8 +133,8 @@ final class Takeover {
     private void warnIfSlow(FencingOrder order, Duration took) {
         boolean confirmsLate = !known.peer().mailboxes().isEmpty()
                 || !known.peer().watchedBySbd().isEmpty()
-                || fencing.waitsForDump(order);
-        TakeoverDelay delays = fencing.delays();
+                || fencing.get().waitsForDump(order);
+        TakeoverDelay delays = fencing.get().delays();
         if (!confirmsLate && took.plus(delays.deadtime()).compareTo(delays.headStart()) >= 0) {
             known.warn("SY-1146 " + order.device() + " needed " + took.toSeconds() + " s to switch " + order.target()
                     + " off, but the head start is only " + delays.headStart().toSeconds()

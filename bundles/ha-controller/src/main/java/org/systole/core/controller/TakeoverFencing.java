@@ -10,8 +10,8 @@ import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingRound;
 import org.systole.core.fencing.config.FencingTimes;
-import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.fencing.config.FencingTopology.Level;
+import org.systole.core.model.Incarnation;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.FencingEffect;
@@ -20,23 +20,22 @@ import org.systole.core.state.NodeRecord;
 
 /** Which devices one of two nodes may use to fence the other without quorum, and which node fences first. */
 final class TakeoverFencing {
-    private final Knowledge known;
-    private final UnfencingDevices traits;
-    private final Map<NodeId, List<Level>> cachedLevels = new TreeMap<>();
-    private ClusterState cachedState;
+    private final FencingMethods methods;
+    private final ClusterState state;
+    private final Map<NodeId, List<Level>> levels = new TreeMap<>();
 
-    TakeoverFencing(Knowledge known) {
-        this.known = known;
-        this.traits = new UnfencingDevices(known);
+    TakeoverFencing(FencingMethods methods) {
+        this.methods = methods;
+        this.state = methods.state();
     }
 
-    /** Why this node could not fence its peer without quorum, with the remedy. */
+    /** Why the node could not fence its peer without quorum, with the remedy. */
     Optional<String> obstacle(NodeRecord survivor) {
-        if (!known.state.fencingEnabled()) {
+        if (!state.fencingEnabled()) {
             return Optional.of("fencing is disabled. Set stonith-enabled=true");
         }
         Optional<String> ambiguous = DuplicateMachines.fencingObstacle(
-                known.state, known.layout().peerOf(survivor.node()).node());
+                state, methods.layout().peerOf(survivor.node()).node());
         if (ambiguous.isPresent()) {
             return ambiguous;
         }
@@ -50,27 +49,19 @@ final class TakeoverFencing {
     Optional<String> whyNoTakeover(NodeRecord survivor, boolean hasVote) {
         return (hasVote ? obstacle(survivor) : Optional.of("it is still waiting for its vote"))
                 .map(reason -> survivor.node() + " could not take over if "
-                        + known.layout().peerOf(survivor.node()).node() + " failed: " + reason);
+                        + methods.layout().peerOf(survivor.node()).node() + " failed: " + reason);
     }
 
     /** Cached, because the status needs the levels of both nodes after every event. */
-    @SuppressWarnings("ReferenceEquality") // states are immutable
     private List<Level> levels(NodeRecord survivor) {
-        if (cachedState != known.state) {
-            cachedState = known.state;
-            cachedLevels.clear();
-        }
-        return cachedLevels.computeIfAbsent(survivor.node(), node -> findLevels(known.state.node(node)));
+        return levels.computeIfAbsent(survivor.node(), node -> findLevels(survivor));
     }
 
     /** Each level without its fabric devices: the regular fencing operates those once there is quorum. */
     private List<Level> findLevels(NodeRecord survivor) {
-        NodeRecord target = known.layout().peerOf(survivor.node());
-        return FencingTopology.of(known.fencingDevices(), known.state.fencing().reports())
-                .of(target.node())
-                .levels()
-                .stream()
-                .filter(level -> level.devices().stream().allMatch(device -> Executors.drives(survivor, device)))
+        NodeRecord target = methods.layout().peerOf(survivor.node());
+        return methods.levels(target.node()).levels().stream()
+                .filter(level -> level.devices().stream().allMatch(device -> device.canBeOperatedBy(survivor)))
                 .map(level -> new Level(level.devices().stream()
                         .filter(device -> device.isHeuristic() || isKdump(device) || cutsPower(device))
                         .toList()))
@@ -80,47 +71,43 @@ final class TakeoverFencing {
 
     /** A device of unknown kind counts, or a pair with a site's power agent could not fail over. Verification warns. */
     boolean cutsPower(Device device) {
-        return traits.mayCutPower(device)
+        return methods.mayCutPower(device)
                 && !isKdump(device)
                 && !device.id().equals(NodeRecord.WATCHDOG_DEVICE)
                 && !device.type().equals("fence_watchdog");
     }
 
-    /** One order for each level that this node can use, in the order of the topology. */
-    List<FencingOrder> orders() {
-        String action = known.state.options().fencingAction();
-        List<Level> levels = levels(known.me()).stream()
+    /** One order for each level that the node can use, in the order of the topology. */
+    List<FencingOrder> orders(NodeId self, Incarnation incarnation, long at) {
+        NodeRecord peer = methods.layout().peerOf(self);
+        String action = state.options().fencingAction();
+        List<Level> levels = levels(state.node(self)).stream()
                 .map(level -> action.equals(FencingOrder.OFF) ? level : level.forReboot())
                 .toList();
-        Duration budget = FencingTimes.limited(known.state.options().fencingTimeout());
-        return FencingRound.of(levels, level -> List.of(known.self()), Kind.OFF, budget).tries().stream()
+        Duration budget = FencingTimes.limited(state.options().fencingTimeout());
+        return FencingRound.of(levels, level -> List.of(self), Kind.OFF, budget).tries().stream()
                 .map(attempt -> new FencingOrder(
-                        known.peer().node(),
-                        known.peer().incarnation(),
+                        peer.node(),
+                        peer.incarnation(),
                         action,
                         attempt.level().devices().stream().map(Device::id).toList(),
-                        known.self(),
-                        known.incarnation,
+                        self,
+                        incarnation,
                         attempt.timeout().toMillis(),
                         "two-node takeover",
-                        known.self().value(),
-                        known.at(),
+                        self.value(),
+                        at,
                         FencingEffect.POWER_CUT))
                 .toList();
     }
 
-    /** How long this node lets its peer fence first. */
-    Duration delay() {
-        return delays().of(known.me(), known.serviceNetworkUp);
-    }
-
     TakeoverDelay delays() {
-        return new TakeoverDelay(known.state, this::firstDevices);
+        return new TakeoverDelay(state, this::firstDevices);
     }
 
     boolean waitsForDump(FencingOrder order) {
         return order.devices().stream()
-                .flatMap(id -> known.fencingDevices().device(id).stream())
+                .flatMap(id -> methods.devices().device(id).stream())
                 .anyMatch(TakeoverFencing::isKdump);
     }
 

@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -22,10 +23,11 @@ final class TwoNodeQuorum {
     private final RebootCompletion reboots;
     private final Knowledge known;
     private final OwnVote vote;
-    private final TakeoverFencing fencing;
     private final PeerConfirmation confirmation;
     private final TakeoverInMaintenance requested;
     private Optional<Takeover> takeover = Optional.empty();
+    private FencingMethods methods;
+    private TakeoverFencing fencing;
     private boolean warned;
     private long notBefore = Long.MIN_VALUE;
 
@@ -33,9 +35,16 @@ final class TwoNodeQuorum {
         this.reboots = reboots;
         this.known = known;
         this.vote = new OwnVote(known);
-        this.fencing = new TakeoverFencing(known);
         this.requested = new TakeoverInMaintenance(known);
         this.confirmation = new PeerConfirmation(known, vote);
+    }
+
+    private TakeoverFencing fencing() {
+        if (methods != known.fencingMethods()) {
+            methods = known.fencingMethods();
+            fencing = new TakeoverFencing(methods);
+        }
+        return fencing;
     }
 
     private boolean isActive() {
@@ -87,7 +96,7 @@ final class TwoNodeQuorum {
             takeover = Optional.empty();
         }
         if (due && takeover.isEmpty()) {
-            takeover = Optional.of(new Takeover(known, fencing, reboots));
+            takeover = Optional.of(new Takeover(known, this::fencing, reboots));
         }
         takeover.ifPresent(Takeover::decide);
         confirmation.decide();
@@ -103,7 +112,7 @@ final class TwoNodeQuorum {
         if (known.inMaintenance() && known.peer().life() != Life.UNCLEAN && !requested.isRequested()) {
             return Optional.of("the cluster is in maintenance mode. To take over, end maintenance mode");
         }
-        return fencing.obstacle(known.me());
+        return fencing().obstacle(known.me());
     }
 
     /** Whether the resources keep running without quorum. The peer starts them only after it has fenced this node. */
@@ -113,7 +122,7 @@ final class TwoNodeQuorum {
                 && !known.inMajority()
                 && (known.state.tickets().children().isEmpty()
                         || TwoNodeVote.isReleased(known.peer())
-                        || fencing.obstacle(known.me()).isEmpty());
+                        || fencing().obstacle(known.me()).isEmpty());
     }
 
     private void warnIfDisabled() {
@@ -136,7 +145,8 @@ final class TwoNodeQuorum {
         Stream<NodeRecord> survivors = online.stream()
                 .filter(node -> known.layout().isSoleVoter(node.node())
                         || (!known.inMaintenance()
-                                && fencing.whyNoTakeover(node, known.layout().holdsVote(node.node()))
+                                && fencing()
+                                        .whyNoTakeover(node, known.layout().holdsVote(node.node()))
                                         .isEmpty()));
         return new Votes(
                 votes.present(),
@@ -180,14 +190,18 @@ final class TwoNodeQuorum {
                     + " is shut down, its resources stay stopped until " + peer
                     + " joins or you run: " + continueCommand());
         }
-        return fencing.whyNoTakeover(known.me(), vote.mayTakeOver())
-                .or(() -> fencing.delays().problem());
+        return fencing()
+                .whyNoTakeover(known.me(), vote.mayTakeOver())
+                .or(() -> fencing().delays().problem());
     }
 
     /** SBD, for example, cannot fence a node that is recorded as down. */
     private String continueCommand() {
         NodeId peer = known.peer().node();
-        return new FencingReadiness(known.state).of(peer, known).obstacle().isEmpty()
+        return new FencingReadiness(known.fencingMethods())
+                        .of(peer, known.view, known.self())
+                        .obstacle()
+                        .isEmpty()
                 ? "systole fence off " + peer
                 : "systole fence confirm " + peer + ", after you have switched it off";
     }
@@ -205,13 +219,12 @@ final class TwoNodeQuorum {
             return "This node waits and fences nothing: it has restarted, was paused or is shutting down, so the other"
                     + " node may have continued alone. Start that node, or repair the network";
         }
+        Duration delay = fencing().delays().of(known.me(), known.serviceNetworkUp);
         return obstacle()
                 .map(reason -> "This node does not fence it, because " + reason)
                 .or(() -> takeover.flatMap(Takeover::failure)
                         .map(reason -> "This node cannot switch it off, and keeps retrying: " + reason))
                 .orElseGet(() -> "This node is about to switch it off and continue alone"
-                        + (fencing.delay().isZero()
-                                ? ""
-                                : ", after a delay of " + fencing.delay().toSeconds() + " s"));
+                        + (delay.isZero() ? "" : ", after a delay of " + delay.toSeconds() + " s"));
     }
 }

@@ -21,12 +21,10 @@ import org.systole.core.state.SwitchedOn;
  */
 final class Unfencing {
     private final Knowledge known;
-    private final UnfencingDevices devices;
     private final SortedSet<NodeId> underWay = new TreeSet<>();
 
     Unfencing(Knowledge known) {
         this.known = known;
-        this.devices = new UnfencingDevices(known);
     }
 
     void forget() {
@@ -35,7 +33,7 @@ final class Unfencing {
 
     /** Has nodes switched on that need it. */
     void decide() {
-        if (!devices.isAnyConfigured()
+        if (!known.fencingMethods().usesUnfencing()
                 && known.state.fencing().demands().values().stream().allMatch(Demand::cuts)) {
             return;
         }
@@ -47,7 +45,9 @@ final class Unfencing {
                         new Entry.FenceRequest(
                                 node.node(), FencingOrder.ON, Demand.cluster(known.self()), reason(node), known.at()));
             } else if (node.online() && isSettled(node, demand)) {
-                List<String> all = devices.of(node).stream().map(Device::id).toList();
+                List<String> all = known.fencingMethods().unfencingDevices(node).stream()
+                        .map(Device::id)
+                        .toList();
                 Optional<String> words = Optional.of(SwitchedOn.words(known.state, all));
                 submit(node, new Entry.SetAttribute(node.node(), SwitchedOn.DEVICES, words, known.at()));
             }
@@ -91,9 +91,9 @@ final class Unfencing {
         boolean vain = demand.filter(d -> !d.cuts() && d.byCluster()).isPresent();
         boolean before = demand.isEmpty()
                 && node.attributes().containsKey(NodeRecord.UNFENCED)
-                && !devices.remembers(node)
-                && !devices.of(node).isEmpty();
-        return before || vain && devices.lacking(node).isEmpty();
+                && !known.fencingMethods().recordsUnfencing(node)
+                && !known.fencingMethods().unfencingDevices(node).isEmpty();
+        return before || vain && known.fencingMethods().dueUnfencing(node).isEmpty();
     }
 
     /** Whether the intent has to wait until its destination was switched on. */
@@ -102,6 +102,6 @@ final class Unfencing {
     }
 
     private boolean needs(NodeRecord node) {
-        return node.online() && !devices.lacking(node).isEmpty();
+        return node.online() && !known.fencingMethods().dueUnfencing(node).isEmpty();
     }
 }

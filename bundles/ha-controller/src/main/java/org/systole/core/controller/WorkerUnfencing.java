@@ -28,13 +28,11 @@ import org.systole.core.state.ResourceRecord;
  */
 final class WorkerUnfencing {
     private final Knowledge known;
-    private final UnfencingDevices unfencing;
     private final SortedSet<NodeId> inProgress = new TreeSet<>();
     private List<Object> evaluated = List.of();
     private SortedMap<String, List<NodeId>> obstacles = new TreeMap<>();
 
-    WorkerUnfencing(Knowledge known, UnfencingDevices unfencing) {
-        this.unfencing = unfencing;
+    WorkerUnfencing(Knowledge known) {
         this.known = known;
     }
 
@@ -97,7 +95,7 @@ final class WorkerUnfencing {
         evaluate();
         boolean possible = hasOnTargetDriver(known.state);
         for (NodeRecord node : known.state.nodes().values()) {
-            boolean blocked = possible && node.online() && isBlocked(known, unfencing, node);
+            boolean blocked = possible && node.online() && isBlocked(known, node);
             if (node.online()
                     && blocked != node.attributes().containsKey(WorkerDeclarations.UNFENCING_BLOCKED)
                     && inProgress.add(node.node())) {
@@ -111,20 +109,19 @@ final class WorkerUnfencing {
 
     /** Whether a worker is yet to be put into that standby, which a plan must wait for. */
     static boolean isStandbyDue(Knowledge known) {
-        UnfencingDevices unfencing = new UnfencingDevices(known);
         return hasOnTargetDriver(known.state)
                 && known.state.nodes().values().stream()
                         .filter(node ->
                                 node.online() && !node.attributes().containsKey(WorkerDeclarations.UNFENCING_BLOCKED))
-                        .anyMatch(node -> isBlocked(known, unfencing, node));
+                        .anyMatch(node -> isBlocked(known, node));
     }
 
     /** Until a worker has published its key, a plan would stop a resource elsewhere in order to move it there. */
-    private static boolean isBlocked(Knowledge known, UnfencingDevices unfencing, NodeRecord node) {
+    private static boolean isBlocked(Knowledge known, NodeRecord node) {
         boolean mayLackSecrets = node.capabilities().hasOnlyWorkersKey()
                 || (known.state.isWorker(node.node()) && node.agents().isEmpty());
         return mayLackSecrets
-                && unfencing.lacking(node).stream()
+                && known.fencingMethods().dueUnfencing(node).stream()
                         .anyMatch(device -> isOnTarget(known.state, device) && hasSecret(known.state, node, device))
                 && node.resources().values().stream().noneMatch(ResourceRecord::runs);
     }

@@ -11,7 +11,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.model.NodeId;
+import org.systole.core.fencing.config.FencingTopology.Levels;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.state.Applier;
@@ -51,6 +53,10 @@ class SelfFencingTest {
     private boolean feeds() {
         dog.tick();
         return cluster.effects().stream().anyMatch(e -> e instanceof Effect.FeedWatchdog);
+    }
+
+    private FencingAttempts attempts() {
+        return new FencingAttempts(cluster.known.fencingMethods(), cluster.known.view, Members.SELF);
     }
 
     @Test
@@ -124,10 +130,9 @@ class SelfFencingTest {
         cluster.apply(new Entry.Agents(Members.NODE1, Members.life(Members.NODE1), said, 100));
         cluster.see(List.of(Members.NODE2, Members.SELF));
         cluster.lost(Members.NODE1);
-        Watchdogs watchdogs = new Watchdogs(cluster.known);
 
-        assertThat(watchdogs.wait(Members.NODE1)).isEmpty();
-        assertThat(watchdogs.trouble(Members.NODE1))
+        assertThat(attempts().watchdogWait(Members.NODE1)).isEmpty();
+        assertThat(attempts().whyNoAttempt(Members.NODE1, new Levels(List.of(), List.of()), Kind.OFF))
                 .contains("node1 was lost before it received stonith-watchdog-timeout", "systole fence confirm node1");
     }
 
@@ -257,7 +262,7 @@ class SelfFencingTest {
         cluster = cluster("30");
         cluster.lost(Members.NODE1);
 
-        assertThat(new Watchdogs(cluster.known).wait(Members.NODE1)).isEmpty();
+        assertThat(attempts().watchdogWait(Members.NODE1)).isEmpty();
     }
 
     @Test
@@ -266,7 +271,7 @@ class SelfFencingTest {
         cluster.see(List.of(Members.NODE2, Members.SELF));
         cluster.lost(Members.NODE1);
 
-        assertThat(new Watchdogs(cluster.known).wait(Members.NODE1)).contains(Duration.ofSeconds(21));
+        assertThat(attempts().watchdogWait(Members.NODE1)).contains(Duration.ofSeconds(21));
     }
 
     @Test

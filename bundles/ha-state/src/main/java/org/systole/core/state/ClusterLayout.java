@@ -25,14 +25,12 @@ public final class ClusterLayout {
     private static final int FEWEST_DYNAMIC_VOTERS = 3;
 
     private final ClusterState state;
-    private final Collection<NodeId> voters;
+    /** Who votes until the log names the voters. If empty, the full members are listed on demand, perhaps twice. */
+    private volatile List<NodeId> initialVoters;
 
-    /** Takes the nodes that vote until the log names the voters; if there are none, all full members do. */
     ClusterLayout(ClusterState state, Collection<NodeId> initialVoters) {
         this.state = state;
-        this.voters = state.roll().called()
-                ? state.roll().voters()
-                : initialVoters.isEmpty() ? state.fullMembers() : List.copyOf(initialVoters);
+        this.initialVoters = List.copyOf(initialVoters);
     }
 
     /** The layout for a node that may have an empty log, and then counts the nodes of its {@code ha.cf}. */
@@ -44,11 +42,17 @@ public final class ClusterLayout {
 
     /** As far as the log has been applied. */
     public Collection<NodeId> voters() {
-        return voters;
+        if (state.roll().called()) {
+            return state.roll().voters();
+        }
+        if (initialVoters.isEmpty()) {
+            initialVoters = state.fullMembers();
+        }
+        return initialVoters;
     }
 
     public boolean isVoter(NodeId node) {
-        return voters.contains(node);
+        return voters().contains(node);
     }
 
     /** Whether an entry has made the node the only voter. A cluster that was created with one node has none. */
@@ -81,8 +85,8 @@ public final class ClusterLayout {
         if (!state.roll().called() && !isTwoNodeMode() && !hasDynamicVoters()) {
             return Optional.empty();
         }
-        SortedSet<NodeId> next = new TreeSet<>(voters);
-        Optional<NodeId> leaving = voters.stream()
+        SortedSet<NodeId> next = new TreeSet<>(voters());
+        Optional<NodeId> leaving = voters().stream()
                 .filter(node -> !state.nodes().containsKey(node) || handsOverVote(node, present))
                 .findFirst();
         if (leaving.isPresent()) {
@@ -97,11 +101,11 @@ public final class ClusterLayout {
                 .filter(node -> !isVoter(node))
                 .findFirst()
                 .or(this::absentThirdVoter)
-                .ifPresentOrElse(next::add, () -> voters.stream()
+                .ifPresentOrElse(next::add, () -> voters().stream()
                         .filter(node -> !wanted.contains(node))
                         .min(Comparator.comparing(present::contains))
                         .ifPresent(next::remove));
-        return Optional.of(next).filter(changed -> changed.size() != voters.size());
+        return Optional.of(next).filter(changed -> changed.size() != voters().size());
     }
 
     /** Whether one of two voters shuts down while the other stays. */
@@ -130,7 +134,7 @@ public final class ClusterLayout {
                 .map(state::node)
                 .filter(node -> !node.isAwaited())
                 .toList();
-        if (voters.size() != 2 || joined.size() != 3) {
+        if (voters().size() != 2 || joined.size() != 3) {
             return Optional.empty();
         }
         // A node that has published its level has received the Raft log.
@@ -172,19 +176,19 @@ public final class ClusterLayout {
 
     /** Whether a voter that has not yet learned of a third node's join could still take over. */
     public boolean mayBeTakenForPair() {
-        return voters.size() == 2 && state.options().twoNode();
+        return voters().size() == 2 && state.options().twoNode();
     }
 
     // ---------------------------------------------------------------- quorum
 
     public int majority() {
-        return Votes.majorityOf(voters.size());
+        return Votes.majorityOf(voters().size());
     }
 
     /** How many voters satisfy the condition. */
     public int countVoters(Predicate<NodeId> condition) {
         int count = 0;
-        for (NodeId voter : voters) { // several times for each event, so without a stream
+        for (NodeId voter : voters()) { // several times for each event, so without a stream
             count += condition.test(voter) ? 1 : 0;
         }
         return count;
@@ -198,7 +202,7 @@ public final class ClusterLayout {
     /** The votes of the nodes in a view. */
     public Votes votes(Set<NodeId> present) {
         List<NodeId> nonVoters = present.stream().filter(node -> !isVoter(node)).toList();
-        return new Votes(countVoters(present::contains), voters.size(), Optional.empty(), nonVoters);
+        return new Votes(countVoters(present::contains), voters().size(), Optional.empty(), nonVoters);
     }
 
     /** Whether the nodes that satisfy the condition could have quorum: as a majority, or by a takeover. */
@@ -252,6 +256,11 @@ public final class ClusterLayout {
     public NodeRecord peerOf(NodeId node) {
         List<NodeId> pair = establishedMembers();
         return state.node(pair.get(pair.get(0).equals(node) ? pair.size() - 1 : 0));
+    }
+
+    /** Whether these nodes get quorum only by a takeover. */
+    public boolean needsTakeover(Set<NodeId> present) {
+        return isTwoNodeMode() && !isMajority(present::contains);
     }
 
     /** Whether the node has the right to take over, as far as the log shows. It also needs a fence device. */
@@ -310,7 +319,7 @@ public final class ClusterLayout {
 
     /** How many voters may be down by fencing. */
     int voterFencingLimit() {
-        return dispensable(voters.size());
+        return dispensable(voters().size());
     }
 
     /** As many as a majority can spare, but one in any case. */

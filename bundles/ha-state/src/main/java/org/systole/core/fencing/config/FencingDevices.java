@@ -25,6 +25,7 @@ import org.systole.cib.view.RuleZone;
 import org.systole.core.fencing.config.DeviceOptions.HostCheck;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReports;
+import org.systole.core.state.NodeRecord;
 
 /** The enabled devices of {@link FenceDevices} in document order, as the cluster uses them. */
 public final class FencingDevices {
@@ -124,6 +125,10 @@ public final class FencingDevices {
 
         public FenceAgentClass agentClass() {
             return FenceAgentClass.of(type, parameters, declaredKind);
+        }
+
+        public boolean canBeOperatedBy(NodeRecord node) {
+            return node.capabilities().hasDriver(type) && !banned.contains(node.node());
         }
 
         /** Whether it only tests a condition for the devices that follow it in a level. */
