@@ -23,6 +23,7 @@ import org.systole.cib.legacy.LegacyImport;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.FencingTools;
 import org.systole.core.command.program.StatusEdits;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Terminal;
@@ -44,6 +45,7 @@ import org.systole.support.CommandLines;
 final class FileCluster implements ClusterAccess {
     private final String path;
     private volatile Element cib;
+    private ClusterAccess installation = new NoCluster();
 
     private FileCluster(String path, Element cib) {
         this.path = path;
@@ -67,6 +69,22 @@ final class FileCluster implements ClusterAccess {
                 ExitCode.DATA,
                 path + " is not a valid configuration; run systole verify -f " + CommandLines.quote(path)
                         + " for details.");
+    }
+
+    /** The same, which takes the metadata of agents and drivers from there. */
+    FileCluster describedBy(ClusterAccess installed) {
+        installation = installed;
+        return this;
+    }
+
+    @Override
+    public FencingTools fencing() {
+        return installation.fencing();
+    }
+
+    @Override
+    public Optional<String> describe(String agent) {
+        return installation.describe(agent);
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.systole.api.linux.KernelFile;
 import org.systole.cli.agent.ActiveResources;
 import org.systole.cli.agent.AgentCommand;
@@ -103,11 +104,11 @@ public final class Main {
                     .number();
         }
         if (needsNoNode(line)) {
-            return withoutNode(line, given);
+            return withoutNode(line, given, installed -> installed);
         }
         Optional<String> named = Commands.cibFile(line);
         if (named.isPresent()) {
-            return onFile(line, named.get());
+            return onFile(line, named.get(), given);
         }
         Optional<String> copy = given.isEmpty() ? Shadows.active(environment) : Optional.empty();
         if (copy.isPresent() && !Files.exists(Shadows.file(environment, copy.get()))) {
@@ -120,7 +121,7 @@ public final class Main {
         boolean knownToNode = line.stream().anyMatch(w -> w.matches(ABOUT_AGENTS))
                 && Files.exists(Conversation.socketIn(Path.of(base)));
         if (!cibFile.isEmpty() && given.isEmpty() && !knownToNode) {
-            return onFile(line, cibFile);
+            return onFile(line, cibFile, given);
         }
         if (line.size() > 1 && line.get(0).equals("systole") && line.get(1).equals("report")) {
             Path node = Path.of(base);
@@ -164,14 +165,14 @@ public final class Main {
         };
     }
 
-    /** A configuration with fencing devices is checked against the drivers of the installation this belongs to. */
-    private int withoutNode(List<String> line, Optional<String> base) {
+    /** A configuration is verified against the agents and drivers of the installation that this belongs to. */
+    private int withoutNode(List<String> line, Optional<String> base, UnaryOperator<ClusterAccess> cluster) {
         String home = environment.getOrDefault("SYSTOLE_HOME", "");
         if (home.isEmpty() || !String.join(" ", line).matches("(?s)(crm_verify|systole verify)( .*)?")) {
-            return local(line, new NoCluster());
+            return local(line, cluster.apply(new NoCluster()));
         }
         try (DeployedTools drivers = new DeployedTools(Path.of(home), node(base), terminal::err)) {
-            return local(line, new NoCluster(drivers));
+            return local(line, cluster.apply(new NoCluster(drivers, drivers::describe)));
         }
     }
 
@@ -204,9 +205,9 @@ public final class Main {
                 .strip();
     }
 
-    private int onFile(List<String> line, String file) {
+    private int onFile(List<String> line, String file, Optional<String> base) {
         try {
-            return local(line, FileCluster.open(file, terminal));
+            return withoutNode(line, base, FileCluster.open(file, terminal)::describedBy);
         } catch (Refusal e) {
             terminal.err("$CIB_file: " + e.getMessage() + "\n");
             return e.code().number();

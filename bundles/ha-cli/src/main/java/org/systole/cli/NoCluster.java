@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess;
@@ -19,10 +20,16 @@ import org.systole.core.request.Verb;
  * For programs that need no cluster: an empty one that refuses every change.
  *
  * @param fencing what is known of fencing drivers without a node
+ * @param metadata that of each resource agent
  */
-record NoCluster(FencingTools fencing) implements ClusterAccess {
+record NoCluster(FencingTools fencing, Function<String, Optional<String>> metadata) implements ClusterAccess {
     NoCluster() {
-        this(FencingTools.NONE);
+        this(FencingTools.NONE, agent -> Optional.empty());
+    }
+
+    @Override
+    public Optional<String> describe(String agent) {
+        return metadata.apply(agent);
     }
 
     @Override

@@ -82,11 +82,12 @@ final class AddressRule implements Rule {
         String one = device(document, first);
         String other = device(document, second);
         if (loopback(one) != loopback(other) && !apart(document, first, second)) {
-            report.warning(
+            report.mistake(
                     "duplicate-address",
                     second,
                     sentence + ", one of them on the loopback device",
-                    "keep them on different nodes with a colocation of -INFINITY");
+                    "keep them on different nodes with a colocation of -INFINITY",
+                    Finding.Mistake.CERTAIN);
         } else if (!loopback(one) && !loopback(other) && one.equals(other)) {
             report.error(
                     "duplicate-address",
@@ -94,12 +95,13 @@ final class AddressRule implements Rule {
                     sentence,
                     "an address can be active on only one node; change one of the addresses");
         } else if (!loopback(one) && !loopback(other)) {
-            report.warning(
+            report.mistake(
                     "duplicate-address",
                     second,
                     sentence + ", on another network device",
                     "this is correct only if the two networks are not connected; otherwise change one of"
-                            + " the addresses");
+                            + " the addresses",
+                    Finding.Mistake.CERTAIN);
         }
     }
 
@@ -127,11 +129,12 @@ final class AddressRule implements Rule {
 
     private static void mounted(Occurrence first, Occurrence second, String device, Report report) {
         if (first != null) {
-            report.warning(
+            report.mistake(
                     "duplicate-device",
                     second,
                     second.text() + " mounts the same device " + device + " as " + first.text() + line(first.element()),
-                    "mounting a local file system on two nodes at once corrupts it; change one of the devices");
+                    "mounting a local file system on two nodes at once corrupts it; change one of the devices",
+                    Finding.Mistake.CERTAIN);
         }
     }
 

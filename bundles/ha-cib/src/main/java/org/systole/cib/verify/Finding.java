@@ -1,8 +1,10 @@
 package org.systole.cib.verify;
 
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Objects;
 import org.systole.cib.Element;
+import org.systole.support.Nearest;
 
 /**
  * One thing found in a configuration.
@@ -13,9 +15,16 @@ import org.systole.cib.Element;
  * @param object id of the object concerned, or of the nearest one around it; empty where there is none
  * @param sentence what is wrong, with the values
  * @param fix what to do about it
+ * @param mistake whether commands refuse a change that adds it, although the result would be valid
  */
 public record Finding(
-        Severity severity, String code, Element.Location location, String object, String sentence, String fix) {
+        Severity severity,
+        String code,
+        Element.Location location,
+        String object,
+        String sentence,
+        String fix,
+        Mistake mistake) {
     public Finding {
         Objects.requireNonNull(severity);
         Objects.requireNonNull(code);
@@ -23,6 +32,25 @@ public record Finding(
         Objects.requireNonNull(object);
         Objects.requireNonNull(sentence);
         Objects.requireNonNull(fix);
+    }
+
+    public Finding(
+            Severity severity, String code, Element.Location location, String object, String sentence, String fix) {
+        this(severity, code, location, object, sentence, fix, Mistake.NONE);
+    }
+
+    /** How sure it is that the user did not mean this. */
+    public enum Mistake {
+        NONE,
+        /** It may be meant for another program, or for an agent or a node that comes later. */
+        POSSIBLE,
+        /** It cannot work, or a similar name exists. */
+        CERTAIN;
+
+        /** For a name that is none of the known ones. */
+        public static Mistake ofName(String name, Collection<String> known) {
+            return Nearest.to(name, known).isPresent() ? CERTAIN : POSSIBLE;
+        }
     }
 
     /** How bad a finding is. */

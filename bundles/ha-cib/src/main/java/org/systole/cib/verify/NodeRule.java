@@ -7,6 +7,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
+import org.systole.cib.verify.Finding.Mistake;
+import org.systole.support.NameSeries;
 import org.systole.support.Nearest;
 
 /** Nodes: each name once; what is said of a node is said of one that exists, where the nodes are known. */
@@ -32,6 +34,8 @@ final class NodeRule implements Rule {
             document.all("expression")
                     .filter(e -> e.element().attribute("attribute", "").equals("#uname"))
                     .filter(e -> e.element().attribute("operation", "").matches("eq|ne"))
+                    .filter(e ->
+                            e.element().attribute("value-source", "literal").equals("literal"))
                     .forEach(e -> e.element().attribute("value").ifPresent(n -> known(e, n, nodes, report)));
             document.all("fencing-level")
                     .forEach(l -> l.element().attribute("target").ifPresent(n -> known(l, n, nodes, report)));
@@ -75,11 +79,16 @@ final class NodeRule implements Rule {
 
     private static void known(Occurrence at, String node, SortedSet<String> nodes, Report report) {
         if (nodes.stream().noneMatch(n -> n.equalsIgnoreCase(node))) {
-            report.warning(
+            // A file is often applied before all of its nodes have joined, and the names of nodes resemble each other.
+            boolean misspelled = Nearest.to(node, nodes).isPresent() && !NameSeries.continues(node, nodes);
+            Mistake otherwise = at.name().equals("expression") ? Mistake.NONE : Mistake.POSSIBLE;
+            report.mistake(
                     "unknown-node",
                     at,
-                    at.text() + " refers to the unknown node " + node + "; known nodes: " + String.join(", ", nodes),
-                    Nearest.hint(node, nodes, "correct the name, or add the node"));
+                    at.text() + " refers to the unknown node " + node,
+                    "known nodes: " + String.join(", ", nodes) + "; "
+                            + Nearest.hint(node, nodes, "correct the name, or add the node"),
+                    misspelled ? Mistake.CERTAIN : otherwise);
         }
     }
 }

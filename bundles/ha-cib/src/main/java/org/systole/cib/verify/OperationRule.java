@@ -8,13 +8,20 @@ import java.util.TreeMap;
 import org.systole.cib.Element;
 import org.systole.cib.settings.Literals;
 import org.systole.support.Booleans;
+import org.systole.support.Nearest;
 
-/** Operations: one of each name and interval, intervals that can be read, a recurring monitor for each resource. */
+/** Operations: known names, one of each name and interval, valid intervals, and an enabled monitor. */
 final class OperationRule implements Rule {
+    private static final List<String> NAMES = List.of(
+            ("demote meta-data methods migrate_from migrate_to monitor notify promote reload reload-agent start status"
+                            + " stop validate-all")
+                    .split(" "));
+
     @Override
     public void check(Document document, Report report) {
         document.all("operations").forEach(o -> distinct(o, report));
         document.all("op").forEach(o -> interval(o, report));
+        document.all("op").forEach(o -> name(o, report));
         document.all("primitive")
                 .filter(p -> !document.agent(p).startsWith("stonith:") && !MembersRule.connects(document, p))
                 .filter(p -> hasOnlyDisabledMonitors(document, p))
@@ -54,6 +61,18 @@ final class OperationRule implements Rule {
                         "change one of the intervals by a second, because results are stored by name and interval");
             }
         });
+    }
+
+    private static void name(Occurrence op, Report report) {
+        op.element()
+                .attribute("name")
+                .filter(name -> !NAMES.contains(name))
+                .ifPresent(name -> report.mistake(
+                        "unknown-operation",
+                        op,
+                        op.text() + " is the operation " + name + ", which Systole never runs",
+                        Nearest.hint(name, NAMES, "use one of " + String.join(", ", NAMES)),
+                        Finding.Mistake.ofName(name, NAMES)));
     }
 
     private static void interval(Occurrence op, Report report) {

@@ -30,6 +30,12 @@ final class Report {
         add(Finding.Severity.WARNING, code, at, sentence, fix);
     }
 
+    /** A warning with which commands may refuse a change. */
+    void mistake(String code, Occurrence at, String sentence, String fix, Finding.Mistake mistake) {
+        findings.add(new Finding(
+                Finding.Severity.WARNING, code, at.element().location(), at.object(), sentence, fix, mistake));
+    }
+
     void info(String code, Occurrence at, String sentence, String fix) {
         add(Finding.Severity.INFO, code, at, sentence, fix);
     }

@@ -160,11 +160,12 @@ final class SettingRule implements Rule {
     private static void unknown(Occurrence at, Scope scope, String name, Report report) {
         boolean recorded = at.id().endsWith(AgentRecords.SUFFIX) || AgentRecords.isProperty(name);
         if (scope != Scope.DEVICE && !recorded && !ObsoleteRule.isObsolete(at)) {
-            report.warning(
+            report.mistake(
                     "unknown-option",
                     at,
                     sets(at, scope, name) + ", which is unknown to Systole",
-                    Nearest.hint(name, SettingsTable.names(scope), "remove it, unless an external tool reads it"));
+                    Nearest.hint(name, SettingsTable.names(scope), "remove it, unless an external tool reads it"),
+                    Finding.Mistake.ofName(name, SettingsTable.names(scope)));
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.verify.BuiltInAgentRule.Use;
+import org.systole.cib.verify.MountAndAddressRule.Use;
 import org.systole.cib.view.Colocation;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Group;

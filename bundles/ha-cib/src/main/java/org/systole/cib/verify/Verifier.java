@@ -2,7 +2,9 @@ package org.systole.cib.verify;
 
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
@@ -23,7 +25,7 @@ public final class Verifier {
             new OverriddenValueRule(),
             new OperationRule(),
             new AddressRule(),
-            new BuiltInAgentRule(),
+            new MountAndAddressRule(),
             new NodeRule(),
             new MembersRule(),
             new AclRule(false),
@@ -31,7 +33,6 @@ public final class Verifier {
             new LoopRule(),
             new FencingRule(),
             new SafetyRule(),
-            new AgentRule(),
             new DepthRule(),
             new Pvfs2Rule());
 
@@ -116,6 +117,29 @@ public final class Verifier {
         return errors(
                 acls ? configuration : SUSPECT_OBJECTS.excerpt(configuration),
                 List.of(new AclRule(true), new ExpressionRule()));
+    }
+
+    /**
+     * The names of settings, operations and nodes that do not exist, at a cost that depends only on the objects.
+     *
+     * @param objects a {@code <configuration>} with some top-level objects of the {@code <cib>}
+     */
+    public static List<Finding> unknownNames(Element objects, Element cib) {
+        Element configuration = cib.childOrEmpty("configuration");
+        SortedSet<String> nodes = new TreeSet<>();
+        configuration
+                .childOrEmpty("resources")
+                .children("primitive")
+                .filter(primitive -> primitive.attribute("type", "").equals("remote"))
+                .forEach(worker -> nodes.add(worker.id()));
+        configuration.childOrEmpty("nodes").children("node").forEach(n -> nodes.add(n.attribute("uname", n.id())));
+        return run(
+                        Element.of("cib").and(objects),
+                        new Known(nodes),
+                        List.of(new SettingRule(), new OperationRule(), new NodeRule()))
+                .stream()
+                .filter(finding -> finding.mistake() != Finding.Mistake.NONE)
+                .toList();
     }
 
     /** The pairs of a {@code <configuration>} that have no effect, because another set takes precedence. */

@@ -5,7 +5,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
-import org.systole.cib.Element;
 
 /**
  * A fence device with its template, references and rules resolved. Get one from {@link FenceDevices}.
@@ -49,18 +48,6 @@ public record FenceDevice(
 
     public FenceAgentClass agentClass() {
         return FenceAgentClass.of(type(), parameters, declaredKind());
-    }
-
-    /** Where the parameter is written, in the device or its template; otherwise where the device is. */
-    public Element.Location location(String parameter) {
-        return primitive
-                .element()
-                .children("instance_attributes")
-                .flatMap(set -> set.children("nvpair"))
-                .filter(pair -> pair.attribute("name", "").equals(parameter))
-                .findFirst()
-                .orElse(primitive.element())
-                .location();
     }
 
     /** Leaves the parameters out. */

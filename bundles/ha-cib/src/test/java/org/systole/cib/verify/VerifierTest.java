@@ -3,7 +3,6 @@ package org.systole.cib.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -59,7 +58,7 @@ class VerifierTest {
     void saysOfTheFoundingExamplesExactlyWhatIsWorthSaying() {
         String text = FoundingExamples.of2008();
         var repaired = (Repair.Outcome.Repaired) Repair.repair("2008.xml", text);
-        Known known = new Known(Optional.empty(), new TreeSet<>(Set.of("node1", "node2", "node3", "node4", "node5")));
+        Known known = new Known(new TreeSet<>(Set.of("node1", "node2", "node3", "node4", "node5")));
         var loaded = (Loading.Loaded) CibFile.load("2008.xml", repaired.text(), known);
         List<String> warnings = loaded.findings().stream()
                 .filter(f -> f.severity() != Severity.INFO)

@@ -7,7 +7,6 @@ import static org.systole.cib.verify.Verified.only;
 import static org.systole.cib.verify.Verified.verify;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -59,7 +58,7 @@ class VerifyFencingTest {
                                         + "<nvpair id='n' name='hostname' value='alpha'/></instance_attributes></primitive>"),
                 "",
                 "");
-        Known known = new Known(Optional.empty(), new TreeSet<>(Set.of("alpha", "omega")));
+        Known known = new Known(new TreeSet<>(Set.of("alpha", "omega")));
         only(Verifier.verify(cib, known), Severity.WARNING, "node-without-fencing", "omega");
     }
 

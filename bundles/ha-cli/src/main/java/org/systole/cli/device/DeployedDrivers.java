@@ -7,9 +7,12 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.systole.api.agent.ResourceAgent;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriverFinder;
 import org.systole.core.command.ExitCode;
+import org.systole.core.registry.AgentDocument;
+import org.systole.core.registry.CallResult;
 import org.systole.core.registry.Offers;
 import org.systole.launcher.PlugInHost;
 import org.systole.launcher.Refusal;
@@ -18,6 +21,8 @@ import org.systole.launcher.Refusal;
 final class DeployedDrivers implements Drivers, AutoCloseable {
     /** Of a driver that is used until the process ends. */
     private static final Duration FOR_GOOD = Duration.ofDays(1);
+
+    private static final Duration DESCRIPTION_LIMIT = Duration.ofSeconds(15);
 
     private final Path home;
     private final Optional<Path> base;
@@ -43,6 +48,14 @@ final class DeployedDrivers implements Drivers, AutoCloseable {
         return offers.lease(type, FOR_GOOD)
                 .map(Offers.Lease::service)
                 .orElseThrow(() -> new Wrong(ExitCode.NO_SUCH_OBJECT, missing(opened, type, offers.types())));
+    }
+
+    /** The metadata of a resource agent of the same plug-ins; empty if there is none. */
+    Optional<String> describe(String agent) throws Wrong {
+        Offers<ResourceAgent> offers = new Offers<>("Agent", ResourceAgent.TYPE);
+        open().services(ResourceAgent.class).forEach(found -> offers.add(found.service(), found.properties()));
+        return offers.call(agent, "metadata", DESCRIPTION_LIMIT, service -> AgentDocument.of(agent, service))
+                .flatMap(CallResult::value);
     }
 
     private PlugInHost open() throws Wrong {

@@ -11,7 +11,7 @@ import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.core.command.FencingTools;
 import org.systole.core.state.DeviceReports;
 
-/** What the drivers of an installation say of themselves, without a node; no device is asked. They load when needed. */
+/** The metadata of the drivers and agents of an installation, without a node. They are loaded when needed. */
 public final class DeployedTools implements FencingTools, AutoCloseable {
     private final DeployedDrivers drivers;
 
@@ -30,6 +30,15 @@ public final class DeployedTools implements FencingTools, AutoCloseable {
             return Optional.of(drivers.driver(type).metadata());
         } catch (Wrong e) {
             // A driver that is missing here may well be there on the nodes; what it knows cannot be told.
+            return Optional.empty();
+        }
+    }
+
+    /** See {@link org.systole.core.command.ClusterAccess#describe}; only for resource agents. */
+    public Optional<String> describe(String agent) {
+        try {
+            return drivers.describe(agent);
+        } catch (Wrong e) {
             return Optional.empty();
         }
     }

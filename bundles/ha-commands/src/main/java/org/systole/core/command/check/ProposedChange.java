@@ -3,11 +3,10 @@ package org.systole.core.command.check;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.systole.cib.ChangedRange;
 import org.systole.cib.Element;
+import org.systole.cib.verify.Finding;
+import org.systole.cib.verify.Verifier;
 
 /** Two whole CIBs, and the top-level objects in which their configurations differ. Most checks read only those. */
 public final class ProposedChange {
@@ -15,6 +14,7 @@ public final class ProposedChange {
     private final Element after;
     private final Element oldObjects;
     private final Element newObjects;
+    private List<Finding> findings;
 
     public ProposedChange(Element before, Element after) {
         this.before = before;
@@ -47,14 +47,12 @@ public final class ProposedChange {
                         || newObjects.child(section).isPresent());
     }
 
-    /** What the check finds in the new objects, but not in the old ones: an old mistake blocks no other change. */
-    List<Mistake> introduced(Function<Element, List<Mistake>> check) {
-        List<Mistake> found = check.apply(newObjects);
-        if (found.isEmpty()) {
-            return found;
+    /** The errors and warnings of the verifier that the change adds. */
+    public List<Finding> findings() {
+        if (findings == null) {
+            findings = Verifier.addedBy(before, after);
         }
-        Set<String> old = check.apply(oldObjects).stream().map(Mistake::key).collect(Collectors.toSet());
-        return found.stream().filter(mistake -> !old.contains(mistake.key())).toList();
+        return findings;
     }
 
     private static Element onlyIn(Element configuration, Element other) {

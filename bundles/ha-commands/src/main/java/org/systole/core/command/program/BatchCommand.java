@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Renames;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.check.Mistake;
 import org.systole.core.command.check.Mistakes;
 import org.systole.core.command.check.ProposedChange;
 import org.systole.core.command.check.ServiceImpact;
@@ -149,9 +149,9 @@ final class BatchCommand {
 
     /** The review of the whole change would find the same, but not know the line. */
     private static void check(Session session, ProposedChange line, Parsed parsed, Set<String> forced) throws Refusal {
-        List<Mistake> mistakes = Mistakes.inNames(line, session.cluster());
+        List<Finding> mistakes = Mistakes.inNames(line, session.cluster(), session.snapshot());
         if (parsed.has("force")) {
-            mistakes.forEach(mistake -> forced.add(mistake.key()));
+            mistakes.forEach(mistake -> forced.add(Mistakes.key(mistake)));
             forced.addAll(ServiceImpact.deleted(line));
         } else if (!session.isForced()) {
             new DraftSubmitter(session).review().refuse(mistakes, Set.of());

@@ -16,7 +16,7 @@ import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ConfigurationVersions.Version;
-import org.systole.core.command.check.Mistake;
+import org.systole.core.command.check.AgentCheck;
 import org.systole.core.command.check.Mistakes;
 import org.systole.core.command.check.ProposedChange;
 import org.systole.core.command.session.ChangeReview;
@@ -25,7 +25,6 @@ import org.systole.core.console.Insight.Change;
 import org.systole.core.console.Insight.Finding;
 import org.systole.core.console.Insight.Review;
 import org.systole.core.console.Insight.Text;
-import org.systole.core.fencing.config.FencingParameterRule;
 
 /**
  * The configuration for somebody who is editing it: as text, with its past, and what {@code crm_verify} and {@code
@@ -81,7 +80,7 @@ public final class ConfigurationReview {
             boolean alone = made.equals(now.childOrEmpty("configuration"));
             List<Finding> findings = new ArrayList<>(alone ? List.of() : conflicts(now, before, after));
             findings.addAll(found(snapshot, after));
-            Mistakes.inNames(new ProposedChange(before, after), cluster).stream()
+            Mistakes.inNames(new ProposedChange(before, after), cluster, snapshot).stream()
                     .filter(ChangeReview.Policy.FILE::refuses)
                     .forEach(mistake -> replace(findings, mistake));
             return new Review(findings, Alterations.lines(before, after));
@@ -91,10 +90,12 @@ public final class ConfigurationReview {
     }
 
     /** What {@code apply} refuses is an error, also where the verifier only warns of it. */
-    private static void replace(List<Finding> findings, Mistake mistake) {
+    private static void replace(List<Finding> findings, org.systole.cib.verify.Finding mistake) {
         Element.Location at = mistake.location();
-        findings.removeIf(other -> !other.error() && other.line() == at.line() && other.column() == at.column());
-        findings.add(new Finding(at.line(), at.column(), true, "mistake", mistake.sentence(), ""));
+        findings.removeIf(other -> (!other.error() || other.code().equals(mistake.code()))
+                && other.line() == at.line()
+                && other.column() == at.column());
+        findings.add(new Finding(at.line(), at.column(), true, mistake.code(), mistake.sentence(), mistake.fix()));
     }
 
     private Element base(String version) throws Refusal {
@@ -124,9 +125,7 @@ public final class ConfigurationReview {
 
     private List<Finding> found(Snapshot now, Element after) {
         List<org.systole.cib.verify.Finding> all = new ArrayList<>(Verifier.verify(after, Verification.known(now)));
-        if (all.stream().noneMatch(org.systole.cib.verify.Finding::isError)) {
-            all.addAll(FencingParameterRule.findings(after, cluster.fencing()::metadata));
-        }
+        all.addAll(AgentCheck.verify(after, cluster, now));
         return all.stream()
                 .filter(f -> f.severity() != Severity.INFO)
                 .map(f -> {

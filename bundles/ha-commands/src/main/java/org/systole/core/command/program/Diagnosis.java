@@ -2,11 +2,13 @@ package org.systole.core.command.program;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.verify.Finding;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
+import org.systole.core.command.check.AgentCheck;
 import org.systole.core.command.session.Session;
 
 /** Everything an expert would look at first: state, failures, what the plan cannot do, what the configuration lacks. */
@@ -29,7 +31,9 @@ final class Diagnosis {
                     .forEach(s -> found.add("cannot " + Steps.text(s) + ": " + s.blocked()));
             found.addAll(plan.warnings());
         });
-        Verification.live(session).stream()
+        Stream.concat(
+                        Verification.live(session).stream(),
+                        AgentCheck.verify(session.cib(), session.cluster(), snapshot).stream())
                 .filter(f -> f.severity() != Finding.Severity.INFO)
                 .map(Finding::toString)
                 .forEach(found::add);

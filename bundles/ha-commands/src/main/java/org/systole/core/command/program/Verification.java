@@ -3,7 +3,6 @@ package org.systole.core.command.program;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Xml;
@@ -20,10 +19,10 @@ import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.RuleContext;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.check.AgentCheck;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Texts;
-import org.systole.core.fencing.config.FencingParameterRule;
 
 /**
  * Checks a configuration, and prints each finding with its location and remedy.
@@ -38,7 +37,7 @@ record Verification(Session session, boolean verbose, boolean strict, boolean fo
         findings.addAll(FailoverFindings.ofCluster(session, findings));
         findings.addAll(DrbdHandlerCheck.findings(session.cib(), DrbdHandlerCheck.CIBADMIN));
         findings.addAll(LocalFindings.ofCluster(session));
-        Loading live = withBudget(session, new Loading.Loaded(session.cib(), List.of(), findings));
+        Loading live = withAgents(session, new Loading.Loaded(session.cib(), List.of(), findings));
         return print("the running configuration", saved(live));
     }
 
@@ -50,7 +49,7 @@ record Verification(Session session, boolean verbose, boolean strict, boolean fo
     }
 
     private static Loading load(Session session, String source, String text) {
-        Loading loading = withBudget(
+        Loading loading = withAgents(
                 session, FailoverFindings.addTo(CibFile.load(source, text, Known.NOTHING.at(time(session))), session));
         return LocalFindings.addTo(loading, session, source);
     }
@@ -62,14 +61,16 @@ record Verification(Session session, boolean verbose, boolean strict, boolean fo
         return loading;
     }
 
-    /** With what the configurations of PVFS2 file systems say, where they can be read, and fencing drivers. */
-    private static Loading withBudget(Session session, Loading loading) {
-        if (!(loading instanceof Loading.Loaded loaded) || !loaded.usable()) {
+    /** Adds the findings from the files of PVFS2, and from the declarations of agents and fencing drivers. */
+    private static Loading withAgents(Session session, Loading loading) {
+        if (!(loading instanceof Loading.Loaded loaded)) {
             return loading;
         }
         List<Finding> all = new ArrayList<>(loaded.findings());
-        all.addAll(Pvfs2FileFindings.of(loaded.cib(), session.terminal()));
-        all.addAll(FencingParameterRule.findings(loaded.cib(), session.cluster().fencing()::metadata));
+        if (loaded.usable()) {
+            all.addAll(Pvfs2FileFindings.of(loaded.cib(), session.terminal()));
+        }
+        all.addAll(AgentCheck.verify(loaded.cib(), session.cluster(), session.snapshot()));
         return new Loading.Loaded(loaded.cib(), loaded.notes(), all);
     }
 
@@ -131,11 +132,8 @@ record Verification(Session session, boolean verbose, boolean strict, boolean fo
 
     /** What the running cluster knows beside its configuration. */
     static Known known(Snapshot snapshot) {
-        TreeSet<String> agents = new TreeSet<>();
-        snapshot.agents().values().forEach(agents::addAll);
         TreeSet<String> nodes = new TreeSet<>();
         snapshot.present().stream().map(NodeId::value).forEach(nodes::add);
-        Optional<SortedSet<String>> offered = agents.isEmpty() ? Optional.empty() : Optional.of(agents);
-        return new Known(offered, nodes).at(snapshot.evaluationTime());
+        return new Known(nodes).at(snapshot.evaluationTime());
     }
 }

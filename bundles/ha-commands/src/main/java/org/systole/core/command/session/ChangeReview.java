@@ -13,11 +13,8 @@ import org.systole.cib.change.Alterations;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Secrets;
-import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.check.Mistake;
-import org.systole.core.command.check.Mistake.Certainty;
 import org.systole.core.command.check.Mistakes;
 import org.systole.core.command.check.Outage;
 import org.systole.core.command.check.ProposedChange;
@@ -44,20 +41,16 @@ public record ChangeReview(Session session, Policy policy) {
         /** Pacemaker's commands accept what Pacemaker accepts. */
         WARN;
 
-        private Set<Certainty> refused() {
-            return switch (this) {
-                case COMMAND -> Set.of(Certainty.HIGH, Certainty.MEDIUM);
-                case FILE -> Set.of(Certainty.HIGH);
-                case EARLIER_VERSION, WARN -> Set.of();
-            };
-        }
-
         private boolean needsYes() {
             return this == FILE || this == EARLIER_VERSION;
         }
 
-        public boolean refuses(Mistake mistake) {
-            return refused().contains(mistake.certainty());
+        public boolean refuses(Finding finding) {
+            return switch (this) {
+                case COMMAND -> finding.mistake() != Finding.Mistake.NONE;
+                case FILE -> finding.mistake() == Finding.Mistake.CERTAIN;
+                case EARLIER_VERSION, WARN -> false;
+            };
         }
     }
 
@@ -79,7 +72,7 @@ public record ChangeReview(Session session, Policy policy) {
 
     /** The same, without refusing the mistakes with these keys, or the deletion of these resources. */
     public Session approve(ProposedChange change, Set<String> forced) throws Refusal {
-        List<Mistake> mistakes = refuseMistakes(change, forced);
+        List<Finding> mistakes = refuseMistakes(change, forced);
 
         Optional<ServiceImpact> impact = impact(session.snapshot(), change);
         if (policy.needsYes()) {
@@ -105,7 +98,7 @@ public record ChangeReview(Session session, Policy policy) {
             printDifference(change);
         }
         // A form has no --safe, and its user may not know what a constraint does.
-        if (impact.isPresent() && isForm() && isValid(change)) {
+        if (impact.isPresent() && isForm() && change.findings().stream().noneMatch(Finding::isError)) {
             confirm(impact.get(), impact.get().lastingOutages());
         }
         // No plan is made for a configuration that the cluster has not found valid.
@@ -116,10 +109,6 @@ public record ChangeReview(Session session, Policy policy) {
         return session.terminal().way().equals("web")
                 && session.words().operands().equals(List.of("batch"))
                 && !session.readsPart();
-    }
-
-    private static boolean isValid(ProposedChange change) {
-        return Verifier.addedBy(change.before(), change.after()).stream().noneMatch(Finding::isError);
     }
 
     /** Prints and returns those that the change would leave missing, and that are not missing now. */
@@ -152,11 +141,11 @@ public record ChangeReview(Session session, Policy policy) {
                 : Optional.of(new ServiceImpact(now, change, session::planFor, !session.readsPart()));
     }
 
-    private static List<String> warnings(List<Mistake> mistakes, Optional<ServiceImpact> impact, boolean deletions) {
+    private static List<String> warnings(List<Finding> mistakes, Optional<ServiceImpact> impact, boolean deletions) {
         List<String> warnings = new ArrayList<>();
         mistakes.stream()
-                .filter(mistake -> !mistake.kind().isInAnswer())
-                .forEach(mistake -> warnings.add(mistake.toString()));
+                .filter(mistake -> !Mistakes.isInResponse(mistake))
+                .forEach(mistake -> warnings.add(Mistakes.text(mistake)));
         impact.filter(any -> deletions).ifPresent(known -> known.deletedWhileActive()
                 .forEach((resource, node) ->
                         warnings.add("This change deletes " + resource + ", which is active on " + node + ".")));
@@ -165,9 +154,10 @@ public record ChangeReview(Session session, Policy policy) {
     }
 
     /** Returns the mistakes that it lets pass. Prints nothing, so it can precede the preparation of a change. */
-    public List<Mistake> refuseMistakes(ProposedChange change, Set<String> forced) throws Refusal {
-        List<Mistake> all = new ArrayList<>(Mistakes.inNames(change, session.cluster()));
-        if (!policy.refused().isEmpty() && !session.words().has("force")) {
+    public List<Finding> refuseMistakes(ProposedChange change, Set<String> forced) throws Refusal {
+        List<Finding> all = Mistakes.inNames(change, session.cluster(), session.snapshot());
+        if ((policy == Policy.COMMAND || policy == Policy.FILE)
+                && !session.words().has("force")) {
             refuse(all, forced);
             refuse(Mistakes.duplicates(change), forced);
         }
@@ -175,14 +165,14 @@ public record ChangeReview(Session session, Policy policy) {
     }
 
     /** Throws if the policy refuses one of the mistakes. */
-    public void refuse(List<Mistake> mistakes, Set<String> forced) throws Refusal {
-        List<Mistake> refused = mistakes.stream()
-                .filter(mistake -> policy.refuses(mistake) && !forced.contains(mistake.key()))
+    public void refuse(List<Finding> mistakes, Set<String> forced) throws Refusal {
+        List<Finding> refused = mistakes.stream()
+                .filter(mistake -> policy.refuses(mistake) && !forced.contains(Mistakes.key(mistake)))
                 .toList();
         if (!refused.isEmpty()) {
             throw new Refusal(
-                    refused.get(0).kind().exitCode(),
-                    refused.stream().limit(MAX_LISTED).map(Mistake::toString).collect(Collectors.joining("\n"))
+                    Mistakes.exitCode(refused.get(0)),
+                    refused.stream().limit(MAX_LISTED).map(Mistakes::text).collect(Collectors.joining("\n"))
                             + " Nothing was changed; --force skips this check.");
         }
     }

@@ -62,7 +62,7 @@ class PcsVerbsTest {
     resource debug-start a | crm_resource --force-start
     constraint location a rule x eq 1 or y eq 1 and z eq 1 | use parentheses
     constraint location a rule x is 1 | lacks lt, gt
-    stonith level add 1 node9 p | no node 'node9'
+    stonith level add 1 node9 p | unknown node node9
     stonith level add 1 node1 absent | absent
     resource cleanup a nod=node1 | unexpected argument
     resource disable a absent | absent

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.cib.verify.Finding.Severity;
 
-class BuiltInAgentRuleTest {
+class MountAndAddressRuleTest {
     private static final String EXT4 = mount("fs", "/dev/vdb", "ext4", "");
     private static final String SUBVOLUMES =
             mount("a", "/dev/vdb", "btrfs", "subvol=a") + mount("b", "/dev/vdb", "btrfs", "subvol=b");
@@ -157,18 +157,5 @@ class BuiltInAgentRuleTest {
 
     private static String order(String first, String then, String attributes) {
         return "<rsc_order id='%1$s-then-%2$s' first='%1$s' then='%2$s' %3$s/>".formatted(first, then, attributes);
-    }
-
-    @Test
-    void namesAParameterThatTheBuiltInAgentRefuses() {
-        only(
-                resources(agent("ip", "IPaddr", "ip", "192.0.2.1", "local_start_script", "/bin/true")),
-                Severity.WARNING,
-                "unsupported-parameter",
-                "ip",
-                "local_start_script",
-                "agent-ocf.conf");
-        assertThat(resources(agent("ip", "IPaddr2", "ip", "192.0.2.1", "flush_routes", "true")))
-                .isEmpty();
     }
 }
