@@ -19,7 +19,7 @@ import org.jgroups.util.MessageBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.state.LogLevel;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /**
  * Keeps two clusters apart that have one key and one network. The messages by which nodes find each other carry a

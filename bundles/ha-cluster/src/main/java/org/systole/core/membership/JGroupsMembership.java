@@ -14,7 +14,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.View;
 import org.systole.core.transport.ClusterChannel;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /** Turns JGroups' views into ours. Names and incarnations come with the members' addresses, so a view is complete. */
 public final class JGroupsMembership implements Membership {

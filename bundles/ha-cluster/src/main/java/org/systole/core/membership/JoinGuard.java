@@ -32,7 +32,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.model.Outsider;
 import org.systole.core.model.Votes;
 import org.systole.core.state.LogLevel;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /**
  * Lets only nodes of the node list into a view, and each name once. It stands directly below the view protocol and

@@ -1,6 +1,6 @@
 package org.systole.core.membership;
 
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /** Compares this node's Raft log with the one that another node describes. Called for each passport that arrives. */
 public interface LogComparison {

@@ -11,7 +11,7 @@ import org.jgroups.View;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
 import org.systole.core.replication.storage.LogStore;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /**
  * Which disks vote and count. A disk that was emptied has forgotten what it acknowledged, so only those count that the

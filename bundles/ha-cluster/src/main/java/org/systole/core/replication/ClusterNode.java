@@ -40,12 +40,12 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.state.PairLog;
 import org.systole.core.state.ServiceHistory;
 import org.systole.core.thread.EssentialThread;
-import org.systole.core.transport.BrokenLink;
 import org.systole.core.transport.ClusterChannel;
 import org.systole.core.transport.JGroupsMessenger;
 import org.systole.core.transport.LostNetwork;
-import org.systole.core.transport.MemberAddress;
 import org.systole.core.transport.Messenger;
+import org.systole.core.transport.protocol.BrokenLink;
+import org.systole.core.transport.protocol.MemberAddress;
 import org.systole.support.DiskSpace;
 
 /**

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.model.Position;
 import org.systole.core.replication.storage.SnapshotFile;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /** Sends a single follower what {@link Shipping} has selected for it. */
 final class FollowerSender implements Shipping.Wire {

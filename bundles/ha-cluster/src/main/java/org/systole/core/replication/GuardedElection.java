@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 import org.systole.core.replication.ElectionNotice.Kind;
 import org.systole.core.replication.ElectionNotice.Standing;
 import org.systole.core.replication.storage.LogStore;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /**
  * jgroups-raft's election: the coordinator of the view collects votes and names the voter with the newest log. Added

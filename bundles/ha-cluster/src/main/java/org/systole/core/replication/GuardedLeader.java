@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.model.Position;
 import org.systole.core.replication.storage.LogStore;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /**
  * A leader that counts as the Raft paper does: the highest entry of its own term that a majority of the nodes has on

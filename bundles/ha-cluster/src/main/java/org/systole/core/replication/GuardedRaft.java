@@ -22,7 +22,7 @@ import org.systole.core.model.Position;
 import org.systole.core.replication.storage.Electorate;
 import org.systole.core.replication.storage.LogFailed;
 import org.systole.core.replication.storage.LogStore;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /**
  * jgroups-raft's RAFT with what it leaves open closed again, after the Raft paper (Ongaro and Ousterhout, 2014):

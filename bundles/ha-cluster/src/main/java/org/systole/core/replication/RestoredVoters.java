@@ -17,7 +17,7 @@ import org.jgroups.EmptyMessage;
 import org.jgroups.Message;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /**
  * Keeps a member whose disk went back in time from completing a majority: it may have forgotten entries that it

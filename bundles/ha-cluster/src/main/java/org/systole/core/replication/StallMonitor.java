@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.replication.ElectionNotice.Kind;
 import org.systole.core.replication.ElectionNotice.Standing;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /**
  * Detects that the Raft engine is blocked in one step, usually by a hanging disk. The node first announces it, so that

@@ -12,7 +12,7 @@ import org.jgroups.protocols.raft.election.VoteResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.replication.storage.Electorate;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /**
  * The voter lists that travel with election messages. The node that counts the votes must know the list of the winner,

@@ -39,6 +39,17 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.thread.EssentialThread;
 import org.systole.core.thread.ExecutorShutdown;
+import org.systole.core.transport.encryption.SealFile;
+import org.systole.core.transport.encryption.SealMemory;
+import org.systole.core.transport.encryption.SealRecollection;
+import org.systole.core.transport.encryption.SealReports;
+import org.systole.core.transport.encryption.SealedBox;
+import org.systole.core.transport.protocol.BrokenLink;
+import org.systole.core.transport.protocol.Condemnation;
+import org.systole.core.transport.protocol.ConnectionWatch;
+import org.systole.core.transport.protocol.MemberAddress;
+import org.systole.core.transport.protocol.MergeSearch;
+import org.systole.core.transport.protocol.Timings;
 
 /**
  * The one JGroups channel of a node. A channel lives for one stay in the cluster: who left opens a new one, with a new

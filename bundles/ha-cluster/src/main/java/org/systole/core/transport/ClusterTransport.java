@@ -24,6 +24,8 @@ import org.systole.api.model.NodeId;
 import org.systole.core.settings.Addresses;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
+import org.systole.core.transport.encryption.SealReports;
+import org.systole.core.transport.encryption.SealedBox;
 
 /**
  * The JGroups transport for {@code ucast} and {@code mcast}. It sends every packet over all networks, so the failure or
@@ -178,7 +180,7 @@ final class ClusterTransport extends TP {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /** Counts and reports bytes on the port of {@link ConnectionWatch}, to which no node sends any. */
+    /** Counts and reports bytes on the port of {@code ConnectionWatch}, to which no node sends any. */
     void refuse(Address sender) {
         codec.refuse(sender);
     }

@@ -32,6 +32,9 @@ import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.thread.EssentialThread;
+import org.systole.core.transport.encryption.SealReports;
+import org.systole.core.transport.encryption.SealedBox;
+import org.systole.core.transport.protocol.Timings;
 
 /**
  * Says on every network several times a second that this node lives, and hears the others. One thread does nothing else

@@ -16,6 +16,7 @@ import org.jgroups.View;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /**
  * Questions and answers over the cluster channel. On the wire: one byte (question, answer, failure), the question's

@@ -8,13 +8,13 @@ import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.TCPPING;
 
 /** Finds members without multicast, and tells where it looks for them. */
-final class KnownHosts extends TCPPING {
-    KnownHosts() {
+public final class KnownHosts extends TCPPING {
+    public KnownHosts() {
         setId(ClassConfigurator.getProtocolId(TCPPING.class)); // the same messages
     }
 
     /** Those of the settings, and those that were heard of since. */
-    Collection<PhysicalAddress> all() {
+    public Collection<PhysicalAddress> all() {
         Set<PhysicalAddress> all = new LinkedHashSet<>(initial_hosts);
         all.addAll(dynamic_hosts);
         return all;

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jgroups.Address;
+import org.systole.core.transport.encryption.SealReports;
+import org.systole.core.transport.encryption.SealedBox;
 
 /**
  * Converts between plain JGroups packets and what goes over the wire. It returns only authenticated bytes; anything
@@ -14,7 +16,7 @@ final class PacketCodec {
     /** Fits the smallest MTU of IPv6, so that neither a wrong MTU nor a filter for IP fragments affects a cluster. */
     static final int MAX_DATAGRAM_BYTES = 1200;
 
-    /** No JGroups packet starts with this. An {@link EpochNotice} does, and the probe of a node in wire format 1. */
+    /** No JGroups packet starts with this. An {@code EpochNotice} does, and the probe of a node in wire format 1. */
     private static final byte NOT_FOR_JGROUPS = '?';
 
     private final SealedBox box;

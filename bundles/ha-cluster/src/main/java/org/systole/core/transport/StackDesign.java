@@ -23,16 +23,29 @@ import org.jgroups.stack.Protocol;
 import org.systole.core.heartbeat.Lookouts;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
+import org.systole.core.transport.protocol.Condemnation;
+import org.systole.core.transport.protocol.ConnectionWatch;
+import org.systole.core.transport.protocol.GuardedGms;
+import org.systole.core.transport.protocol.LimitedMulticastRetransmission;
+import org.systole.core.transport.protocol.LimitedUnicastRetransmission;
+import org.systole.core.transport.protocol.MemberAddress;
+import org.systole.core.transport.protocol.MergeGuard;
+import org.systole.core.transport.protocol.MergeSearch;
+import org.systole.core.transport.protocol.ProtocolTimer;
+import org.systole.core.transport.protocol.Relay;
+import org.systole.core.transport.protocol.SilenceWatch;
+import org.systole.core.transport.protocol.SuspectVerification;
+import org.systole.core.transport.protocol.Timings;
 
 /** Lays out the protocols from the network up. Everything binds to one address; JGroups' diagnostics are off. */
-final class StackDesign {
+public final class StackDesign {
     private static final long FLOW_CREDITS = 4_000_000;
     private static final long SEND_AGAIN_MILLIS = 200;
     /**
      * JGroups retransmits whole fragments, so each must fit one datagram. The other half of that is for the encryption,
      * the headers and two addresses, with node names of up to 30 characters.
      */
-    static final int FRAGMENT_BYTES = PacketCodec.MAX_DATAGRAM_BYTES / 2;
+    public static final int FRAGMENT_BYTES = PacketCodec.MAX_DATAGRAM_BYTES / 2;
 
     /** A receiver notices that it lacks the last multicast only from such an announcement, which can be lost too. */
     private static final int LAST_MULTICAST_ANNOUNCEMENTS = 6;

@@ -1,5 +1,6 @@
 /**
- * The one JGroups channel: its stack, the sealing of every message with the cluster's keys, requests between nodes.
- * The only place for {@code JChannel}. Start reading at {@link org.systole.core.transport.Messenger}.
+ * The one JGroups channel: its stack, its sockets, the heartbeats, and requests between nodes. It uses the packages
+ * {@code encryption} and {@code protocol}, and is the only place for {@code JChannel}. Start reading at
+ * {@code Messenger}.
  */
 package org.systole.core.transport;

@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
-import org.systole.core.transport.EncryptedStream;
 import org.systole.core.transport.TimeLimit;
+import org.systole.core.transport.encryption.EncryptedStream;
 import org.systole.support.DaemonThreads;
 
 /**

@@ -26,9 +26,9 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.state.WorkerRecords;
 import org.systole.core.thread.EssentialThread;
-import org.systole.core.transport.EncryptedStream;
 import org.systole.core.transport.Ports;
 import org.systole.core.transport.TimeLimit;
+import org.systole.core.transport.encryption.EncryptedStream;
 import org.systole.support.DaemonThreads;
 
 /** Accepts and authenticates the connections of workers, on this voter's address in each cluster network. */

@@ -30,7 +30,7 @@ import org.systole.core.model.Leadership;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.WorkerKey;
 import org.systole.core.state.LogLevel;
-import org.systole.core.transport.EncryptedStream;
+import org.systole.core.transport.encryption.EncryptedStream;
 
 /** The messages between workers and voters. A reader ignores trailing bytes, so a later version can add fields. */
 final class WorkerProtocol {

@@ -8,7 +8,7 @@ import java.util.function.BiPredicate;
 import org.jgroups.Message;
 import org.jgroups.stack.Protocol;
 import org.jgroups.util.MessageBatch;
-import org.systole.core.transport.MemberAddress;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /** Loses, delays and duplicates what the nodes {@code n1}, {@code n2}, ... receive from each other. */
 final class FaultyNetwork implements AutoCloseable {

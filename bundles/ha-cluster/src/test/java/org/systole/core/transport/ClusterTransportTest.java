@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.settings.KeyRing;
+import org.systole.core.transport.encryption.SealFile;
 
 @Timeout(120)
 class ClusterTransportTest {

@@ -17,6 +17,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.SettingsFiles;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /** A channel at one end of a cable that has IPv6 addresses alone; another process has the other end. */
 final class Ipv6Child {

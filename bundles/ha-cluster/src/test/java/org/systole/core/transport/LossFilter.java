@@ -6,10 +6,10 @@ import org.jgroups.stack.Protocol;
 import org.jgroups.util.MessageBatch;
 
 /** Drops the incoming messages that a predicate selects. */
-final class LossFilter extends Protocol {
+public final class LossFilter extends Protocol {
     private final Predicate<Message> lost;
 
-    LossFilter(Predicate<Message> lost) {
+    public LossFilter(Predicate<Message> lost) {
         this.lost = lost;
     }
 

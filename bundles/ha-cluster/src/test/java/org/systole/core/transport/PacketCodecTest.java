@@ -10,6 +10,10 @@ import java.util.List;
 import java.util.Random;
 import org.jgroups.Address;
 import org.junit.jupiter.api.Test;
+import org.systole.core.transport.encryption.EpochNotice;
+import org.systole.core.transport.encryption.SealRecollection;
+import org.systole.core.transport.encryption.SealReports;
+import org.systole.core.transport.encryption.SealedBox;
 
 class PacketCodecTest {
     private static final Address SENDER = Packets.member();

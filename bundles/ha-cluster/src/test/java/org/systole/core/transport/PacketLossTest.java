@@ -23,6 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.settings.KeyRing;
+import org.systole.core.transport.encryption.SealRecollection;
+import org.systole.core.transport.encryption.SealReports;
+import org.systole.core.transport.encryption.SealedBox;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /** Two real channels, between which a share of the datagrams is lost in both directions. */
 @Timeout(120)

@@ -14,7 +14,7 @@ import org.jgroups.util.ExtendedUUID;
 import org.jgroups.util.Util;
 
 /** Packets as JGroups writes them, and damaged copies. */
-final class Packets {
+public final class Packets {
     private Packets() {}
 
     interface Content {
@@ -44,7 +44,7 @@ final class Packets {
     }
 
     /** Truncated, extended, with a huge length somewhere, with one changed byte, or random. */
-    static byte[] damaged(byte[] packet, Random random) {
+    public static byte[] damaged(byte[] packet, Random random) {
         byte[] copy = packet.clone();
         switch (random.nextInt(5)) {
             case 0 -> copy = Arrays.copyOf(packet, 1 + random.nextInt(packet.length - 1));

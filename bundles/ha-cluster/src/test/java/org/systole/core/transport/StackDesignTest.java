@@ -26,6 +26,7 @@ import org.systole.core.membership.JoinGuard;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
+import org.systole.core.transport.protocol.ProtocolTimer;
 
 class StackDesignTest {
     private static final List<NodeId> NODES = List.of(new NodeId("n1"), new NodeId("n2"));

@@ -9,15 +9,15 @@ import org.jgroups.Message;
 import org.jgroups.stack.Protocol;
 
 /** Both neighbours of a protocol in a stack: records the suspicions that it passes up, and drops what it sends. */
-final class SuspicionRecorder extends Protocol {
+public final class SuspicionRecorder extends Protocol {
     private final List<Address> confirmed = new CopyOnWriteArrayList<>();
 
-    SuspicionRecorder(Protocol observed) {
+    public SuspicionRecorder(Protocol observed) {
         observed.setUpProtocol(this);
         observed.setDownProtocol(this);
     }
 
-    List<Address> confirmed() {
+    public List<Address> confirmed() {
         return confirmed;
     }
 

@@ -19,9 +19,13 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
+import org.systole.core.transport.encryption.SealFile;
+import org.systole.core.transport.encryption.SealReports;
+import org.systole.core.transport.encryption.SealedBox;
+import org.systole.core.transport.protocol.MemberAddress;
 
 /** Channels of nodes n1, n2, ... in this process, each on a loopback address of its own. */
-final class TestChannels {
+public final class TestChannels {
     private final List<NodeId> nodes;
     private final List<String> addresses;
     private final Path base;
@@ -38,7 +42,7 @@ final class TestChannels {
         this(base, multicast, 3);
     }
 
-    TestChannels(Path base, boolean multicast, int size) {
+    public TestChannels(Path base, boolean multicast, int size) {
         this.nodes = IntStream.rangeClosed(1, size)
                 .mapToObj(i -> new NodeId("n" + i))
                 .toList();
@@ -49,17 +53,17 @@ final class TestChannels {
     }
 
     /** A channel, what it heard, and the lines it said of refused messages. */
-    record End(ClusterChannel channel, List<String> heard, List<String> refused) {
-        int members() {
+    public record End(ClusterChannel channel, List<String> heard, List<String> refused) {
+        public int members() {
             return channel.view() == null ? 0 : channel.view().size();
         }
 
-        void send(End to, String text) throws IOException {
+        public void send(End to, String text) throws IOException {
             channel.send(to.channel.address(), text.getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    static KeyRing keys(int active, String... seeds) {
+    public static KeyRing keys(int active, String... seeds) {
         TreeMap<Integer, byte[]> keys = new TreeMap<>();
         for (int i = 0; i < seeds.length; i++) {
             if (!seeds[i].isEmpty()) {
@@ -73,7 +77,7 @@ final class TestChannels {
         return connect(node, keys, channel -> {});
     }
 
-    End connect(int node, KeyRing keys, Consumer<ClusterChannel> beforeConnecting) throws IOException {
+    public End connect(int node, KeyRing keys, Consumer<ClusterChannel> beforeConnecting) throws IOException {
         NodeId self = nodes.get(node - 1);
         NodeSettings settings = new NodeSettings(
                 self,
@@ -108,7 +112,7 @@ final class TestChannels {
     }
 
     /** The protocols of a channel that is never connected. */
-    static List<Protocol> stack(NodeSettings settings, Protocol admission) throws IOException {
+    public static List<Protocol> stack(NodeSettings settings, Protocol admission) throws IOException {
         SealFile file = new SealFile(settings.base().resolve("epochs"));
         ClusterTransport transport = new ClusterTransport(
                 settings,

@@ -5,7 +5,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
-import org.systole.core.transport.EncryptedStream;
+import org.systole.core.transport.encryption.EncryptedStream;
 
 /** XML messages over an {@link EncryptedStream} whose secret is the token. */
 final class SealedTalk implements AutoCloseable {

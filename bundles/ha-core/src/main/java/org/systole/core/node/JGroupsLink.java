@@ -26,9 +26,9 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.transport.BrokenLink;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
+import org.systole.core.transport.protocol.BrokenLink;
 import org.systole.core.worker.RequestFilter;
 import org.systole.core.worker.WorkerGateway;
 
