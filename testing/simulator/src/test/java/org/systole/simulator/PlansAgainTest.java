@@ -8,10 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.CibRequest;
-import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
 import org.systole.core.controller.Brain;
@@ -50,11 +47,6 @@ class PlansAgainTest {
         @Override
         public List<Recurring> monitorsWhileStopped(Configuration configuration, ResourceId resource) {
             return brain.monitorsWhileStopped(configuration, resource);
-        }
-
-        @Override
-        public Edited edit(Element cib, CibRequest request, List<NodeId> witnesses) {
-            return brain.edit(cib, request, witnesses);
         }
 
         @Override

@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
@@ -100,11 +99,6 @@ final class RecklessBrain implements Brain {
     @Override
     public List<Recurring> monitorsWhileStopped(Configuration configuration, ResourceId resource) {
         return List.of(new Recurring(11_000, 20_000, ""));
-    }
-
-    @Override
-    public Edited edit(Element cib, CibRequest request, List<NodeId> witnesses) {
-        return new Edited(1, cib, "not simulated");
     }
 
     @Override

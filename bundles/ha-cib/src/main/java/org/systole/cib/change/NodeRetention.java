@@ -18,6 +18,7 @@ import org.systole.cib.view.WorkerDeclarations;
  * if that is deleted while it is disabled, the worker stays in standby.
  */
 public final class NodeRetention {
+    private final Element cib;
     private final CibRequest request;
     private final Element draft;
     private final List<Element> missing;
@@ -25,6 +26,7 @@ public final class NodeRetention {
 
     /** @param members the names of the nodes that belong to the cluster */
     public NodeRetention(Element cib, CibRequest request, List<String> members) {
+        this.cib = cib;
         this.request = request;
         this.draft = CibChanges.draft(cib, request);
         List<String> listed =
@@ -63,16 +65,19 @@ public final class NodeRetention {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /** Why the request must be refused: it deletes a member explicitly. */
-    public Optional<String> refusal() {
+    /** Applies {@link #request}, unless it deletes a member explicitly. */
+    public Outcome apply(List<String> witnesses) {
         boolean deletes = request.operation() == CibRequest.Operation.DELETE
                 || request.operation() == CibRequest.Operation.DELETE_ALL;
         return missing.stream()
                 .filter(node -> deletes)
                 .findFirst()
                 .map(NodeRetention::name)
-                .map(name -> name + " is a node of this cluster, so it cannot be deleted from the configuration. Stop"
-                        + " Systole on it, then run 'systole remove " + name + "'");
+                .<Outcome>map(name -> new Outcome.Refused(
+                        Outcome.INVALID,
+                        name + " is a node of this cluster, so it cannot be deleted from the configuration. Stop"
+                                + " Systole on it, then run 'systole remove " + name + "'"))
+                .orElseGet(() -> CibChanges.apply(cib, request(), witnesses));
     }
 
     /** The request, with the members that it left out put back. */

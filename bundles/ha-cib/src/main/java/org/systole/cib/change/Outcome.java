@@ -5,6 +5,8 @@ import org.systole.cib.Element;
 
 /** What came of a change. */
 public sealed interface Outcome {
+    String sentence();
+
     /**
      * Done.
      *

@@ -2,10 +2,7 @@ package org.systole.core.controller;
 
 import java.util.List;
 import java.util.Optional;
-import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.CibRequest;
-import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.Operation;
@@ -15,7 +12,7 @@ import org.systole.policy.Plan;
 import org.systole.policy.SnapshotInput;
 
 /**
- * The pure functions of the document and the policy that the controller calls; one object, so that tests can vary it.
+ * The pure functions of the policy that the controller calls; one object, so that tests can vary it.
  */
 public interface Brain extends Walk.Digests {
     /** The policy. */
@@ -33,9 +30,6 @@ public interface Brain extends Walk.Digests {
 
     /** The recurring monitors that look for the resource where it is stopped, with {@code role=Stopped}. */
     List<Recurring> monitorsWhileStopped(Configuration configuration, ResourceId resource);
-
-    /** Evaluates an operator's change against the whole document. */
-    Edited edit(Element cib, CibRequest request, List<NodeId> witnesses);
 
     /** The configuration that {@link #of} looks parameters up in, until the next call. */
     void configuration(Configuration configuration);
@@ -59,13 +53,4 @@ public interface Brain extends Walk.Digests {
                     monitor.interval().toMillis(), monitor.timeout().toMillis(), digest, Optional.of(monitor));
         }
     }
-
-    /**
-     * What a change came to.
-     *
-     * @param code 0 if it may be made, else the exit code of the refusal
-     * @param cib the whole document afterwards; the old one if refused
-     * @param sentence what changes, or why it is refused
-     */
-    record Edited(int code, Element cib, String sentence) {}
 }

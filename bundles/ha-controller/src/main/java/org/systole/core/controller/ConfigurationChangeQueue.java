@@ -2,14 +2,10 @@ package org.systole.core.controller;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
-import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
-import org.systole.cib.change.ForeignNodes;
-import org.systole.cib.change.NodeRetention;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.controller.Event.Submission.How;
@@ -22,7 +18,6 @@ import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.MissingSecrets;
 import org.systole.core.state.RenderedCib;
 import org.systole.core.state.SecretReferences;
 
@@ -78,38 +73,25 @@ final class ConfigurationChangeQueue {
             known.effect(new Effect.Reply(change.ticket(), forbidden.get()));
             return;
         }
-        List<String> members =
-                known.state.nodes().keySet().stream().map(NodeId::value).toList();
-        NodeRetention retention = new NodeRetention(before, change.verb().request(), members);
-        Brain.Edited edited = retention
-                .refusal()
-                .map(why -> new Brain.Edited(Outcome.INVALID, before, why))
-                .orElseGet(() -> known.brain.edit(
-                        before, retention.request(), known.layout().witnesses()));
-        if (edited.code() != 0) {
-            known.effect(NodeController.refuse(change.ticket(), edited.code(), edited.sentence()));
-            return;
+        Outcome outcome = ConfigurationChangeRules.apply(
+                known.state, before, change.verb().request());
+        if (outcome instanceof Outcome.Refused refused) {
+            known.effect(NodeController.refuse(change.ticket(), refused.exitCode(), refused.sentence()));
+        } else {
+            submit(change, outcome instanceof Outcome.Changed changed ? changed.cib() : before, outcome.sentence());
         }
-        ForeignNodes.refusal(before, edited.cib(), members)
-                .or(() ->
-                        MissingSecrets.refusalToRemove(known.state, edited.cib().childOrEmpty("configuration")))
-                .ifPresentOrElse(
-                        why -> known.effect(NodeController.refuse(change.ticket(), Outcome.INVALID, why)),
-                        () -> submit(change, edited));
     }
 
-    private void submit(Change change, Brain.Edited edited) {
+    private void submit(Change change, Element edited, String summary) {
         Element base = known.state.configurationDocument();
         CibRequest request = change.verb().request();
-        Element patch = patch(known.state, edited.cib());
+        Element patch = patch(known.state, edited);
         long term = known.leadership.term();
         KeptSecrets secrets = SecretReferences.withRenamed(
-                known.state,
-                edited.cib().childOrEmpty("configuration"),
-                change.verb().secrets());
-        boolean onlySecrets = !secrets.all().isEmpty()
-                && base.child("configuration").equals(edited.cib().child("configuration"));
-        String sentence = onlySecrets ? "the new secret is stored in the cluster" : edited.sentence();
+                known.state, edited.childOrEmpty("configuration"), change.verb().secrets());
+        boolean onlySecrets =
+                !secrets.all().isEmpty() && base.child("configuration").equals(edited.child("configuration"));
+        String sentence = onlySecrets ? "the new secret is stored in the cluster" : summary;
         Entry entry =
                 new Entry.Configure(patch, request.user(), request.client(), request.reason(), known.at(), secrets);
         Optional<String> refusal =

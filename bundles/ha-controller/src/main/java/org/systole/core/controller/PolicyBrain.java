@@ -3,12 +3,7 @@ package org.systole.core.controller;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.CibRequest;
-import org.systole.cib.Element;
-import org.systole.cib.change.CibChanges;
-import org.systole.cib.change.Outcome;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.Operation;
@@ -19,7 +14,7 @@ import org.systole.policy.Scheduler;
 import org.systole.policy.SnapshotInput;
 import org.systole.support.Booleans;
 
-/** The product's policy, document rules and digests. */
+/** The product's policy and digests. */
 public final class PolicyBrain implements Brain {
     private final Scheduler scheduler = new Scheduler();
     /** What led to the newest plan, for what the next one has in common with it. */
@@ -57,19 +52,6 @@ public final class PolicyBrain implements Brain {
                         .filter(Operation::whileStopped)
                         .map(o -> Recurring.of(o, digest(p, o, Optional.empty()))))
                 .toList();
-    }
-
-    @Override
-    public Edited edit(Element cib, CibRequest request, List<NodeId> witnesses) {
-        Outcome outcome = CibChanges.apply(
-                cib, request, witnesses.stream().map(NodeId::value).toList());
-        if (outcome instanceof Outcome.Changed changed) {
-            return new Edited(0, changed.cib(), changed.sentence());
-        }
-        if (outcome instanceof Outcome.Refused refused) {
-            return new Edited(refused.exitCode(), cib, refused.sentence());
-        }
-        return new Edited(0, cib, ((Outcome.Unchanged) outcome).sentence());
     }
 
     @Override

@@ -1,6 +1,8 @@
 package org.systole.core.controller;
 
 import java.util.OptionalLong;
+import org.systole.cib.Element;
+import org.systole.cib.change.Outcome;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.core.request.Verb;
 import org.systole.core.state.CibRendering;
@@ -40,11 +42,8 @@ final class TakeoverInMaintenance {
 
     private boolean callsForFencing(Verb verb) {
         if (verb instanceof Verb.ChangeConfiguration change) {
-            Brain.Edited edited = known.brain.edit(
-                    CibRendering.cib(known.state, true),
-                    change.request(),
-                    known.layout().witnesses());
-            return edited.code() == 0
+            Element cib = CibRendering.cib(known.state, true);
+            return ConfigurationChangeRules.apply(known.state, cib, change.request()) instanceof Outcome.Changed edited
                     && !ClusterOptions.of(
                                     edited.cib().childOrEmpty("configuration"), known.state.evaluationTime(known.at()))
                             .maintenance();

@@ -19,6 +19,7 @@ import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.NodeRetention;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.verify.Secrets;
+import org.systole.cib.verify.Verifier;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.command.ClusterAccess.Snapshot;
@@ -445,11 +446,8 @@ public final class PlanForecast implements Session.Forecast {
     }
 
     private static Change configuration(Element cib, Verb.ChangeConfiguration change) throws Refusal {
-        NodeRetention retention = new NodeRetention(cib, change.request(), NodeRetention.membersIn(cib));
-        Outcome outcome = retention
-                .refusal()
-                .<Outcome>map(why -> new Outcome.Refused(Outcome.INVALID, why))
-                .orElseGet(() -> CibChanges.apply(cib, retention.request()));
+        Outcome outcome =
+                new NodeRetention(cib, change.request(), NodeRetention.membersIn(cib)).apply(Verifier.witnessesIn(cib));
         if (outcome instanceof Outcome.Refused refused) {
             throw new Refusal(ExitCode.of(refused.exitCode()).orElse(ExitCode.ERROR), refused.sentence());
         }

@@ -28,6 +28,7 @@ import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
+import org.systole.cib.change.Outcome;
 import org.systole.cib.view.Alert;
 import org.systole.cib.view.Bundle;
 import org.systole.cib.view.Configuration;
@@ -36,8 +37,7 @@ import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.Score;
-import org.systole.core.controller.Brain;
-import org.systole.core.controller.PolicyBrain;
+import org.systole.core.controller.ConfigurationChangeRules;
 import org.systole.core.node.operation.CallMeta;
 import org.systole.core.node.operation.LocalOperations;
 import org.systole.core.node.rpc.Dispatch;
@@ -67,9 +67,6 @@ public final class ChangeCheck implements NodeServices.Service {
 
     /** For the way there and back, and for nodes that are slower than others. */
     private static final Duration WAY = Duration.ofMillis(500);
-
-    /** Exit code of the field: the configuration is invalid. */
-    private static final int INVALID = 78;
 
     private static final Set<Operation> NEVER = Set.of(Operation.ERASE, Operation.BUMP);
 
@@ -149,7 +146,7 @@ public final class ChangeCheck implements NodeServices.Service {
         return of(now, change.request(), change.secrets()).thenCompose(verdict -> {
             if (!verdict.refusals().isEmpty() && !(change.force() && verdict.forceable())) {
                 return CompletableFuture.completedFuture(new Answer.Refused(
-                        INVALID,
+                        Outcome.INVALID,
                         "Nothing was changed, because a value is invalid. "
                                 + String.join(". ", verdict.refusals())
                                 + (verdict.forceable()
@@ -250,17 +247,15 @@ public final class ChangeCheck implements NodeServices.Service {
             return Map.of();
         }
         Element cib = cib(now);
-        Brain.Edited edited =
-                new PolicyBrain().edit(cib, request, now.state().layout().witnesses());
-        boolean same = edited.code() != 0
-                || (secrets.all().isEmpty()
-                        && edited.cib().childOrEmpty("configuration").equals(cib.childOrEmpty("configuration")));
-        if (same) {
+        Outcome outcome = ConfigurationChangeRules.apply(now.state(), cib, request);
+        Element edited = outcome instanceof Outcome.Changed changed ? changed.cib() : cib;
+        if (outcome instanceof Outcome.Refused
+                || (secrets.all().isEmpty() && edited.child("configuration").equals(cib.child("configuration")))) {
             return Map.of();
         }
         EvaluationTime time = now.state().evaluationTime(now.time());
         Configuration before = Configuration.of(cib, time);
-        Configuration after = Configuration.of(edited.cib(), time);
+        Configuration after = Configuration.of(edited, time);
         List<NodeRecord> online = now.view().members().keySet().stream()
                 .map(now.state()::node)
                 .filter(NodeRecord::online)
