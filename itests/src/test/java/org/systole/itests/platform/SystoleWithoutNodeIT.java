@@ -15,6 +15,9 @@ class SystoleWithoutNodeIT {
               <crm_config/><nodes><node id="1" uname="n1"/></nodes>
               <resources><primitive id="strip" class="stonith" type="apc"><instance_attributes id="a">
                 <nvpair id="b" name="ip" value="127.0.0.1"/><nvpair id="c" name="comunity" value="file:/x"/>
+              </instance_attributes></primitive>
+              <primitive id="address" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="d">
+                <nvpair id="e" name="ip" value="192.0.2.1"/><nvpair id="f" name="cidr_netmsk" value="24"/>
               </instance_attributes></primitive></resources><constraints/>
             </configuration><status/></cib>
             """;
@@ -29,10 +32,11 @@ class SystoleWithoutNodeIT {
     }
 
     @Test
-    void aFileIsCheckedAgainstTheInstalledDriversAndSimulated() throws Exception {
+    void aFileIsCheckedAgainstTheInstalledPlugInsAndSimulated() throws Exception {
         String file = Files.writeString(work.resolve("cib.xml"), CONFIGURATION).toString();
 
-        assertThat(NodeUnderTest.run("verify", "-f", file).text()).contains("comunity", "community");
+        assertThat(NodeUnderTest.run("verify", "-f", file).text())
+                .contains("comunity", "community", "[unsupported-parameter]", "did you mean 'cidr_netmask'?");
         assertThat(NodeUnderTest.run("simulate", "-f", file, "--node-up", "n1").text())
                 .contains("Online: [ n1 ]");
     }
