@@ -251,7 +251,7 @@ public final class AgentCheck {
                 .filter(name -> use.isStrict() || !(use.inherited().contains(name) || UNDECLARED.contains(name)))
                 .map(name -> use.finding(
                         Severity.WARNING,
-                        "unsupported-parameter",
+                        use.isStrict() ? "unsupported-parameter" : "unknown-parameter",
                         name,
                         use.agent() + " has no parameter '" + name + "', which is set for "
                                 + use.primitive().id(),

@@ -63,7 +63,7 @@ public final class Mistakes {
 
     /** Whether the cluster's response to the change warns of it, so that a command need not. */
     public static boolean isInResponse(Finding finding) {
-        return finding.code().matches("unknown-.*|unsupported-parameter|fencing-parameter-unknown");
+        return finding.code().matches("unknown-.*|fencing-parameter-unknown");
     }
 
     private static boolean isDuplicate(Finding finding) {

@@ -139,6 +139,15 @@ class ChangeReviewTest {
     }
 
     @Test
+    void aParameterThatABuiltInAgentRefusesIsReportedAlsoIfNoNodeValidatesIt() {
+        String address =
+                "<primitive id='b' class='ocf' provider='heartbeat' type='IPaddr2'><instance_attributes id='b-i'>"
+                        + "<nvpair id='b-n' name='nik' value='eth0'/></instance_attributes></primitive>";
+
+        assertThat(cibadmin("-C -o resources", address)).contains("Warning", "no parameter 'nik'", "'nic'?");
+    }
+
+    @Test
     void aChangeThatEndsTheFailoverSaysSo() {
         for (String command : new String[] {"property set two-node=false", "stonith delete power"}) {
             assertThat(execute(command + " --dry-run", "")).isEqualTo(ExitCode.OK);
