@@ -401,6 +401,13 @@ public interface ClusterAccess {
                             .isPresent();
         }
 
+        /** One of two nodes hands its vote over when it shuts down. */
+        public boolean keepsQuorumAfterShutdownOf(NodeId node) {
+            return votes().twoNode()
+                    .map(nodes -> nodes.onShutdown().contains(node))
+                    .orElseGet(() -> keepsQuorumWithout(node.value()));
+        }
+
         /** The same with this plan. */
         public Snapshot withPlan(Plan made) {
             return new Snapshot(

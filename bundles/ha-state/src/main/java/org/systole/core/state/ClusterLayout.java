@@ -300,7 +300,7 @@ public final class ClusterLayout {
 
     /** Whether watchdogs fence the full members. In two-node mode, the survivor would be reset too. */
     public boolean reliesOnWatchdogs() {
-        return state.options().reliesOnWatchdogs() && !(isTwoNodeMode() && state.level() >= LogLevel.TWO_NODE_DEFAULTS);
+        return state.options().reliesOnWatchdogs() && !isTwoNodeMode();
     }
 
     /** A worker keeps its resources when it is cut off, so nobody waits for its watchdog. */

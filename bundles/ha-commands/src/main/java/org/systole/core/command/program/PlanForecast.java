@@ -160,16 +160,9 @@ public final class PlanForecast implements Session.Forecast {
     private static boolean endsQuorum(Snapshot now, Verb verb, Change change) {
         return now.quorate()
                 && change.leaving()
-                        .filter(node -> !now.keepsQuorumWithout(node.value()))
-                        .filter(node -> !handsOverVote(now, verb, node))
-                        .isPresent();
-    }
-
-    private static boolean handsOverVote(Snapshot now, Verb verb, NodeId node) {
-        return unwrapped(verb) instanceof Verb.Drain
-                && now.votes()
-                        .twoNode()
-                        .filter(nodes -> nodes.onShutdown().contains(node))
+                        .filter(node -> unwrapped(verb) instanceof Verb.Drain
+                                ? !now.keepsQuorumAfterShutdownOf(node)
+                                : !now.keepsQuorumWithout(node.value()))
                         .isPresent();
     }
 

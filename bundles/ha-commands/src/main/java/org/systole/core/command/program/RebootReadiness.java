@@ -13,7 +13,6 @@ import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.Turns;
-import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.session.Session;
 import org.systole.core.model.Problem;
@@ -240,14 +239,9 @@ final class RebootReadiness {
                 .filter(names -> !names.isEmpty());
     }
 
-    /** No acknowledgement lifts this either. One of two nodes hands its vote over when it shuts down. */
+    /** No acknowledgement lifts this either. */
     private Optional<String> quorumLoss() {
-        boolean keeps = isSingleNode()
-                || WorkerDeclarations.registered(now.cib()).contains(self)
-                || now.votes()
-                        .twoNode()
-                        .map(nodes -> nodes.onShutdown().contains(now.self()))
-                        .orElseGet(() -> now.keepsQuorumWithout(self));
+        boolean keeps = isSingleNode() || now.keepsQuorumAfterShutdownOf(now.self());
         return keeps ? Optional.empty() : Optional.of("the other nodes would have no quorum without this one");
     }
 
