@@ -4,7 +4,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
-import org.systole.core.controller.SwitchOnPermission;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
@@ -86,7 +85,9 @@ final class PowerSwitch {
                 .anyMatch(other ->
                         other.target().equals(attempt.target()) && other.id().compareTo(attempt.id()) > 0);
         boolean allowed = executor.controller().quorate()
-                || SwitchOnPermission.withoutQuorum(state, executor.controller().view(), attempt);
+                || state.layout()
+                        .maySwitchOnWithoutQuorum(
+                                attempt, executor.controller().view().members().keySet());
         if (executor.paused || !(superseded || allowed)) {
             agenda.after(100, () -> on(executor, attempt));
             return;

@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.systole.core.state.IntentId;
 import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.ResourceRecord;
 import org.systole.core.transition.Walk;
 import org.systole.policy.Plan;
 
@@ -33,7 +35,6 @@ final class Alone {
     private final Knowledge known;
     private final Participant participant;
     private final ReprobeRequester reprobe;
-    private final QuorumGrace grace;
     private final TicketLeases leases;
     private final SortedSet<String> revokedTickets = new TreeSet<>();
     private final SortedMap<IntentId, Intent> running = new TreeMap<>();
@@ -48,6 +49,7 @@ final class Alone {
     private long number;
     private Optional<PlanRequest> underWay = Optional.empty();
     private boolean acted;
+    private long quorumLost;
     private boolean monitorFailed;
     private boolean away;
     private boolean drain;
@@ -62,7 +64,6 @@ final class Alone {
         this.known = known;
         this.participant = participant;
         this.leases = leases;
-        this.grace = new QuorumGrace(known);
         this.reprobe = new ReprobeRequester(known);
     }
 
@@ -309,7 +310,34 @@ final class Alone {
                 && !leaves()
                 && !isRejoining()
                 && participant.isProved()
-                && grace.isRunning();
+                && Duration.ofMillis(known.nowMillis - quorumLost)
+                                .compareTo(known.layout().quorumGrace())
+                        < 0
+                && known.logUsable
+                && known.me().online()
+                && !safetyReliesOnStop();
+    }
+
+    /**
+     * Where others take over only after a confirmed power cut, the stop can wait for the network to return. This uses
+     * the latest state, because entries can still arrive after quorum was lost.
+     */
+    private boolean safetyReliesOnStop() {
+        return !known.fencingMethods().needsPowerCut(known.self())
+                || known.me().resources().entrySet().stream()
+                        .anyMatch(entry -> startsWithoutFencing(entry.getKey(), entry.getValue()));
+    }
+
+    private boolean startsWithoutFencing(ResourceId instance, ResourceRecord record) {
+        if (record.certainlyInactive() || record.isFenceDevice()) {
+            return false;
+        }
+        ResourceId id = new ResourceId(instance.value().replaceFirst(":\\d+$", ""));
+        return known.state
+                .view()
+                .primitive(id)
+                .filter(primitive -> List.of("fencing", "unfencing").contains(primitive.requires()))
+                .isEmpty();
     }
 
     private void begin() {
@@ -317,7 +345,7 @@ final class Alone {
         agentsInFork = known.me().agents();
         monitorFailed = false;
         revokedTickets.clear();
-        grace.start();
+        quorumLost = known.nowMillis;
         participant.notBegun().forEach(this::settle);
         participant.unsettled().forEach(this::settle);
         planned = null;

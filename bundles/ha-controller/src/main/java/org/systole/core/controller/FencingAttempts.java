@@ -1,6 +1,7 @@
 package org.systole.core.controller;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,9 @@ import org.systole.core.fencing.config.FencingTopology.Levels;
 import org.systole.core.model.View;
 import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Fencing;
+import org.systole.core.state.InterruptedUnfencings;
+import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.NodesChanges;
 
@@ -50,6 +54,47 @@ final class FencingAttempts {
                 FencingTimes.limited(state.options().fencingTimeout()));
         Optional<Duration> watchdog = kind == Kind.ON ? Optional.empty() : watchdogWait(target);
         return watchdog.map(w -> devices.thenWatchdog(self, w)).orElse(devices);
+    }
+
+    /**
+     * The levels whose effect no late {@code on} can undo. A fabric device must not fence a node that such a command
+     * could connect again, with its services still running. Takes the cluster time in seconds.
+     */
+    Levels irreversible(NodeId target, Levels levels, long at) {
+        Optional<Fencing> open = InterruptedUnfencings.of(state).stream()
+                .filter(attempt -> attempt.target().equals(target) && mayStillBeSent(attempt, at))
+                .findFirst();
+        if (open.isEmpty() || state.node(target).idle()) {
+            return levels;
+        }
+        List<Level> usable = levels.levels().stream()
+                .filter(level -> level.devices().stream().anyMatch(methods::cutsPower))
+                .toList();
+        List<String> reasons = new ArrayList<>(levels.unusable());
+        if (usable.size() < levels.levels().size()) {
+            reasons.add("fabric devices and those of unknown kind are not used, because "
+                    + open.get().executor() + " may still send an earlier command to unfence " + target);
+        }
+        return new Levels(usable, reasons);
+    }
+
+    private boolean mayStillBeSent(Fencing attempt, long at) {
+        NodeRecord executor = state.node(attempt.executor());
+        if (executor.online() && view.members().containsKey(executor.node())) {
+            // It runs, so it cancels the command, or the command times out.
+            return (at - attempt.ended()) * 1000 <= attempt.order().timeoutMillis();
+        }
+        boolean left = executor.incarnation().filter(executor::drained).isPresent();
+        return !left && !(executor.life() == Life.DOWN && lostPowerAfter(attempt));
+    }
+
+    private boolean lostPowerAfter(Fencing attempt) {
+        return state.fencingHistory().stream()
+                .filter(later -> later.id().compareTo(attempt.id()) > 0 && later.cuts())
+                .filter(later -> later.target().equals(attempt.executor()))
+                .filter(later -> later.outcome() == Fencing.Outcome.CONFIRMED)
+                .filter(later -> !attempt.devices().containsAll(later.devices()))
+                .anyMatch(methods::endedBoot);
     }
 
     /** Why no attempt to fence a member could begin until an operator acts. A missing driver may be about to load. */

@@ -37,7 +37,6 @@ final class FencingDecisions {
     private static final String REBOOT = "reboot";
 
     private final Knowledge known;
-    private final LateUnfencingGuard lateUnfencing;
     private final WorkerUnfencing workerUnfencing;
     private final AbandonedFencings abandoned;
     private final InterruptedReboots interrupted;
@@ -50,7 +49,6 @@ final class FencingDecisions {
     FencingDecisions(Knowledge known) {
         this.known = known;
         this.workerUnfencing = new WorkerUnfencing(known);
-        this.lateUnfencing = new LateUnfencingGuard(known);
         this.abandoned = new AbandonedFencings(known);
         this.interrupted = new InterruptedReboots(known);
     }
@@ -132,7 +130,9 @@ final class FencingDecisions {
             problems.put(target, ambiguous.get());
             return;
         }
-        Levels levels = kind == Kind.ON ? levels(target, kind) : lateUnfencing.usable(target, levels(target, kind));
+        Levels levels = kind == Kind.ON
+                ? levels(target, kind)
+                : attempts().irreversible(target, levels(target, kind), known.at());
         FencingRound round = attempts().round(target, levels, kind, action(target, fence));
         if (round.tries().isEmpty()) {
             problems.put(target, attempts().whyNoAttempt(target, levels, kind));

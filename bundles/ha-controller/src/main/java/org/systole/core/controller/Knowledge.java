@@ -108,7 +108,7 @@ final class Knowledge {
     ClusterLayout layout() {
         if (layoutState != state) {
             layoutState = state;
-            layout = isWorker() ? state.layout() : ClusterLayout.of(state, settings.voters());
+            layout = isWorker() ? state.layout() : new ClusterLayout(state, settings.voters());
         }
         return layout;
     }

@@ -14,7 +14,7 @@ import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 
 /**
- * An isolated node judges its {@link QuorumGrace} by the last configuration that reached it. If a later one lets the
+ * An isolated node judges its grace period by the last configuration that reached it. If a later one lets the
  * majority declare it down without a power cut, starts wait until that grace period is over. Every node tracks this,
  * because any may become the coordinator. One that has not seen the earlier configuration uses the replicated deadline.
  */

@@ -116,8 +116,8 @@ final class RebootCompletion {
     }
 
     private boolean maySwitchOnWithoutQuorum() {
-        return unfinished.values().stream()
-                .anyMatch(attempt -> SwitchOnPermission.withoutQuorum(known.state, known.view, attempt));
+        return unfinished.values().stream().anyMatch(attempt -> known.layout()
+                .maySwitchOnWithoutQuorum(attempt, known.view.members().keySet()));
     }
 
     private boolean isVoteNeeded() {

@@ -4,10 +4,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.cib.change.Outcome;
+import org.systole.cib.view.ClusterOptions;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Verb;
+import org.systole.core.state.CibRendering;
+import org.systole.core.state.FencingOrder;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeVote;
@@ -24,10 +30,10 @@ final class TwoNodeQuorum {
     private final Knowledge known;
     private final OwnVote vote;
     private final PeerConfirmation confirmation;
-    private final TakeoverInMaintenance requested;
     private Optional<Takeover> takeover = Optional.empty();
     private FencingMethods methods;
     private TakeoverFencing fencing;
+    private OptionalLong requestedInView = OptionalLong.empty();
     private boolean warned;
     private long notBefore = Long.MIN_VALUE;
 
@@ -35,7 +41,6 @@ final class TwoNodeQuorum {
         this.reboots = reboots;
         this.known = known;
         this.vote = new OwnVote(known);
-        this.requested = new TakeoverInMaintenance(known);
         this.confirmation = new PeerConfirmation(known, vote);
     }
 
@@ -67,7 +72,39 @@ final class TwoNodeQuorum {
     /** Returns false if the request is for the coordinator. */
     boolean handle(long ticket, Verb verb) {
         return confirmation.handle(ticket, verb)
-                || (isActive() && vote.mayTakeOver() && isWithoutPeer() && requested.handle(ticket, verb));
+                || (isActive() && vote.mayTakeOver() && isWithoutPeer() && requestTakeover(ticket, verb));
+    }
+
+    /**
+     * In maintenance mode, a node does not fence its lost peer, and so has no quorum. A request that ends the mode or
+     * fences the peer permits the takeover. The client retries it until there is quorum.
+     */
+    private boolean requestTakeover(long ticket, Verb verb) {
+        if (!known.inMaintenance() || !callsForFencing(LocalAuthorization.unwrap(verb))) {
+            return false;
+        }
+        LocalAuthorization.ifAllowed(known, ticket, verb, () -> {
+            requestedInView = OptionalLong.of(known.view.number());
+            known.effect(NodeController.refuse(
+                    ticket,
+                    Requests.NOT_NOW,
+                    known.self() + " keeps trying to switch " + known.peer().node()
+                            + " off; repeat the command when it has quorum"));
+        });
+        return true;
+    }
+
+    private boolean callsForFencing(Verb verb) {
+        if (verb instanceof Verb.ChangeConfiguration change) {
+            Element cib = CibRendering.cib(known.state, true);
+            return ConfigurationChangeRules.apply(known.state, cib, change.request()) instanceof Outcome.Changed edited
+                    && !ClusterOptions.of(
+                                    edited.cib().childOrEmpty("configuration"), known.state.evaluationTime(known.at()))
+                            .maintenance();
+        }
+        return verb instanceof Verb.Fence fence
+                && fence.node().equals(known.peer().node())
+                && !fence.how().equals(FencingOrder.ON);
     }
 
     /** Returns false while a node that is about to exit must wait for its peer to take its vote. */
@@ -109,7 +146,8 @@ final class TwoNodeQuorum {
     }
 
     private Optional<String> obstacle() {
-        if (known.inMaintenance() && known.peer().life() != Life.UNCLEAN && !requested.isRequested()) {
+        boolean requested = requestedInView.equals(OptionalLong.of(known.view.number()));
+        if (known.inMaintenance() && known.peer().life() != Life.UNCLEAN && !requested) {
             return Optional.of("the cluster is in maintenance mode. To take over, end maintenance mode");
         }
         return fencing().obstacle(known.me());

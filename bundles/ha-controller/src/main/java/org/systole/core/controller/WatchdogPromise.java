@@ -19,7 +19,7 @@ final class WatchdogPromise {
 
     /** Has what this node offers follow the option. @return whether that changed it */
     boolean word(SortedSet<String> offered) {
-        return hasWatchdog(offered) && !isCountedOn()
+        return hasWatchdog(offered) && !known.layout().reliesOnWatchdogOf(known.self())
                 ? offered.add(Capabilities.FEEDS_ALONE)
                 : offered.remove(Capabilities.FEEDS_ALONE);
     }
@@ -51,7 +51,9 @@ final class WatchdogPromise {
 
     /** Whether this node must not feed its watchdog without a majority. */
     boolean binds() {
-        return isCountedOn() || given > takenBack || promises(known.me().agents());
+        return known.layout().reliesOnWatchdogOf(known.self())
+                || given > takenBack
+                || promises(known.me().agents());
     }
 
     /** Whether the log may say that this node has a watchdog, which SBD also relies on. */
@@ -69,7 +71,4 @@ final class WatchdogPromise {
     }
 
     /** The loss of the voters must not reset the workers. */
-    private boolean isCountedOn() {
-        return known.layout().reliesOnWatchdogOf(known.self());
-    }
 }

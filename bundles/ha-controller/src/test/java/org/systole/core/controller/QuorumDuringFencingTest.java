@@ -46,7 +46,10 @@ class QuorumDuringFencingTest {
 
     private boolean maySwitchOn(Fencing attempt, NodeId... view) {
         cluster.members.see(List.of(view));
-        return SwitchOnPermission.withoutQuorum(cluster.state(), cluster.members.known.view, attempt);
+        return cluster.state()
+                .layout()
+                .maySwitchOnWithoutQuorum(
+                        attempt, cluster.members.known.view.members().keySet());
     }
 
     @Test

@@ -10,7 +10,6 @@ import java.util.function.LongBinaryOperator;
 import java.util.function.Supplier;
 import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
-import org.systole.core.controller.SwitchOnPermission;
 import org.systole.core.controller.TakeoverStep;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.config.FencingDelay;
@@ -120,7 +119,9 @@ public final class FencingEffects {
             @Override
             public boolean targetIsNeededForQuorum() {
                 NodeSnapshot now = snapshot.get();
-                return SwitchOnPermission.withoutQuorum(now.state(), now.view(), attempt);
+                return now.state()
+                        .layout()
+                        .maySwitchOnWithoutQuorum(attempt, now.view().members().keySet());
             }
 
             @Override

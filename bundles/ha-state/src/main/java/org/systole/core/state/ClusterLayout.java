@@ -28,14 +28,10 @@ public final class ClusterLayout {
     /** Who votes until the log names the voters. If empty, the full members are listed on demand, perhaps twice. */
     private volatile List<NodeId> initialVoters;
 
-    ClusterLayout(ClusterState state, Collection<NodeId> initialVoters) {
+    /** For a node whose log may be empty, and which then counts the nodes of its {@code ha.cf}. */
+    public ClusterLayout(ClusterState state, Collection<NodeId> configuredNodes) {
         this.state = state;
-        this.initialVoters = List.copyOf(initialVoters);
-    }
-
-    /** The layout for a node that may have an empty log, and then counts the nodes of its {@code ha.cf}. */
-    public static ClusterLayout of(ClusterState state, Collection<NodeId> configuredNodes) {
-        return new ClusterLayout(state, configuredNodes);
+        this.initialVoters = List.copyOf(configuredNodes);
     }
 
     // ---------------------------------------------------------------- who votes
@@ -206,7 +202,7 @@ public final class ClusterLayout {
     }
 
     /** Whether the nodes that satisfy the condition could have quorum: as a majority, or by a takeover. */
-    public boolean couldHaveQuorum(Predicate<NodeId> condition) {
+    boolean couldHaveQuorum(Predicate<NodeId> condition) {
         return isTwoNodeMode() || isMajority(condition);
     }
 
@@ -296,6 +292,18 @@ public final class ClusterLayout {
     /** A node of a pair that could not take over would lose quorum, and never switch its peer on again. */
     public boolean maySwitchOff(NodeId executor, NodeId target) {
         return operatesDevices(executor, target) && (!isVoter(target) || holdsVote(executor) || !isTwoNodeMode());
+    }
+
+    /**
+     * Whether an executor without quorum may finish a reboot. Its {@code on} must not undo a later fencing. So the
+     * voters that it neither sees nor fences must be unable to get quorum, which includes a takeover.
+     */
+    public boolean maySwitchOnWithoutQuorum(Fencing attempt, Set<NodeId> present) {
+        return !couldHaveQuorum(voter -> {
+            Fencing other = state.fencings().get(voter);
+            boolean fenced = other != null && other.cuts() && other.executor().equals(attempt.executor());
+            return !fenced && !present.contains(voter) && !voter.equals(attempt.target());
+        });
     }
 
     /** Whether watchdogs fence the full members. In two-node mode, the survivor would be reset too. */

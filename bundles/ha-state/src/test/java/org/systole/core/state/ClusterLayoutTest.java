@@ -239,11 +239,11 @@ class ClusterLayoutTest {
     @Test
     void theConfiguredNodesVoteUntilTheLogNamesTheVoters() {
         List<NodeId> configured = nodes("mmm", "m");
-        assertThat(ClusterLayout.of(ClusterState.empty(), configured).majority())
+        assertThat(new ClusterLayout(ClusterState.empty(), configured).majority())
                 .isEqualTo(2);
 
         form("mma", null);
 
-        assertThat(ClusterLayout.of(cluster.state(), configured).voters()).containsExactly(N1, N2);
+        assertThat(new ClusterLayout(cluster.state(), configured).voters()).containsExactly(N1, N2);
     }
 }

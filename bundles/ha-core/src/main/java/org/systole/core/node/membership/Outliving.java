@@ -188,7 +188,7 @@ public final class Outliving implements NodeServices.Service, LostMajority {
     }
 
     private Collection<NodeId> voters() {
-        return ClusterLayout.of(now.get().state(), settings).voters();
+        return new ClusterLayout(now.get().state(), settings).voters();
     }
 
     /** Why this node does not go on without these; empty if it may. */
