@@ -19,12 +19,12 @@ import org.systole.core.status.Acknowledgement;
 import org.systole.core.status.StatusModel;
 
 /** {@code systole acknowledge [PROBLEM [for=TIME]]} and {@code systole unacknowledge PROBLEM}. */
-final class AcknowledgeCommand {
+public final class AcknowledgeCommand {
     private static final Duration LONGEST = Duration.ofDays(3650);
 
     private AcknowledgeCommand() {}
 
-    static ExitCode add(Session session) throws Refusal, UsageError {
+    public static ExitCode add(Session session) throws Refusal, UsageError {
         List<String> operands = session.words().operands();
         StatusModel status = session.snapshot().status();
         if (operands.size() == 1) {
@@ -73,7 +73,7 @@ final class AcknowledgeCommand {
         return store(session, Stream.concat(without(status, added.id()), Stream.of(added)));
     }
 
-    static ExitCode remove(Session session) throws Refusal, UsageError {
+    public static ExitCode remove(Session session) throws Refusal, UsageError {
         String id = session.words().operand(1, "the problem");
         StatusModel status = session.snapshot().status();
         if (status.acknowledgements().stream().noneMatch(entry -> entry.id().equals(id))) {

@@ -32,7 +32,7 @@ import org.systole.support.InputLimit;
  * {@code --prune} removed from the sections that the file has. With {@code --since} the file is an earlier version with
  * changes in it, and only these are made. {@link SettingRetention} protects what no user wrote.
  */
-final class Apply {
+public final class Apply {
     private static final int MAX_WARNINGS = 20;
     private static final Set<String> OPTIONS = Set.of("cluster_property_set", "meta_attributes", "node");
 
@@ -50,7 +50,7 @@ final class Apply {
         }
     }
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         String file = session.words().need("file");
         String source = file.equals("-") ? "standard input" : file;
         byte[] content = Texts.content(session.terminal(), file, InputLimit.CONFIGURATION);
@@ -113,7 +113,7 @@ final class Apply {
     }
 
     /** {@code systole config export}. */
-    static ExitCode export(Session session) {
+    public static ExitCode export(Session session) {
         Element configuration = session.cibToPlan().childOrEmpty("configuration");
         if (Secrets.hasStars(Secrets.masked(configuration))
                 && session.terminal().way().matches("socket|file")) {
@@ -127,7 +127,7 @@ final class Apply {
     }
 
     /** What a configuration becomes when its edited XML is applied to it. */
-    static Element wanted(Element base, Element given, boolean prune) {
+    public static Element wanted(Element base, Element given, boolean prune) {
         return new SettingRetention(base, overlay(base, given, prune), Source.EDITOR).configuration();
     }
 

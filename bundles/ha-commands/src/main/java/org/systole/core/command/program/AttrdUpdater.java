@@ -23,7 +23,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
 
 /** {@code attrd_updater}: by which agents set attributes of nodes that end with the node's life. */
-final class AttrdUpdater implements Command {
+public final class AttrdUpdater implements Command {
     private static final List<String> TASKS =
             List.of("update", "update-both", "update-delay", "query", "delete", "refresh");
 

@@ -9,12 +9,12 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Session;
 
 /** {@code systole history audit}: who asked for which change, at whichever node, and what came of it. */
-final class AuditHistory {
+public final class AuditHistory {
     private static final int SHOWN = 60;
 
     private AuditHistory() {}
 
-    static ExitCode list(Session session) {
+    public static ExitCode list(Session session) {
         List<Kept> all = session.cluster().audit().all();
         int first = session.words().has("all") ? 0 : Math.max(0, all.size() - SHOWN);
         Show show = session.show();

@@ -27,7 +27,7 @@ import org.systole.core.state.OutageTotals;
 import org.systole.core.state.ServiceOutages;
 
 /** {@code systole availability}: the sums of the recorded outages for each service. */
-final class AvailabilityCommand {
+public final class AvailabilityCommand {
     private static final Pattern AGE = Pattern.compile("(\\d{1,6}) ?(s|m|min|h|d|w)");
 
     private final Session session;
@@ -35,14 +35,14 @@ final class AvailabilityCommand {
     private final Show show;
     private final long now;
 
-    AvailabilityCommand(Session session) {
+    public AvailabilityCommand(Session session) {
         this.session = session;
         this.history = session.snapshot().outages();
         this.show = session.show();
         this.now = show.now().toEpochMilli();
     }
 
-    ExitCode run() throws Refusal, UsageError {
+    public ExitCode run() throws Refusal, UsageError {
         Optional<String> since = session.words().value("since");
         long from = since.isPresent() ? since(since.get(), show).toEpochMilli() : 0;
         if (!history.isRecording()) {

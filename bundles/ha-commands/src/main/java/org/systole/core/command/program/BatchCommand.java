@@ -30,13 +30,13 @@ import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 
 /** {@code systole batch}: applies the lines of a file, each an {@link ObjectCommand}, as one change. */
-final class BatchCommand {
+public final class BatchCommand {
     private static final int MAX_LINES = 1000;
     private static final Syntax LINE = new Syntax("systole", "", List.of(), ObjectCommand.OPTIONS, List.of());
 
     private BatchCommand() {}
 
-    static ExitCode run(Session given, SubcommandTable table) throws Refusal, UsageError {
+    public static ExitCode run(Session given, SubcommandTable table) throws Refusal, UsageError {
         String file = given.words().value("file").orElse("-");
         List<String> lines = Texts.marked(given.terminal(), file, InputLimit.SETTINGS)
                 .lines()
@@ -71,7 +71,7 @@ final class BatchCommand {
     }
 
     /** Returns the CIB after all lines. An error begins with the prefix and the line number. */
-    static Element edit(Session session, SubcommandTable table, Element cib, String prefix, List<String> lines)
+    public static Element edit(Session session, SubcommandTable table, Element cib, String prefix, List<String> lines)
             throws Refusal {
         return edit(session, table, cib, prefix, lines, new TreeSet<>());
     }

@@ -16,7 +16,7 @@ import org.systole.core.state.OutageRecord;
  * What happened lately, as far as the status remembers: the last operations of every resource on every node, and the
  * fencings, newest last.
  */
-final class Chronicle {
+public final class Chronicle {
     private static final int SHOWN = 60;
     private static final int OUTAGES_SHOWN = 10;
 
@@ -25,7 +25,7 @@ final class Chronicle {
     /** One thing that happened, at a time in seconds since the epoch. */
     private record Entry(long at, String text, String action, String resource, String node, boolean failed) {}
 
-    static ExitCode print(Session session) {
+    public static ExitCode print(Session session) {
         ClusterReport report = session.snapshot().report();
         List<Entry> entries = new ArrayList<>();
         report.nodes().forEach(n -> n.history().forEach(h -> h.operations().stream()

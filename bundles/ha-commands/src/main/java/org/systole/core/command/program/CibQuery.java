@@ -14,11 +14,11 @@ import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 
 /** {@code cibadmin --query}: the document, a part of it, or what a user may see. */
-final class CibQuery {
+public final class CibQuery {
     private CibQuery() {}
 
     /** @param xpath the part that is asked for; empty for all */
-    static ExitCode run(Session session, String xpath) throws Refusal, UsageError {
+    public static ExitCode run(Session session, String xpath) throws Refusal, UsageError {
         Parsed words = session.words();
         Element cib = session.cib();
         if (words.has("show-access") && !words.has("user")) {

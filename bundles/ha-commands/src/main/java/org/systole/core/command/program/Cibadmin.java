@@ -21,7 +21,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code cibadmin}: reads and changes the configuration as XML. */
-final class Cibadmin implements Command {
+public final class Cibadmin implements Command {
     private static final List<String> SCOPES = List.of(
             "configuration",
             "crm_config",

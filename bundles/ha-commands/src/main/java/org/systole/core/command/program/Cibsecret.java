@@ -13,7 +13,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code cibsecret}: keeps values of parameters beside the configuration, which then only refers to them. */
-final class Cibsecret implements Command {
+public final class Cibsecret implements Command {
     /** How many words each needs behind it. */
     private static final Map<String, Integer> TASKS =
             Map.of("set", 3, "get", 2, "check", 2, "stash", 2, "unstash", 2, "delete", 2, "sync", 0);

@@ -3,11 +3,11 @@ package org.systole.core.command.program;
 import java.util.List;
 
 /** A table in plain text. */
-final class Columns {
+public final class Columns {
     private Columns() {}
 
     /** Rows with cells padded to the widest of their column; all rows have as many cells as the first. */
-    static String of(List<List<String>> rows) {
+    public static String of(List<List<String>> rows) {
         int columns = rows.get(0).size();
         int[] widths = new int[columns];
         rows.forEach(row -> {

@@ -23,7 +23,7 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.state.NodeRecord;
 
 /** {@code --wait}: runs a command, and then waits until the cluster has no actions pending. */
-record CompletionWait(Session session) {
+public record CompletionWait(Session session) {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(100);
 
     /**
@@ -37,12 +37,12 @@ record CompletionWait(Session session) {
     private static final long MAX_REST_MILLIS = 1000;
 
     /** {@code systole wait}. */
-    static ExitCode untilIdle(Session session) throws Refusal, UsageError {
+    public static ExitCode untilIdle(Session session) throws Refusal, UsageError {
         new CompletionWait(session).await(session.patience(DEFAULT_TIMEOUT), true);
         return ExitCode.OK;
     }
 
-    ExitCode run(Command command) throws Refusal, UsageError {
+    public ExitCode run(Command command) throws Refusal, UsageError {
         Parsed arguments = session.words();
         Duration timeout =
                 arguments.seconds(arguments.value("wait").orElse("").isEmpty() ? "timeout" : "wait", DEFAULT_TIMEOUT);
@@ -83,7 +83,7 @@ record CompletionWait(Session session) {
     }
 
     /** Waits after a change of this session. A node answers a change only when it shows the result. */
-    void await(Duration timeout) throws Refusal {
+    public void await(Duration timeout) throws Refusal {
         await(timeout, false);
     }
 

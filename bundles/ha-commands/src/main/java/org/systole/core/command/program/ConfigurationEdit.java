@@ -25,12 +25,12 @@ import org.systole.core.command.session.Session;
  * Makes the configuration what it should be, as a patch: what others change meanwhile stays, and where they change the
  * same, nothing is done. Shows the difference first, and stops running services only with {@code --yes}.
  */
-final class ConfigurationEdit {
+public final class ConfigurationEdit {
     private ConfigurationEdit() {}
 
     /** A change that has passed its review, and the session in which to submit it. */
-    record Approved(Session session, Element patch) {
-        void submit() throws Refusal {
+    public record Approved(Session session, Element patch) {
+        public void submit() throws Refusal {
             session.change(Operation.PATCH, patch);
         }
     }
@@ -40,7 +40,7 @@ final class ConfigurationEdit {
      * @param wanted what it should be
      * @return whether anything was different
      */
-    static boolean make(Session session, Policy policy, Element base, Element wanted) throws Refusal {
+    public static boolean make(Session session, Policy policy, Element base, Element wanted) throws Refusal {
         Optional<Approved> change = prepare(session, policy, base, wanted);
         if (change.isPresent()) {
             change.get().submit();
@@ -53,7 +53,8 @@ final class ConfigurationEdit {
     }
 
     /** Shows and checks the difference like {@link #make}, but does not submit it; empty if nothing is different. */
-    static Optional<Approved> prepare(Session session, Policy policy, Element base, Element wanted) throws Refusal {
+    public static Optional<Approved> prepare(Session session, Policy policy, Element base, Element wanted)
+            throws Refusal {
         Element now = session.cib();
         Element before = now.replacing(base);
         Element changed = Secrets.restored(before, now.replacing(wanted));
@@ -95,7 +96,7 @@ final class ConfigurationEdit {
         }
     }
 
-    static Element patch(Element before, Element after) throws Refusal {
+    public static Element patch(Element before, Element after) throws Refusal {
         try {
             return CibPatch.changes(before, after);
         } catch (IllegalArgumentException e) {

@@ -24,18 +24,18 @@ import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.RollbackSecrets;
 
 /** {@code systole config}: the versions the configuration has had, and the way back to one. */
-final class ConfigurationHistory {
+public final class ConfigurationHistory {
     private static final int SHOWN = 60;
 
     private final Session session;
     private final List<Version> versions;
 
-    ConfigurationHistory(Session session) {
+    public ConfigurationHistory(Session session) {
         this.session = session;
         this.versions = session.cluster().versions().all();
     }
 
-    ExitCode list() {
+    public ExitCode list() {
         int first = session.words().has("all") ? 0 : Math.max(0, versions.size() - SHOWN);
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("VERSION", "WHEN", "WHO", "WITH", "WHAT", "WHY"));
@@ -60,18 +60,18 @@ final class ConfigurationHistory {
     }
 
     /** The last part of a version counts changes of the status and says nothing here. */
-    static String name(CibVersion version) {
+    public static String name(CibVersion version) {
         return version.adminEpoch() + "." + version.epoch();
     }
 
-    ExitCode show() throws Refusal, UsageError {
+    public ExitCode show() throws Refusal, UsageError {
         String xml = Xml.print(configuration(2));
         session.print(xml);
         session.data("xml", xml);
         return ExitCode.OK;
     }
 
-    ExitCode difference() throws Refusal, UsageError {
+    public ExitCode difference() throws Refusal, UsageError {
         Element before = Element.of("cib").and(configuration(2));
         boolean toNow = session.words().operands().size() < 4;
         Element after = toNow ? session.cib() : Element.of("cib").and(configuration(3));
@@ -84,7 +84,7 @@ final class ConfigurationHistory {
         return ExitCode.OK;
     }
 
-    ExitCode rollback() throws Refusal, UsageError {
+    public ExitCode rollback() throws Refusal, UsageError {
         Element current = session.cib().childOrEmpty("configuration");
         Element wanted = restorable(session, configuration(2));
         restoreSecrets(version(versions, session.words().operand(2, "the version")), wanted);
@@ -136,7 +136,7 @@ final class ConfigurationHistory {
     }
 
     /** Who changed an object last, then who did before, newest first. */
-    ExitCode blame() throws Refusal, UsageError {
+    public ExitCode blame() throws Refusal, UsageError {
         String id = session.words().operand(2, "the id of an object");
         List<Version> rows = new ArrayList<>();
         for (int i = versions.size() - 1; i >= 0; i--) {

@@ -14,7 +14,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code corosync-cfgtool}: which nodes each network connects with this one. */
-final class CorosyncCfgtool implements Command {
+public final class CorosyncCfgtool implements Command {
     @Override
     public Syntax syntax() {
         return new Syntax(

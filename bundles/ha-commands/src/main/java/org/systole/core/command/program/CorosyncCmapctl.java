@@ -13,7 +13,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code corosync-cmapctl}: the keys that fence agents and monitoring scripts read. */
-final class CorosyncCmapctl implements Command {
+public final class CorosyncCmapctl implements Command {
     @Override
     public Syntax syntax() {
         return new Syntax(

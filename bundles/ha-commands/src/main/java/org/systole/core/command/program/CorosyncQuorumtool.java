@@ -15,7 +15,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.model.Votes;
 
 /** {@code corosync-quorumtool}: votes and members, in the layout that pcs and monitoring scripts parse. */
-final class CorosyncQuorumtool implements Command {
+public final class CorosyncQuorumtool implements Command {
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.US);
 
     @Override

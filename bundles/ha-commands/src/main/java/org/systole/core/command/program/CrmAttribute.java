@@ -14,7 +14,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code crm_attribute}: attributes of nodes, and options of the cluster. */
-final class CrmAttribute implements Command {
+public final class CrmAttribute implements Command {
     private static final List<String> SECTIONS =
             List.of("crm_config", "rsc_defaults", "op_defaults", "nodes", "status");
 

@@ -17,7 +17,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code crm_diff}: the difference of two documents as a patch, or a document with a patch applied. */
-final class CrmDiff implements Command {
+public final class CrmDiff implements Command {
     @Override
     public Syntax syntax() {
         return new Syntax(

@@ -17,7 +17,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code crm_error}: what the numbers mean that programs of the field end with and report. */
-final class CrmError implements Command {
+public final class CrmError implements Command {
     /** The last error of Linux; the numbers above belong to older functions of Pacemaker. */
     private static final int LAST_OF_LINUX = 133;
 

@@ -19,7 +19,7 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
 
 /** {@code crm_failcount}: how often a resource failed on a node. */
-final class CrmFailcount implements Command {
+public final class CrmFailcount implements Command {
     @Override
     public Syntax syntax() {
         return new Syntax(

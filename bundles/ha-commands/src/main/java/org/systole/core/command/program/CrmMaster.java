@@ -10,7 +10,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code crm_master}: the older name of {@code crm_attribute --promotion}, which most agents use. */
-final class CrmMaster implements Command {
+public final class CrmMaster implements Command {
     @Override
     public Syntax syntax() {
         return new Syntax(

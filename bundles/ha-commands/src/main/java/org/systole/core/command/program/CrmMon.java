@@ -31,7 +31,7 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Problem;
 
 /** {@code crm_mon}: the state of the cluster, once or again and again. */
-final class CrmMon implements Command {
+public final class CrmMon implements Command {
     private static final Map<String, Part> PARTS = Map.of(
             "inactive", Part.INACTIVE,
             "brief", Part.BRIEF,

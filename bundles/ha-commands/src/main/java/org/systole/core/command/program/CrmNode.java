@@ -17,7 +17,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code crm_node}: what this node knows of the membership. */
-final class CrmNode implements Command {
+public final class CrmNode implements Command {
     private static final List<String> QUESTIONS =
             List.of("cluster-id", "list", "name", "partition", "quorum", "name-for-id", "remove");
 

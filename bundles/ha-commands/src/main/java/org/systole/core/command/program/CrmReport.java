@@ -38,7 +38,7 @@ import org.systole.support.SecretRule;
  * {@code crm_report}: one archive with the configuration, the status and the plans of a time, as {@code crm history}
  * reads it. Every node sends its part through the cluster; secrets are masked.
  */
-final class CrmReport implements Command {
+public final class CrmReport implements Command {
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss z yyyy", Locale.ROOT);
     private static final int LARGEST = 16 << 20;
 

@@ -23,7 +23,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code crm_resource}: everything about one resource. */
-final class CrmResource implements Command {
+public final class CrmResource implements Command {
     /** One thing it can do. */
     private interface Task {
         ExitCode run(Session session) throws Refusal, UsageError;

@@ -18,7 +18,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code crm_rule}: whether the time of a rule has come, or is over. */
-final class CrmRule implements Command {
+public final class CrmRule implements Command {
     @Override
     public Syntax syntax() {
         return new Syntax(

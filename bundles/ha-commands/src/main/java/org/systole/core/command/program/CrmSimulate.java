@@ -16,7 +16,7 @@ import org.systole.core.command.words.UsageError;
 import org.systole.policy.simulate.SimulateReport;
 
 /** {@code crm_simulate}: what the cluster would do with a configuration and status. Changes nothing that runs. */
-final class CrmSimulate implements Command {
+public final class CrmSimulate implements Command {
     private static final List<String> FORMATS = List.of("text", "xml", "json");
 
     @Override

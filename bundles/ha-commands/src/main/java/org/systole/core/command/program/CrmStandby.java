@@ -13,7 +13,7 @@ import org.systole.core.command.words.UsageError;
 import org.systole.support.Booleans;
 
 /** {@code crm_standby}: a node in standby stays a member but runs no resources. */
-final class CrmStandby implements Command {
+public final class CrmStandby implements Command {
     @Override
     public Syntax syntax() {
         return new Syntax(

@@ -17,7 +17,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code crm_ticket}: the tickets by which one of several sites may run something. */
-final class CrmTicket implements Command {
+public final class CrmTicket implements Command {
 
     @Override
     public Syntax syntax() {

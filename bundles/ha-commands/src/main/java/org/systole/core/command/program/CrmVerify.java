@@ -12,7 +12,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code crm_verify}: says what is wrong with a configuration. Needs no node unless it looks at the live one. */
-final class CrmVerify implements Command {
+public final class CrmVerify implements Command {
     @Override
     public Syntax syntax() {
         return new Syntax(

@@ -18,7 +18,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code crmadmin}: who coordinates, and whether the cluster is at work, in the words other programs wait for. */
-final class Crmadmin implements Command {
+public final class Crmadmin implements Command {
     private static final List<String> QUESTIONS = List.of("dc_lookup", "status", "nodes", "pacemakerd");
 
     @Override

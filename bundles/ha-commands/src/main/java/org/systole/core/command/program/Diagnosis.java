@@ -12,10 +12,10 @@ import org.systole.core.command.check.AgentCheck;
 import org.systole.core.command.session.Session;
 
 /** Everything an expert would look at first: state, failures, what the plan cannot do, what the configuration lacks. */
-final class Diagnosis {
+public final class Diagnosis {
     private Diagnosis() {}
 
-    static ExitCode print(Session session) {
+    public static ExitCode print(Session session) {
         Snapshot snapshot = session.snapshot();
 
         List<String> found = new ArrayList<>();

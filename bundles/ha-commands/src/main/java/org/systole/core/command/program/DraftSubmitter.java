@@ -10,13 +10,13 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 
 /** Submits the configuration that commands have edited as one patch, after its review. */
-record DraftSubmitter(Session session) {
-    ExitCode submit(Element before, Element after) throws Refusal {
+public record DraftSubmitter(Session session) {
+    public ExitCode submit(Element before, Element after) throws Refusal {
         return submit(before, after, Set.of());
     }
 
     /** See {@link ChangeReview#approve(ProposedChange, Set)} for what can be forced. */
-    ExitCode submit(Element before, Element after, Set<String> forced) throws Refusal {
+    public ExitCode submit(Element before, Element after, Set<String> forced) throws Refusal {
         if (before.equals(after) && session.secrets().isEmpty()) {
             ConfigurationEdit.reportUnchanged(session);
             return ExitCode.OK;
@@ -25,7 +25,7 @@ record DraftSubmitter(Session session) {
                 .change(CibRequest.Operation.PATCH, ConfigurationEdit.patch(before, after));
     }
 
-    ChangeReview review() {
+    public ChangeReview review() {
         return new ChangeReview(session, ChangeReview.Policy.COMMAND);
     }
 }

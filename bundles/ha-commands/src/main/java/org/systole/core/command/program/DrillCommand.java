@@ -22,8 +22,8 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.DrillConstraint;
 
 /** {@code systole drill}: everything up to the first change. {@link DrillRun} does the rest. */
-record DrillCommand(Session session) {
-    static final Subcommand DECLARATION = Subcommand.change(
+public record DrillCommand(Session session) {
+    public static final Subcommand DECLARATION = Subcommand.change(
                     "drill SERVICE",
                     "prove a failover: move a service to its failover target and back",
                     Subcommand.Access.OPERATOR,
@@ -43,7 +43,7 @@ record DrillCommand(Session session) {
     /** The node disconnects a command after 15 minutes. */
     private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(14);
 
-    ExitCode run() throws Refusal, UsageError {
+    public ExitCode run() throws Refusal, UsageError {
         String id = session.words().operand(1, "the service");
         Duration timeout = session.patience(DEFAULT_TIMEOUT);
         if (timeout.compareTo(LONGEST_TIMEOUT) > 0) {

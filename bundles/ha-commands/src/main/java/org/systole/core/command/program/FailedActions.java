@@ -12,11 +12,11 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.state.CibRendering;
 
 /** Selects and describes the failed operations that have been neither cleaned up nor expired. */
-final class FailedActions {
+public final class FailedActions {
     private FailedActions() {}
 
     /** Returns all of them, the newest first. */
-    static List<Failure> newestFirst(Snapshot snapshot) {
+    public static List<Failure> newestFirst(Snapshot snapshot) {
         return snapshot.report().failures().stream()
                 .sorted(Comparator.comparingLong((Failure f) -> f.operation().at())
                         .reversed())
@@ -24,7 +24,7 @@ final class FailedActions {
     }
 
     /** Returns those that are not only kept for display after a restart or a retry. */
-    static List<Failure> unrecovered(Snapshot snapshot) {
+    public static List<Failure> unrecovered(Snapshot snapshot) {
         Set<List<String>> recovered = snapshot.cib()
                 .childOrEmpty("status")
                 .descendants()
@@ -41,14 +41,14 @@ final class FailedActions {
     }
 
     /** Such as {@code not running} or {@code timed out}. */
-    static String result(OperationLine operation) {
+    public static String result(OperationLine operation) {
         return operation.status() == 0
                 ? operation.rcText()
                 : operation.statusText().toLowerCase(Locale.ROOT);
     }
 
     /** The result, followed by the agent's reason if it gave one. */
-    static String resultAndReason(OperationLine operation) {
+    public static String resultAndReason(OperationLine operation) {
         return result(operation) + (operation.reason().isEmpty() ? "" : ", " + operation.reason());
     }
 }

@@ -20,7 +20,7 @@ import org.systole.core.state.TargetChecks;
 import org.systole.core.state.TargetChecks.Finding;
 
 /** {@code systole failover check}: has the nodes validate the resources that they may take over, and waits for them. */
-final class FailoverCheck {
+public final class FailoverCheck {
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
@@ -49,7 +49,7 @@ final class FailoverCheck {
 
     private FailoverCheck() {}
 
-    static ExitCode print(Session session) throws Refusal, UsageError {
+    public static ExitCode print(Session session) throws Refusal, UsageError {
         Duration patience = session.patience(PATIENCE);
         List<String> names = session.words().operands().stream().skip(2).toList();
         ResourceTree configured = new ResourceTree(session.cibToPlan());

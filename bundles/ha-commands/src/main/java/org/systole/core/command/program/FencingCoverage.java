@@ -18,7 +18,7 @@ import org.systole.core.state.DeviceReport;
  * {@code systole fencing}: for each node which devices can fence it, which nodes can drive them, and whether that was
  * proved: the device let the node in, and the outlets could be read. Nothing is switched.
  */
-final class FencingCoverage {
+public final class FencingCoverage {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final long LOOK_EVERY_MILLIS = 200;
 
@@ -30,7 +30,7 @@ final class FencingCoverage {
     }
 
     /** Has every node look now, and waits for what they find. */
-    static ExitCode drill(Session session) throws Refusal, UsageError {
+    public static ExitCode drill(Session session) throws Refusal, UsageError {
         Duration patience = session.patience(PATIENCE);
         session.submit(new Verb.ProveDevices(session.origin()));
         if (session.isDryRun()) {
@@ -56,7 +56,7 @@ final class FencingCoverage {
                                 .noneMatch(check -> check.node().equals(node) && check.at() >= asked)));
     }
 
-    static ExitCode print(Session session) {
+    public static ExitCode print(Session session) {
         FencingReport report = report(session);
         session.data("enabled", report.enabled());
         session.data("findings", report.problems());

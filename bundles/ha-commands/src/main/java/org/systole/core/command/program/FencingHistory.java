@@ -10,18 +10,18 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Session;
 
 /** What was fenced: from the log, so that every node tells the same. */
-final class FencingHistory {
+public final class FencingHistory {
     private FencingHistory() {}
 
     /** The attempts on one node, or on all, oldest first. */
-    static List<FencingRecord> of(Session session, Optional<NodeId> node) {
+    public static List<FencingRecord> of(Session session, Optional<NodeId> node) {
         return session.snapshot().fencing().stream()
                 .filter(f -> node.isEmpty() || f.target().equals(node.get()))
                 .toList();
     }
 
     /** @param node nobody for all nodes */
-    static ExitCode history(Session session, Optional<NodeId> node) {
+    public static ExitCode history(Session session, Optional<NodeId> node) {
         List<FencingRecord> found = of(session, node);
         if (found.isEmpty()) {
             session.println(node.map(n -> n + " was never fenced.").orElse("No node was fenced."));
@@ -32,7 +32,7 @@ final class FencingHistory {
         return ExitCode.OK;
     }
 
-    static String line(FencingRecord f, Show show) {
+    public static String line(FencingRecord f, Show show) {
         String when = f.ended() == 0
                 ? "since " + show.time(f.started())
                 : "at " + show.time(f.ended()) + " after " + (f.ended() - f.started()) + "s";
@@ -43,13 +43,13 @@ final class FencingHistory {
                 + (f.reason().isEmpty() ? "" : ": " + f.reason());
     }
 
-    static Optional<FencingRecord> lastConfirmed(Session session, Optional<NodeId> node) {
+    public static Optional<FencingRecord> lastConfirmed(Session session, Optional<NodeId> node) {
         return of(session, node).stream()
                 .filter(f -> f.outcome().equals("confirmed"))
                 .reduce((a, b) -> b);
     }
 
-    static ExitCode last(Session session, NodeId node) {
+    public static ExitCode last(Session session, NodeId node) {
         Optional<FencingRecord> last = lastConfirmed(session, Optional.of(node));
         session.println(last.map(f -> "Node " + node + " was last fenced at " + Instant.ofEpochSecond(f.ended()))
                 .orElse("Node " + node + " was never fenced"));

@@ -17,13 +17,13 @@ import org.systole.core.request.Verb;
 import org.systole.core.status.StatusModel;
 
 /** Fencing by hand: asks for it, and waits for what comes of it. */
-final class FencingOrders {
+public final class FencingOrders {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final long LOOK_EVERY_MILLIS = 100;
 
     private final Session session;
 
-    FencingOrders(Session session) {
+    public FencingOrders(Session session) {
         this.session = session;
     }
 
@@ -35,7 +35,7 @@ final class FencingOrders {
      * @param rebooted whether the caller states that the node has rebooted since its fencing
      * @param waits whether to wait for the result
      */
-    ExitCode order(NodeId node, String how, Optional<String> why, long delay, boolean rebooted, boolean waits)
+    public ExitCode order(NodeId node, String how, Optional<String> why, long delay, boolean rebooted, boolean waits)
             throws Refusal, UsageError {
         Duration patience = session.patience(PATIENCE.plusSeconds(Math.max(0, delay)));
         List<FencingRecord> before = ended(node, how);

@@ -27,12 +27,12 @@ import org.systole.core.fencing.config.FencingParameters.Problem;
 import org.systole.core.fencing.config.FencingTopology;
 
 /** Which devices and drivers there are, whom they can fence, and whether a device answers. */
-final class FencingQueries {
+public final class FencingQueries {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Session session;
 
-    FencingQueries(Session session) {
+    public FencingQueries(Session session) {
         this.session = session;
     }
 
@@ -42,7 +42,7 @@ final class FencingQueries {
     }
 
     /** The configured devices. */
-    ExitCode registered() {
+    public ExitCode registered() {
         List<Device> all = devices().all();
         all.forEach(d -> session.println(d.id() + "\t" + d.type() + targets(d)));
         if (all.isEmpty()) {
@@ -58,7 +58,7 @@ final class FencingQueries {
     }
 
     /** The devices that can fence a node, level by level. */
-    ExitCode fencing(NodeId node) {
+    public ExitCode fencing(NodeId node) {
         FencingTopology.Levels levels = FencingTopology.of(
                         devices(), session.cluster().fencing().reports())
                 .of(node);
@@ -74,7 +74,7 @@ final class FencingQueries {
         return ExitCode.OK;
     }
 
-    ExitCode installed() {
+    public ExitCode installed() {
         List<String> types = AgentNames.offered(session.snapshot()).stream()
                 .filter(agent -> agent.startsWith(AgentNames.STONITH))
                 .map(agent -> agent.substring(AgentNames.STONITH.length()))
@@ -85,7 +85,7 @@ final class FencingQueries {
     }
 
     /** Whether a device answers this node. */
-    ExitCode query(String id) throws Refusal, UsageError {
+    public ExitCode query(String id) throws Refusal, UsageError {
         Device device = device(id);
         List<String> where = ResourceMoves.runningOn(session, device.id());
         session.println(
@@ -121,7 +121,7 @@ final class FencingQueries {
     }
 
     /** The nodes a device can fence: those the configuration names, else what the device lists. */
-    ExitCode targets(String id) throws Refusal, UsageError {
+    public ExitCode targets(String id) throws Refusal, UsageError {
         Device device = device(id);
         if (!device.anyNode()) {
             device.plugs().keySet().forEach(session::println);
@@ -146,7 +146,7 @@ final class FencingQueries {
                                         : "available drivers: " + String.join(" ", tools.types()) + ".")));
     }
 
-    ExitCode metadata() throws Refusal, UsageError {
+    public ExitCode metadata() throws Refusal, UsageError {
         Metadata said = said(session.words().need("agent"));
         session.println(said.shortDescription());
         for (Parameter p : said.parameters()) {
@@ -158,7 +158,7 @@ final class FencingQueries {
     }
 
     /** Whether parameters would do, without a word to the device. */
-    ExitCode validate() throws Refusal, UsageError {
+    public ExitCode validate() throws Refusal, UsageError {
         String type = session.words().need("agent");
         List<Problem> problems = FencingParameters.problems(type, said(type), given());
         if (!problems.isEmpty()) {

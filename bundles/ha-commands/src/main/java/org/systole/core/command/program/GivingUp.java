@@ -13,10 +13,10 @@ import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 
 /** {@code systole give-up NODE...}: goes on without a majority that is lost for ever. */
-final class GivingUp {
+public final class GivingUp {
     private GivingUp() {}
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         session.words().operand(1, "the list of permanently lost nodes");
         List<String> names = session.words().operands();
 

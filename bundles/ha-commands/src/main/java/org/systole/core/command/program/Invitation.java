@@ -10,17 +10,17 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 
 /** {@code systole invite}: lets one machine join at this node. */
-final class Invitation {
+public final class Invitation {
     private static final Duration VALID = Duration.ofHours(1);
 
     private Invitation() {}
 
-    static ExitCode run(Session session) throws Refusal {
+    public static ExitCode run(Session session) throws Refusal {
         return to(session, Optional.empty(), "");
     }
 
     /** {@code systole worker key}. Like a backup, the key does not leave the machine through JMX or the console. */
-    static ExitCode workerKey(Session session) throws Refusal {
+    public static ExitCode workerKey(Session session) throws Refusal {
         session.cluster().users(); // only for administrators
         if (!session.terminal().way().equals("socket")) {
             throw new Refusal(ExitCode.ERROR, "Run systole worker key in a shell on a voter.");

@@ -19,7 +19,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** {@code iso8601}: shows how dates, durations and periods of rules are read. */
-final class Iso8601 implements Command {
+public final class Iso8601 implements Command {
     /** Where a week begins on Monday, and the first of a year has its first Thursday. */
     private static final Locale WEEKS = Locale.UK;
 

@@ -17,18 +17,19 @@ import org.systole.core.command.session.Session;
 import org.systole.core.request.Verb;
 
 /** One attribute of one node: permanent, in the configuration, or until the node's next boot, in the status. */
-final class NodeAttribute {
+public final class NodeAttribute {
     private final Session session;
     private final Element node;
     private final String name;
     private final PairSelection selection;
 
-    NodeAttribute(Session session, String node, String name) throws Refusal {
+    public NodeAttribute(Session session, String node, String name) throws Refusal {
         this(session, node, name, false, PairFilter.NONE);
     }
 
     /** @param utilization whether it is a capacity of the node */
-    NodeAttribute(Session session, String node, String name, boolean utilization, PairFilter filter) throws Refusal {
+    public NodeAttribute(Session session, String node, String name, boolean utilization, PairFilter filter)
+            throws Refusal {
         this.session = session;
         this.node = new ResourceTree(session.cib()).node(node);
         this.name = name;
@@ -39,7 +40,7 @@ final class NodeAttribute {
     }
 
     /** Ends the node's standby, whichever lifetime it has. */
-    static ExitCode online(Session session, String node, PairFilter filter) throws Refusal {
+    public static ExitCode online(Session session, String node, PairFilter filter) throws Refusal {
         NodeAttribute standby = new NodeAttribute(session, node, "standby", false, filter);
         boolean untilReboot = standby.transientValue().isPresent();
         boolean isSet = standby.selection.value().isPresent() || untilReboot;
@@ -64,16 +65,16 @@ final class NodeAttribute {
         return node.attribute("uname", node.id());
     }
 
-    PairSelection selection() {
+    public PairSelection selection() {
         return selection;
     }
 
-    Optional<String> transientValue() {
+    public Optional<String> transientValue() {
         return Optional.ofNullable(transientValues().get(name));
     }
 
     /** All of either lifetime, by name. */
-    SortedMap<String, String> all(boolean untilReboot) {
+    public SortedMap<String, String> all(boolean untilReboot) {
         SortedMap<String, String> all = new TreeMap<>();
         if (untilReboot) {
             return transientValues();
@@ -90,13 +91,13 @@ final class NodeAttribute {
     }
 
     /** Sets the attribute to a value, or applies an {@link Increment} to it. */
-    ExitCode set(String asked, boolean untilReboot) throws Refusal {
+    public ExitCode set(String asked, boolean untilReboot) throws Refusal {
         return untilReboot
                 ? change(Optional.of(Increment.resolve(asked, transientValue())), Increment.parse(asked))
                 : selection.set(asked);
     }
 
-    ExitCode forget(boolean untilReboot) throws Refusal {
+    public ExitCode forget(boolean untilReboot) throws Refusal {
         return untilReboot
                 ? change(Optional.empty(), Optional.empty())
                 : selection.delete("nodes attribute", "Node " + uname() + " has no permanent attribute '" + name + "'");

@@ -10,11 +10,11 @@ import org.systole.core.command.session.Session;
 import org.systole.core.request.Verb;
 
 /** Takes a node that is down out of the cluster, with what names it in the configuration. */
-final class NodeRemoval {
+public final class NodeRemoval {
     private NodeRemoval() {}
 
     /** Refuses while the configuration refers to the node, unless the caller chooses to clean or keep the references. */
-    static ExitCode run(Session session, String name, boolean clean, boolean keep) throws Refusal {
+    public static ExitCode run(Session session, String name, boolean clean, boolean keep) throws Refusal {
         NodeId node = certainlyOff(session, name);
         List<Element> naming = naming(session.cib(), node.value());
 
@@ -35,7 +35,7 @@ final class NodeRemoval {
     }
 
     /** The node of this name, which is known to run nothing. */
-    static NodeId certainlyOff(Session session, String name) throws Refusal {
+    public static NodeId certainlyOff(Session session, String name) throws Refusal {
         NodeId uname = session.node(name);
         if (session.snapshot().present().contains(uname)) {
             throw new Refusal(ExitCode.UNSAFE, uname + " is still a member; drain it first: systole drain " + uname);
@@ -52,7 +52,7 @@ final class NodeRemoval {
         return uname;
     }
 
-    static ExitCode of(Session session, NodeId node) throws Refusal {
+    public static ExitCode of(Session session, NodeId node) throws Refusal {
         return session.submit(new Verb.RemoveNode(node, session.terminal().user(), session.program()));
     }
 

@@ -11,10 +11,10 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
 
 /** {@code systole witness} and {@code systole worker}: nodes that only vote, and nodes that never do. */
-final class NodeRole {
+public final class NodeRole {
     private NodeRole() {}
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         String name = session.words().operand(1, "the node");
         List<String> more = session.words().operands().stream().skip(2).toList();
         if (!more.isEmpty() && !more.equals(List.of("off"))) {
@@ -25,7 +25,7 @@ final class NodeRole {
         return session.submit(new Witness(node, more.isEmpty()));
     }
 
-    static ExitCode addWorkers(Session session) throws Refusal, UsageError {
+    public static ExitCode addWorkers(Session session) throws Refusal, UsageError {
         List<NodeId> nodes = expand(session.words().operand(2, "the list of nodes")).stream()
                 .map(NodeId::new)
                 .toList();
@@ -45,12 +45,12 @@ final class NodeRole {
         return code;
     }
 
-    static ExitCode identify(Session session) throws Refusal, UsageError {
+    public static ExitCode identify(Session session) throws Refusal, UsageError {
         NodeId node = session.node(session.words().operand(1, "the node"));
         return session.submit(new NodesChange.Identify(node, session.words().operand(2, "the machine")));
     }
 
-    static List<String> expand(String ranges) throws UsageError {
+    public static List<String> expand(String ranges) throws UsageError {
         try {
             return NodeRanges.expand(ranges);
         } catch (IllegalArgumentException e) {

@@ -15,10 +15,10 @@ import org.systole.core.model.Times;
 import org.systole.core.state.Capabilities;
 
 /** {@code systole timings [keepalive=TIME] [deadtime=TIME]}: how nodes watch each other, for all of them at once. */
-final class NodeTimings {
+public final class NodeTimings {
     private NodeTimings() {}
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         List<String> given = session.words().operands().stream().skip(1).toList();
         SortedMap<NodeId, Pace> used = new TreeMap<>();
         session.snapshot()

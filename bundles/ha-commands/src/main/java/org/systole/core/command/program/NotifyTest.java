@@ -9,10 +9,10 @@ import org.systole.core.command.words.UsageError;
 import org.systole.support.SecretRule;
 
 /** {@code systole notify test}: has the coordinator send a test message, and prints the result for each recipient. */
-final class NotifyTest {
+public final class NotifyTest {
     private NotifyTest() {}
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         String recipient =
                 session.words().operands().stream().skip(2).findFirst().orElse("");
         boolean sends = !session.isDryRun();

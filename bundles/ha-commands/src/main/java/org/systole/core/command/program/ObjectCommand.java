@@ -24,10 +24,10 @@ import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;
 
 /** {@code systole resource}, {@code systole constraint} and the like. Each run submits at most one patch. */
-final class ObjectCommand {
+public final class ObjectCommand {
 
-    static final Option FORCE = Option.flag(' ', "force", "skip the name, parameter and safety checks");
-    static final Option FULL = Option.ignored(' ', "full", "");
+    public static final Option FORCE = Option.flag(' ', "force", "skip the name, parameter and safety checks");
+    public static final Option FULL = Option.ignored(' ', "full", "");
     static final List<Option> OPTIONS = List.of(
             Option.value(' ', "group", "GROUP", "add it to this group, which may be new"),
             Option.value(' ', "before", "RESOURCE", "place it before this member of the group"),
@@ -43,7 +43,7 @@ final class ObjectCommand {
     private final String name;
     private final ObjectType type;
 
-    ObjectCommand(Session session, Parsed parsed, Subcommand declaration) {
+    public ObjectCommand(Session session, Parsed parsed, Subcommand declaration) {
         this.declaration = declaration;
         this.session = session;
         this.parsed = parsed;
@@ -51,7 +51,7 @@ final class ObjectCommand {
         this.type = ObjectType.all(new AgentCatalog(session)).get(name);
     }
 
-    static Stream<Subcommand> declarations() {
+    public static Stream<Subcommand> declarations() {
         var types = ObjectType.all(null); // only the actions use the agents
         return ObjectType.NAMES.stream()
                 .flatMap(name -> subcommands(types.get(name)).map(form -> declaration(name, form)));
@@ -89,7 +89,7 @@ final class ObjectCommand {
                         .toList());
     }
 
-    ExitCode run() throws Refusal, UsageError {
+    public ExitCode run() throws Refusal, UsageError {
         Element cib = session.cib();
         Draft draft = new Draft(cib.childOrEmpty("configuration"));
         return edit(draft, Optional.of(session.terminal()))
@@ -153,7 +153,7 @@ final class ObjectCommand {
     }
 
     /** {@code systole complete -- ARGUMENT...}, which the shell completion calls. */
-    static ExitCode complete(Session session, SubcommandTable table) throws Refusal {
+    public static ExitCode complete(Session session, SubcommandTable table) throws Refusal {
         List<String> typed = session.words().operands().stream().skip(1).toList();
         table.next(typed).forEach(session::println);
         new Completion(new AgentCatalog(session), new Draft(session.cib().childOrEmpty("configuration")))

@@ -7,7 +7,7 @@ import org.systole.cib.report.Show;
 import org.systole.core.state.OutageRecord;
 
 /** Recorded outages as text. */
-final class OutageText {
+public final class OutageText {
     private static final long MINUTE = 60;
     private static final long HOUR = 60 * MINUTE;
     private static final long DAY = 24 * HOUR;
@@ -15,7 +15,7 @@ final class OutageText {
     private OutageText() {}
 
     /** A line with the time, the service and the cause, and then an indented line for each phase. */
-    static List<String> lines(OutageRecord outage, Show show) {
+    public static List<String> lines(OutageRecord outage, Show show) {
         long now = show.now().toEpochMilli();
         List<String> lines = new ArrayList<>();
         lines.add(show.time(outage.began() / 1000) + "  " + outage.service()
@@ -70,7 +70,7 @@ final class OutageText {
     }
 
     /** Such as {@code 7.2 s}, {@code 3 min 20 s} or {@code 2 d 4 h}. */
-    static String duration(long millis) {
+    public static String duration(long millis) {
         long seconds = millis / 1000;
         if (seconds < 2 * MINUTE) {
             return String.format(Locale.ROOT, millis < 1000 ? "%.2f s" : "%.1f s", millis / 1000.0);

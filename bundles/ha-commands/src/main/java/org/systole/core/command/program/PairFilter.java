@@ -11,9 +11,9 @@ import org.systole.cib.Element;
  * @param setOption the option with which the caller can name a set. If there is one, a name in several sets is refused.
  *     Otherwise it refers to the set without a rule.
  */
-record PairFilter(Optional<String> set, Optional<String> id, Optional<String> setOption) {
+public record PairFilter(Optional<String> set, Optional<String> id, Optional<String> setOption) {
     /** For a caller that cannot name a set. */
-    static final PairFilter NONE = new PairFilter(Optional.empty(), Optional.empty(), Optional.empty());
+    public static final PairFilter NONE = new PairFilter(Optional.empty(), Optional.empty(), Optional.empty());
 
     boolean accepts(Element candidateSet) {
         return set.orElse(candidateSet.id()).equals(candidateSet.id());

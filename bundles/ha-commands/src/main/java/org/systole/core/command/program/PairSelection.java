@@ -23,9 +23,10 @@ import org.systole.core.command.session.Session;
  * @param kind the element name of the sets
  * @param defaultSet the id of the set for a new pair
  */
-record PairSelection(Session session, Element owner, String kind, String defaultSet, String name, PairFilter filter) {
+public record PairSelection(
+        Session session, Element owner, String kind, String defaultSet, String name, PairFilter filter) {
     /** A cluster option, or a default for resources or operations. */
-    static PairSelection ofSection(Session session, String section, String name, PairFilter filter) {
+    public static PairSelection ofSection(Session session, String section, String name, PairFilter filter) {
         Element owner = session.cib().childOrEmpty("configuration").childOrEmpty(section);
         return section.equals("crm_config")
                 ? new PairSelection(session, owner, "cluster_property_set", "cib-bootstrap-options", name, filter)
@@ -55,7 +56,7 @@ record PairSelection(Session session, Element owner, String kind, String default
                 session, owner, kind, id, name, new PairFilter(Optional.of(id), Optional.empty(), Optional.empty()));
     }
 
-    PairSelection withinGeneralSets() {
+    public PairSelection withinGeneralSets() {
         return within(generalSets());
     }
 
@@ -66,7 +67,7 @@ record PairSelection(Session session, Element owner, String kind, String default
     }
 
     /** Each match, as its set with only the rule and that pair. */
-    List<Element> matches() {
+    public List<Element> matches() {
         return owner.children(kind)
                 .filter(filter::accepts)
                 .flatMap(set -> pairsIn(set)
@@ -120,7 +121,7 @@ record PairSelection(Session session, Element owner, String kind, String default
     }
 
     /** Sets the pair to a value, or applies an {@link Increment} to it. */
-    ExitCode set(String asked) throws Refusal {
+    public ExitCode set(String asked) throws Refusal {
         return updateAsAgent(asked)
                 ? ExitCode.OK
                 : new PairUpdate(session, Operation.MODIFY_OR_CREATE, setter().andThen(this::inOwner))
@@ -128,7 +129,7 @@ record PairSelection(Session session, Element owner, String kind, String default
     }
 
     /** The payload of a change that sets the pair to exactly this value. */
-    Element payload(String value) throws Refusal {
+    public Element payload(String value) throws Refusal {
         return inOwner(setter().apply(value));
     }
 
@@ -138,7 +139,7 @@ record PairSelection(Session session, Element owner, String kind, String default
      * @param label what the report of the deletion calls it
      * @param absent the message if it does not exist
      */
-    ExitCode delete(String label, String absent) throws Refusal {
+    public ExitCode delete(String label, String absent) throws Refusal {
         Optional<Element> pair = pair();
         if (pair.isEmpty()) {
             return session.unchanged(absent + "; nothing to do.");

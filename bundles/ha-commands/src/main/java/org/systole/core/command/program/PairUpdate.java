@@ -18,14 +18,14 @@ import org.systole.core.command.session.Session;
  *
  * @param payload makes the change that sets the pair to a given value
  */
-record PairUpdate(Session session, Operation operation, Function<String, Element> payload) {
+public record PairUpdate(Session session, Operation operation, Function<String, Element> payload) {
     /**
      * Submits the change.
      *
      * @param asked a value or an increment
      * @param before the value that the command has read
      */
-    ExitCode submit(String asked, Optional<String> before) throws Refusal {
+    public ExitCode submit(String asked, Optional<String> before) throws Refusal {
         Optional<Increment> increment = Increment.parse(asked);
         if (increment.isEmpty()) {
             return session.change(operation, payload.apply(asked));

@@ -9,7 +9,7 @@ import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 
 /** Command lines of pcs that {@code systole} spells differently. */
-final class PcsForms {
+public final class PcsForms {
     /** Leading keywords, and those that they stand for. */
     private static final List<Form> SYNONYMS = forms(
             """
@@ -79,7 +79,7 @@ final class PcsForms {
                 .toList();
     }
 
-    static Parsed translate(Parsed given) throws UsageError {
+    public static Parsed translate(Parsed given) throws UsageError {
         List<String> operands = given.operands();
         for (int length = Math.min(4, operands.size()); length > 0; length--) {
             String keywords = String.join(" ", operands.subList(0, length));

@@ -15,13 +15,13 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.host.Packed;
 
 /** {@code systole history plans}: what the cluster has decided to do, when and why; and what a plan was made of. */
-final class PlanHistory {
+public final class PlanHistory {
     private static final int SHOWN = 60;
     private static final int ACTIONS = 4;
 
     private PlanHistory() {}
 
-    static ExitCode list(Session session) {
+    public static ExitCode list(Session session) {
         List<Made> all = session.cluster().plans().all();
         int first = session.words().has("all") ? 0 : Math.max(0, all.size() - SHOWN);
         Show show = session.show();
@@ -54,7 +54,7 @@ final class PlanHistory {
     }
 
     /** The document that {@code crm_simulate -x} makes the same plan of. */
-    static ExitCode show(Session session) throws Refusal, UsageError {
+    public static ExitCode show(Session session) throws Refusal, UsageError {
         String asked = session.words().operand(2, "the plan name (see systole history plans)");
         List<Made> all = session.cluster().plans().all();
         Made plan = all.stream()

@@ -21,7 +21,7 @@ import org.systole.policy.Plan;
  * A move that waits until it is done and then cleans up after itself: where the resource would stay without the
  * constraint, the constraint is removed; where it would go back, it stays and the operator is told.
  */
-final class PlannedMove {
+public final class PlannedMove {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
     private final Session session;
@@ -30,23 +30,23 @@ final class PlannedMove {
     private final String constraint;
     private boolean failedThere;
 
-    PlannedMove(Session session, String id, String node) {
+    public PlannedMove(Session session, String id, String node) {
         this.session = session;
         this.id = id;
         this.node = node;
         this.constraint = ResourceMoves.preferenceId(id);
     }
 
-    static ExitCode run(Session session, String id, String node) throws Refusal, UsageError {
+    public static ExitCode run(Session session, String id, String node) throws Refusal, UsageError {
         new ResourceTree(session.cib()).need(id);
         return new PlannedMove(session, id, session.node(node).value()).run();
     }
 
-    static Element preference(String id, String node) {
+    public static Element preference(String id, String node) {
         return ResourceMoves.constraint(ResourceMoves.preferenceId(id), id, node, "INFINITY");
     }
 
-    ExitCode run() throws Refusal, UsageError {
+    public ExitCode run() throws Refusal, UsageError {
         List<String> places = ResourceMoves.runningOn(session, id);
         if (places.equals(List.of(node))) {
             return session.unchanged(id + " is already on " + node + "; nothing to do.");

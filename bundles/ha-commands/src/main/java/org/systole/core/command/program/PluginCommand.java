@@ -9,10 +9,10 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.console.PluginView;
 
 /** {@code systole plugin}: checks the arguments and selects the subcommand. */
-final class PluginCommand {
+public final class PluginCommand {
     private PluginCommand() {}
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         String subcommand = session.words().operands().get(1);
         if (subcommand.equals("list")) {
             return PluginListing.list(session, view(session));

@@ -11,10 +11,10 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.status.PluginCrash;
 
 /** {@code systole plugin resume NAME}: forgets the crashes of a plug-in, alert, resource or fence device. */
-final class PluginResume {
+public final class PluginResume {
     private PluginResume() {}
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         String name = session.words().operand(2, "the plug-in, alert, resource or fence device");
         List<PluginCrash> all = PluginCrash.parse(
                 session.snapshot().report().summary().options().getOrDefault(PluginCrash.OPTION, ""));

@@ -18,10 +18,10 @@ import org.systole.support.CommandLines;
 import org.systole.support.Pvfs2Setting;
 
 /** {@code systole pvfs2 apply}: makes all nodes and servers use this node's version of a configuration file. */
-record Pvfs2Apply(Session session) {
+public record Pvfs2Apply(Session session) {
     private static final Duration REPORT_PATIENCE = Duration.ofSeconds(10);
 
-    ExitCode run() throws Refusal, UsageError {
+    public ExitCode run() throws Refusal, UsageError {
         List<String> operands = session.words().operands();
         Pvfs2File file = Pvfs2File.ofOperand(session.terminal(), operands.size() == 3 ? operands.get(2) : "");
         if (!session.terminal().caller().administrator()) {

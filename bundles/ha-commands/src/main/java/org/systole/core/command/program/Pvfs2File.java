@@ -13,12 +13,12 @@ import org.systole.support.Pvfs2Configuration;
 import org.systole.support.Pvfs2Parser;
 
 /** One version of a PVFS2 configuration file. It is read as a server reads it, without any conversion. */
-final class Pvfs2File {
+public final class Pvfs2File {
     private final String path;
     private final byte[] content;
     private final Pvfs2Configuration settings;
 
-    Pvfs2File(String path, byte[] content) {
+    public Pvfs2File(String path, byte[] content) {
         this.path = path;
         this.content = content.clone();
         this.settings = Pvfs2Parser.parse(path, text());
@@ -29,7 +29,7 @@ final class Pvfs2File {
     }
 
     /** The file that the operand after a subcommand of {@code systole pvfs2} names. */
-    static Pvfs2File ofOperand(Terminal terminal, String operand) throws Refusal, UsageError {
+    public static Pvfs2File ofOperand(Terminal terminal, String operand) throws Refusal, UsageError {
         if (!operand.matches("/\\P{Cntrl}{1,4000}") || operand.contains("/../")) {
             throw new UsageError("specify the absolute path of the file system's configuration");
         }
@@ -40,23 +40,23 @@ final class Pvfs2File {
         }
     }
 
-    String path() {
+    public String path() {
         return path;
     }
 
-    byte[] content() {
+    public byte[] content() {
         return content.clone();
     }
 
-    String text() {
+    public String text() {
         return new String(content, StandardCharsets.UTF_8);
     }
 
-    String version() {
+    public String version() {
         return SharedFileReport.version(content);
     }
 
-    Pvfs2Configuration settings() {
+    public Pvfs2Configuration settings() {
         return settings;
     }
 }

@@ -8,10 +8,10 @@ import org.systole.support.Pvfs2Configuration;
 import org.systole.support.Pvfs2Setting;
 
 /** Compares a PVFS2 configuration with the version that servers are running with. */
-record Pvfs2FileChange(Pvfs2File running, Pvfs2File next) {
+public record Pvfs2FileChange(Pvfs2File running, Pvfs2File next) {
     private static final int MAX_MESSAGES = 10;
 
-    List<String> addedAliases() {
+    public List<String> addedAliases() {
         List<String> known = names(running);
         return names(next).stream().filter(alias -> !known.contains(alias)).toList();
     }
@@ -21,7 +21,7 @@ record Pvfs2FileChange(Pvfs2File running, Pvfs2File next) {
     }
 
     /** The changes after which a server would not start, or would not find its files. */
-    List<String> harmfulChanges() {
+    public List<String> harmfulChanges() {
         List<String> harmful = new ArrayList<>();
         for (Pvfs2Setting alias : running.settings().aliases()) {
             server(alias).ifPresent(harmful::add);

@@ -13,7 +13,7 @@ import org.systole.support.Pvfs2Configuration;
 import org.systole.support.Pvfs2Setting;
 
 /** What is wrong with a PVFS2 configuration file. Each message has the line, the consequence and the remedy. */
-final class Pvfs2FileCheck {
+public final class Pvfs2FileCheck {
     private static final int MAX_MESSAGES = 10;
     private static final String REFUSED = ": the server refuses ";
     private static final List<String> SWITCHES = List.of("TCPBindSpecific", "TroveSyncMeta", "TroveSyncData");
@@ -30,7 +30,7 @@ final class Pvfs2FileCheck {
     }
 
     /** Why a server would not start, or would not work. */
-    static List<String> errors(Pvfs2File file) {
+    public static List<String> errors(Pvfs2File file) {
         Pvfs2FileCheck check = new Pvfs2FileCheck(file);
         check.encoding();
         // The server stops at the first line in a wrong section, after which all others would seem wrong too.
@@ -51,7 +51,7 @@ final class Pvfs2FileCheck {
     }
 
     /** The settings with which a failover fails or loses data. */
-    static List<String> unsafeSettings(Pvfs2File file) {
+    public static List<String> unsafeSettings(Pvfs2File file) {
         Pvfs2Configuration settings = file.settings();
         List<String> problems = new ArrayList<>();
         if (settings.aliases().stream().anyMatch(alias -> !settings.option(alias.value(), "TCPBindSpecific")
@@ -73,7 +73,7 @@ final class Pvfs2FileCheck {
     }
 
     /** Only the name is quoted, because the line may hold a password. */
-    static List<String> ignoredLines(Pvfs2File file) {
+    public static List<String> ignoredLines(Pvfs2File file) {
         return file.settings().lines().stream()
                 .filter(line -> !line.name().startsWith("</")
                         && !line.hasName("Include")

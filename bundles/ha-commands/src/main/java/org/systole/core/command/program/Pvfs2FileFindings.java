@@ -16,10 +16,10 @@ import org.systole.core.model.NodeRanges;
 import org.systole.support.Pvfs2Setting;
 
 /** What {@code crm_verify} reports of the configuration files of PVFS2 servers. */
-final class Pvfs2FileFindings {
+public final class Pvfs2FileFindings {
     private Pvfs2FileFindings() {}
 
-    static List<Finding> of(Element cib, Terminal files) {
+    public static List<Finding> of(Element cib, Terminal files) {
         Configuration configuration = Configuration.of(cib);
         Map<String, Pvfs2Server> firstServers = new TreeMap<>();
         Pvfs2Server.allOf(configuration).stream()

@@ -25,7 +25,7 @@ import org.systole.support.Pvfs2Programs;
  * @param generation of the server program that is found without {@code server_path}
  * @param resolver the addresses of a host, which are none for an unknown one; empty if the resolver does not respond
  */
-record Pvfs2Installation(
+public record Pvfs2Installation(
         Predicate<String> hasProgram,
         Supplier<Generation> generation,
         Function<String, Optional<Set<String>>> resolver) {
@@ -43,7 +43,7 @@ record Pvfs2Installation(
         UNKNOWN
     }
 
-    static Pvfs2Installation local() {
+    public static Pvfs2Installation local() {
         Pvfs2Programs programs = Pvfs2Programs.installed();
         Map<String, Generation> generations = new TreeMap<>();
         Map<String, Optional<Set<String>>> hosts = new TreeMap<>();

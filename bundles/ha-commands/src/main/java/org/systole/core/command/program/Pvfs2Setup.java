@@ -28,13 +28,13 @@ import org.systole.core.request.Verb;
 import org.systole.support.CommandLines;
 
 /** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
-record Pvfs2Setup(Session session, SubcommandTable table) {
+public record Pvfs2Setup(Session session, SubcommandTable table) {
     private static final int MAX_SERVERS = 1024;
     private static final int MAX_PRINTED_LINES = 40;
     private static final int EXCERPT_LINES = 7;
     private static final String METADATA = ":metadata";
 
-    ExitCode run() throws Refusal, UsageError {
+    public ExitCode run() throws Refusal, UsageError {
         List<String> operands = session.words().operands();
         Pvfs2File file = Pvfs2File.ofOperand(session.terminal(), operands.size() < 3 ? "" : operands.get(2));
         Element before = session.cib();

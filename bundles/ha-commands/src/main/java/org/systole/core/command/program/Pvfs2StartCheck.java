@@ -17,7 +17,7 @@ import org.systole.support.Pvfs2Configuration;
 import org.systole.support.Pvfs2Programs;
 
 /** Reports in advance why the PVFS2 agent would not start a server with this machine's files and programs. */
-final class Pvfs2StartCheck {
+public final class Pvfs2StartCheck {
     private final List<Resource> resources;
     private final Terminal files;
     private final Pvfs2Installation installation;
@@ -26,7 +26,7 @@ final class Pvfs2StartCheck {
     /** Findings that several servers have in common, by their message. */
     private final Map<String, Finding> shared = new TreeMap<>();
 
-    Pvfs2StartCheck(Element cib, Terminal files, Pvfs2Installation installation) {
+    public Pvfs2StartCheck(Element cib, Terminal files, Pvfs2Installation installation) {
         this.resources = Configuration.of(cib).resources();
         this.files = files;
         this.installation = installation;
@@ -37,7 +37,7 @@ final class Pvfs2StartCheck {
      *
      * @param isNode whether this machine is meant to run servers even if it has nothing of PVFS2
      */
-    List<Finding> findings(boolean isNode) {
+    public List<Finding> findings(boolean isNode) {
         List<Finding> findings = new ArrayList<>();
         for (Resource top : resources) {
             top.primitives()

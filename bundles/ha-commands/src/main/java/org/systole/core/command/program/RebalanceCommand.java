@@ -27,8 +27,8 @@ import org.systole.policy.placement.LocationScores;
 import org.systole.support.CommandLines;
 
 /** {@code systole rebalance}: moves resources back to their preferred nodes, one at a time. */
-record RebalanceCommand(Session session) {
-    ExitCode run() throws Refusal, UsageError {
+public record RebalanceCommand(Session session) {
+    public ExitCode run() throws Refusal, UsageError {
         Map<String, String> preferred = preferredNodes();
         List<String> moved = new ArrayList<>();
         for (String id : preferred.keySet()) {

@@ -22,7 +22,7 @@ import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;
 
 /** The options and dry run of {@code systole reboot}, and {@code systole reboot release}. See {@link RebootStep}. */
-final class RebootCommand {
+public final class RebootCommand {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(12);
     private static final Duration DEFAULT_RETURN_TIMEOUT = Duration.ofMinutes(20);
     private static final String DEFAULT_PROGRAM = "systemctl reboot";
@@ -34,7 +34,7 @@ final class RebootCommand {
 
     private RebootCommand() {}
 
-    static void declare(SubcommandTable table) {
+    public static void declare(SubcommandTable table) {
         table.add(
                 Subcommand.change(
                                 "reboot [-- COMMAND...]",
@@ -60,7 +60,7 @@ final class RebootCommand {
                 RebootCommand::release);
     }
 
-    static Subcommand step() {
+    public static Subcommand step() {
         return Subcommand.change("reboot-step ARGUMENT...", "the node's part of a reboot", ADMINISTRATOR, OPTIONS);
     }
 

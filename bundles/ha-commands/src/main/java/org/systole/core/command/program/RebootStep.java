@@ -35,7 +35,7 @@ import org.systole.support.ProcessId;
  * <p>The response is the line {@code STATE TEXT}. The states are {@code waiting} and {@code checking} without the
  * turn, {@code held} with it, and {@code go}. The response to {@code start} is {@code TIMEOUT PROGRAM}.
  */
-final class RebootStep {
+public final class RebootStep {
     /** An agent may choose a new primary only at its next monitor, and a failed start is retried. */
     static final Duration OUTAGE_LIMIT = Duration.ofSeconds(30);
 
@@ -63,7 +63,7 @@ final class RebootStep {
                 now.cib().childOrEmpty("configuration"), session.terminal().user());
     }
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         RebootCommand.requireAdministrator(session);
         List<String> operands = session.words().operands();
         if (operands.size() > 5) {

@@ -13,10 +13,10 @@ import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 
 /** {@code systole replace OLD [NEW]}: a machine takes the place of one that is certainly down. */
-final class Replacement {
+public final class Replacement {
     private Replacement() {}
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         NodeId old = NodeRemoval.certainlyOff(session, session.words().operand(1, "the node to replace"));
         String name = session.words().operands().stream().skip(2).findFirst().orElse(old.value());
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,62}")) {

@@ -28,13 +28,13 @@ import org.systole.core.state.DrillConstraint;
  * @param promoted whether a constraint applies only to the promoted role
  * @param lifetime how long a constraint applies, as an ISO 8601 duration
  */
-record ResourceMoves(Session session, String id, boolean promoted, Optional<String> lifetime) {
+public record ResourceMoves(Session session, String id, boolean promoted, Optional<String> lifetime) {
     private static final String PREFER = "cli-prefer-";
     private static final String BAN = "cli-ban-";
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'").withZone(ZoneOffset.UTC);
 
-    static String preferenceId(String resource) {
+    public static String preferenceId(String resource) {
         return PREFER + resource;
     }
 
@@ -51,7 +51,7 @@ record ResourceMoves(Session session, String id, boolean promoted, Optional<Stri
      *
      * @param force whether to pin it if it is already there, and to ban the node that it leaves
      */
-    ExitCode move(Optional<String> target, boolean force) throws Refusal, UsageError {
+    public ExitCode move(Optional<String> target, boolean force) throws Refusal, UsageError {
         if (target.isEmpty()) {
             return ban(target);
         }
@@ -80,7 +80,7 @@ record ResourceMoves(Session session, String id, boolean promoted, Optional<Stri
     }
 
     /** Keeps the resource off a node; by default, off its current one. */
-    ExitCode ban(Optional<String> given) throws Refusal, UsageError {
+    public ExitCode ban(Optional<String> given) throws Refusal, UsageError {
         new ResourceTree(session.cib()).need(id);
         List<String> nodes =
                 given.isPresent() ? List.of(session.node(given.get()).value()) : nodesInRole();
@@ -122,7 +122,7 @@ record ResourceMoves(Session session, String id, boolean promoted, Optional<Stri
     }
 
     /** The nodes on which the resource is active. */
-    static List<String> runningOn(Session session, String id) throws Refusal {
+    public static List<String> runningOn(Session session, String id) throws Refusal {
         return nodes(session, id, place -> true);
     }
 
@@ -137,7 +137,7 @@ record ResourceMoves(Session session, String id, boolean promoted, Optional<Stri
     }
 
     /** Instances of the resource an operator named: its members if it is a group or clone. */
-    static List<Instance> instances(Session session, String id) throws Refusal {
+    public static List<Instance> instances(Session session, String id) throws Refusal {
         Element resource = new ResourceTree(session.cib()).resource(id);
         List<String> members = ResourceTree.primitivesIn(resource);
         return session.snapshot().report().instances().stream()
@@ -185,7 +185,8 @@ record ResourceMoves(Session session, String id, boolean promoted, Optional<Stri
      * @param expired whether to remove only those whose lifetime has ended
      * @param force whether to remove a preference for another node than the given one too
      */
-    static ExitCode clear(Session session, Optional<String> id, Optional<String> node, boolean expired, boolean force)
+    public static ExitCode clear(
+            Session session, Optional<String> id, Optional<String> node, boolean expired, boolean force)
             throws Refusal {
         if (id.isPresent()) {
             new ResourceTree(session.cib()).need(id.get());
@@ -213,7 +214,7 @@ record ResourceMoves(Session session, String id, boolean promoted, Optional<Stri
     }
 
     /** Ids of the constraints that a move or ban of the resource left behind. */
-    static List<String> leftBy(Element cib, String id, Optional<String> node) {
+    public static List<String> leftBy(Element cib, String id, Optional<String> node) {
         return left(cib, Optional.of(id), node).map(Element::id).toList();
     }
 

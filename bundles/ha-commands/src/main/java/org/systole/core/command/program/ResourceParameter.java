@@ -25,7 +25,7 @@ import org.systole.support.Booleans;
  * Reads, sets and deletes a parameter, meta attribute or utilization attribute of a resource. The name of a meta attribute
  * may have underscores and any case, as in Heartbeat's {@code target_role}.
  */
-final class ResourceParameter {
+public final class ResourceParameter {
     /** Options for the cluster, and the words some of them allow. */
     private static final Map<String, List<String>> META = new TreeMap<>();
 
@@ -64,14 +64,14 @@ final class ResourceParameter {
     private final String name;
     private final PairFilter filter;
 
-    enum Kind {
+    public enum Kind {
         META,
         UTILIZATION,
         /** A meta attribute if it has the name of one, unless the resource has a parameter of exactly that name. */
         BY_NAME
     }
 
-    ResourceParameter(Session session, String id, Kind kind, String given, PairFilter filter) throws Refusal {
+    public ResourceParameter(Session session, String id, Kind kind, String given, PairFilter filter) throws Refusal {
         this.session = session;
         this.filter = filter;
         this.path = new ResourceTree(session.cib()).need(id);
@@ -138,7 +138,7 @@ final class ResourceParameter {
     }
 
     /** The resource, and all that is to be where it is, on and on. */
-    static List<String> withDependents(Session session, String id) throws Refusal {
+    public static List<String> withDependents(Session session, String id) throws Refusal {
         Set<String> all = new LinkedHashSet<>(List.of(
                 ResourceTree.last(new ResourceTree(session.cib()).need(id)).id()));
         List<Colocation> links = Configuration.of(session.cib()).colocations();
@@ -151,7 +151,7 @@ final class ResourceParameter {
         return List.copyOf(all);
     }
 
-    ExitCode set(String asked) throws Refusal, UsageError {
+    public ExitCode set(String asked) throws Refusal, UsageError {
         String value = checked(asked);
         Element resource = owner();
         Element payload = in(resource).payload(value);
@@ -188,7 +188,7 @@ final class ResourceParameter {
     }
 
     /** The value in effect: an option may come from the group or clone around, or from the defaults. */
-    String effective() throws Refusal {
+    public String effective() throws Refusal {
         AttributeLookup lookup = new AttributeLookup(
                 session.cib().childOrEmpty("configuration"), session.snapshot().evaluationTime());
         return Optional.ofNullable(
@@ -212,7 +212,7 @@ final class ResourceParameter {
         return names.isEmpty() ? "" : " Available: " + String.join(", ", names) + ".";
     }
 
-    ExitCode delete() throws Refusal {
+    public ExitCode delete() throws Refusal {
         Element owner = owner();
         List<Element> pairs = new ArrayList<>();
         boolean withMembers = reachesRelatives() && path.get(0).name().equals("group");

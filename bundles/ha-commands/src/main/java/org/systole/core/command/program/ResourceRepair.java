@@ -21,12 +21,12 @@ import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
 /** Forgetting failures, and waiting until the cluster has nothing left to do. */
-final class ResourceRepair {
+public final class ResourceRepair {
 
     private ResourceRepair() {}
 
     /** Which resources have their recorded state cleared, so that they are probed again. */
-    enum Extent {
+    public enum Extent {
         FAILED,
         ALL,
         /** All but those with a failure that waits for an operator. */
@@ -34,9 +34,9 @@ final class ResourceRepair {
     }
 
     /** Selects the failures of one operation. Without an action, it selects all. */
-    record FailedOperation(Optional<String> action, Optional<String> interval) {
+    public record FailedOperation(Optional<String> action, Optional<String> interval) {
         /** The end of the name of its fail count, such as {@code #monitor_10000}; empty without an action. */
-        String suffix(Session session) throws UsageError {
+        public String suffix(Session session) throws UsageError {
             if (action.isEmpty()) {
                 return "";
             }
@@ -61,7 +61,7 @@ final class ResourceRepair {
     }
 
     /** Marks a primitive as failed, although no monitor has found a failure. */
-    static ExitCode fail(Session session, String id, String node) throws Refusal {
+    public static ExitCode fail(Session session, String id, String node) throws Refusal {
         ResourceTree tree = new ResourceTree(session.cib());
         List<String> members = ResourceTree.primitivesIn(tree.resource(id));
         if (!members.contains(id)) {
@@ -74,7 +74,7 @@ final class ResourceRepair {
     }
 
     /** Clears the recorded state of one resource or of all, on one node or on all. */
-    static ExitCode cleanUp(
+    public static ExitCode cleanUp(
             Session session,
             Optional<String> resource,
             Optional<String> nodeName,
@@ -142,7 +142,7 @@ final class ResourceRepair {
     }
 
     /** @param leftOut resources whose steps do not count */
-    static boolean settled(Snapshot snapshot, Set<String> leftOut) {
+    public static boolean settled(Snapshot snapshot, Set<String> leftOut) {
         return snapshot.plan()
                 .map(p -> withoutBlockedStarts(p, snapshot.blockedResources())
                         .noneMatch(s -> isWork(s.action(), leftOut)))

@@ -20,7 +20,7 @@ import org.systole.core.state.OutageRecord;
  * Has the cluster stop the resource, with all that depends on it, and start it again.
  * Whatever happens between, the resource is asked for again as it was before.
  */
-final class ResourceRestart {
+public final class ResourceRestart {
 
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
@@ -35,7 +35,7 @@ final class ResourceRestart {
     }
 
     /** With a node, it restarts only the instances of a clone that run there. */
-    static ExitCode restart(Session session, String id, Optional<String> nodeName) throws Refusal, UsageError {
+    public static ExitCode restart(Session session, String id, Optional<String> nodeName) throws Refusal, UsageError {
         ResourceTree tree = new ResourceTree(session.cib());
         Element resource = tree.resource(id);
         Optional<String> node = session.node(nodeName).map(NodeId::value);

@@ -14,15 +14,15 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.KeptSecrets;
 
 /** A parameter of a resource whose value is stored outside the configuration, which only refers to it. */
-record ResourceSecret(Session session, Element resource, String name) {
+public record ResourceSecret(Session session, Element resource, String name) {
     private static final String KIND = "instance_attributes";
 
-    static ResourceSecret of(Session session, String resource, String name) throws Refusal {
+    public static ResourceSecret of(Session session, String resource, String name) throws Refusal {
         return new ResourceSecret(session, new ResourceTree(session.cib()).resource(resource), name);
     }
 
     /** The same, also for a secret that has outlived its resource or alert. */
-    static ResourceSecret ofAny(Session session, String owner, String name) throws Refusal {
+    public static ResourceSecret ofAny(Session session, String owner, String name) throws Refusal {
         return isLeftOver(session, owner, name)
                 ? new ResourceSecret(session, Element.of("primitive", "id", owner), name)
                 : of(session, owner, name);
@@ -56,7 +56,7 @@ record ResourceSecret(Session session, Element resource, String name) {
         return session.cluster().secret(id(), name).orElseThrow(() -> none("There is no secret"));
     }
 
-    ExitCode print() throws Refusal {
+    public ExitCode print() throws Refusal {
         session.println(value());
         return ExitCode.OK;
     }
@@ -74,7 +74,7 @@ record ResourceSecret(Session session, Element resource, String name) {
     }
 
     /** The value comes with a change of the configuration where it can, so that the agents validate it. */
-    ExitCode set(String value, boolean bare) throws Refusal {
+    public ExitCode set(String value, boolean bare) throws Refusal {
         if (value.isEmpty() || value.equals(Secrets.STARS) || value.equals(KeptSecrets.REFERENCE)) {
             throw new Refusal(ExitCode.DATA, "A secret cannot be empty, *** or lrm://.");
         }
@@ -108,7 +108,7 @@ record ResourceSecret(Session session, Element resource, String name) {
         return ExitCode.OK;
     }
 
-    ExitCode check(boolean bare) throws Refusal {
+    public ExitCode check(boolean bare) throws Refusal {
         value();
         if (!bare && !configured().filter(KeptSecrets.REFERENCE::equals).isPresent()) {
             throw none("There is a secret, but the configuration does not refer to it:");
@@ -116,7 +116,7 @@ record ResourceSecret(Session session, Element resource, String name) {
         return ExitCode.OK;
     }
 
-    ExitCode stash() throws Refusal {
+    public ExitCode stash() throws Refusal {
         String value = configured().orElseThrow(() -> none("The configuration has no parameter"));
         if (Secrets.isMasked(name, value)) {
             throw new Refusal(
@@ -131,14 +131,14 @@ record ResourceSecret(Session session, Element resource, String name) {
         return set(value, false);
     }
 
-    ExitCode unstash() throws Refusal {
+    public ExitCode unstash() throws Refusal {
         configure(value());
         keep(Optional.empty());
         return ExitCode.OK;
     }
 
     /** First nobody needs it, then the nodes forget it. */
-    ExitCode delete(boolean bare) throws Refusal {
+    public ExitCode delete(boolean bare) throws Refusal {
         Optional<Element> reference =
                 selection().pair().filter(p -> p.attribute("value", "").equals(KeptSecrets.REFERENCE));
         if (!bare && reference.isPresent()) {

@@ -16,7 +16,7 @@ import org.systole.cib.view.Pvfs2Server;
  * Judges the timers of a PVFS2 file system's clients. They must retry for as long as the cluster may take to bring a
  * server back, because a client that gives up leaves a truncated file. And they must notice soon that it is back.
  */
-final class RetryBudget {
+public final class RetryBudget {
     private static final String LIMIT = "ClientRetryLimit";
     private static final String DELAY = "ClientRetryDelayMilliSecs";
     private static final List<String> TIMEOUTS = List.of("ClientJobBMITimeoutSecs", "ClientJobFlowTimeoutSecs");
@@ -42,7 +42,7 @@ final class RetryBudget {
     private final Outage outage;
 
     /** The configuration must have a server of this file. */
-    RetryBudget(Pvfs2File file, Configuration configuration) {
+    public RetryBudget(Pvfs2File file, Configuration configuration) {
         this.file = file;
         this.limit = value(LIMIT, DEFAULT_LIMIT);
         this.delayMillis = value(DELAY, DEFAULT_DELAY_MILLIS);
@@ -76,7 +76,7 @@ final class RetryBudget {
     }
 
     /** A warning if clients give up before a server may be back. Each refused connection costs them one retry. */
-    Optional<Finding> givingUp() {
+    public Optional<Finding> givingUp() {
         if (outage.total().toMillis() <= limit * delayMillis) {
             return Optional.empty();
         }
@@ -95,7 +95,7 @@ final class RetryBudget {
     }
 
     /** A client that awaits a reply hears nothing from the server's new node. It waits for a timeout, and a delay. */
-    Finding stall() {
+    public Finding stall() {
         long timeout = TIMEOUTS.stream()
                 .mapToLong(name -> value(name, DEFAULT_TIMEOUT_SECONDS))
                 .max()

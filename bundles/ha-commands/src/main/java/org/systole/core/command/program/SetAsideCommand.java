@@ -20,12 +20,12 @@ import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.SecretReferences;
 
 /** {@code systole set-aside}: chooses between the cluster's state and that of a Raft log that this node set aside. */
-final class SetAsideCommand {
+public final class SetAsideCommand {
     private static final String NONE = "This node has no set-aside Raft log with changes that the cluster lacks.";
 
     private SetAsideCommand() {}
 
-    static ExitCode show(Session session) throws Refusal {
+    public static ExitCode show(Session session) throws Refusal {
         Optional<Log> log = find(session);
         session.data("changes", log.map(Log::changes).orElse(List.of()));
         session.println(log.map(found -> "Changes that only " + found.directory() + " has:")
@@ -34,7 +34,7 @@ final class SetAsideCommand {
         return ExitCode.OK;
     }
 
-    static ExitCode dismiss(Session session) throws Refusal {
+    public static ExitCode dismiss(Session session) throws Refusal {
         Log log = next(session);
         session.data("changes", log.changes());
         session.println("Keeping the current state, without these changes:");
@@ -43,7 +43,7 @@ final class SetAsideCommand {
     }
 
     /** Can be repeated after a failure, because it submits only what still differs. */
-    static ExitCode restore(Session session) throws Refusal {
+    public static ExitCode restore(Session session) throws Refusal {
         Log log = next(session);
         ClusterState wanted = log.state()
                 .orElseThrow(() -> new Refusal(

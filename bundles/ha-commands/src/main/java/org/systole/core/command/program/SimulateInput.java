@@ -24,16 +24,16 @@ import org.systole.policy.simulate.OperationSpec;
 import org.systole.policy.simulate.SimulateReport;
 
 /** What a simulation starts from: a document with its status, and the moment. */
-final class SimulateInput {
+public final class SimulateInput {
     private SimulateInput() {}
 
     /** The document in the file, or else that of the cluster. */
-    static Element read(Session session, Optional<String> file) throws Refusal {
+    public static Element read(Session session, Optional<String> file) throws Refusal {
         return file.isPresent() ? read(session.terminal(), file.get()) : session.cibToPlan();
     }
 
     /** The document in a file of the caller; an older dialect is imported, with the status it has. */
-    static Element read(Terminal terminal, String path) throws Refusal {
+    public static Element read(Terminal terminal, String path) throws Refusal {
         Element root = parse(path.equals("-") ? "standard input" : path, Texts.xml(terminal, path));
         if (!root.name().equals("cib") || root.child("configuration").isEmpty()) {
             throw new Refusal(
@@ -53,7 +53,7 @@ final class SimulateInput {
     }
 
     /** The run that the words ask for. */
-    static SimulateReport report(Element cib, Parsed words, Clock clock) throws UsageError, Refusal {
+    public static SimulateReport report(Element cib, Parsed words, Clock clock) throws UsageError, Refusal {
         Moment moment = moment(cib, words, clock);
         List<Modification> changes = new ArrayList<>();
         for (Modification.Kind kind : Modification.Kind.values()) {

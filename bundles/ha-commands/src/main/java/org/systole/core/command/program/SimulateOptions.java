@@ -11,8 +11,8 @@ import org.systole.policy.simulate.Modification;
 import org.systole.policy.simulate.SimulateReport.Part;
 
 /** The words of {@code crm_simulate} and what they stand for; letters and names are those of Pacemaker's. */
-final class SimulateOptions {
-    static final List<Option> ALL = List.of(
+public final class SimulateOptions {
+    public static final List<Option> ALL = List.of(
             Option.flag('L', "live-check", "use the CIB of the running cluster"),
             Option.value('x', "xml-file", "FILE", "read the CIB from a file"),
             Option.flag('p', "xml-pipe", "read the CIB from standard input"),
@@ -63,7 +63,7 @@ final class SimulateOptions {
     }
 
     /** What the text is to show. */
-    static Set<Part> parts(Parsed words) {
+    public static Set<Part> parts(Parsed words) {
         Set<Part> parts = EnumSet.noneOf(Part.class);
         Map.of(
                         "show-attrs", Part.ATTRIBUTES,

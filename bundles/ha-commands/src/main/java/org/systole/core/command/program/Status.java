@@ -35,7 +35,7 @@ import org.systole.core.status.StatusModel.Forecast;
 import org.systole.policy.Plan;
 
 /** The first screen: a verdict, what is wrong, where things are and why, and where they would go. */
-final class Status {
+public final class Status {
     private static final int MAX_FOLDED_LINES = 10;
 
     private final Session session;
@@ -73,7 +73,7 @@ final class Status {
                 new Whereabouts(report, snapshot.plan().map(Plan::reasons).orElse(List.of()));
     }
 
-    static ExitCode print(Session session) {
+    public static ExitCode print(Session session) {
         Status status = new Status(session);
         session.print(status.text());
         status.data();
@@ -85,7 +85,7 @@ final class Status {
         return new Status(session).text();
     }
 
-    static String line(Problem problem) {
+    public static String line(Problem problem) {
         return problem.cause() + " [" + problem.code().severity() + " " + problem.id() + "]";
     }
 

@@ -17,7 +17,7 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
 
 /** {@code stonith_admin}: fencing by hand, and what was fenced. */
-final class StonithAdmin implements Command {
+public final class StonithAdmin implements Command {
     private static final List<String> TASKS = List.of(
             "fence",
             "reboot",

@@ -20,7 +20,7 @@ import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 
 /** The subcommands of {@code systole} by name, each with its action. Read-only once they are all declared. */
-final class SubcommandTable {
+public final class SubcommandTable {
     private static final List<Option> FOR_CHANGES =
             List.of(Common.DRY_RUN, Syntax.SAFE, Common.YES, Syntax.WAIT, Common.TIMEOUT, Common.REASON, Common.QUIET);
 
@@ -33,26 +33,26 @@ final class SubcommandTable {
     private final Map<String, Entry> byName = new LinkedHashMap<>();
     private String topic;
 
-    interface Action {
+    public interface Action {
         ExitCode run(Session session) throws Refusal, UsageError;
     }
 
     /** The topic is a heading of the help. Without one, the subcommand is only for Systole's own scripts. */
-    record Entry(Subcommand declaration, String topic, Action action) {}
+    public record Entry(Subcommand declaration, String topic, Action action) {}
 
     /** Sets the topic of the subcommands that are added next. */
-    void beginTopic(String heading) {
+    public void beginTopic(String heading) {
         topic = heading;
     }
 
-    void add(Subcommand declaration, Action action) {
+    public void add(Subcommand declaration, Action action) {
         Subcommand complete = declaration
                 .withOptions(declaration.changes() ? FOR_CHANGES : List.of())
                 .withOptions(Syntax.OUTPUT.subList(0, 2));
         byName.put(declaration.name(), new Entry(complete, topic, action));
     }
 
-    void local(Subcommand... declarations) {
+    public void local(Subcommand... declarations) {
         for (Subcommand declaration : declarations) {
             byName.put(declaration.name(), new Entry(declaration, topic, session -> {
                 throw new UsageError(declaration.name() + " works only from a shell, as the first argument of systole");
@@ -61,7 +61,7 @@ final class SubcommandTable {
     }
 
     /** The public subcommands whose names begin with these keywords. */
-    List<Entry> below(List<String> keywords) {
+    public List<Entry> below(List<String> keywords) {
         return byName.values().stream()
                 .filter(entry -> !entry.topic().isEmpty()
                         && Collections.indexOfSubList(entry.declaration().path(), keywords) == 0)
@@ -69,7 +69,7 @@ final class SubcommandTable {
     }
 
     /** The keywords that can follow these. */
-    List<String> next(List<String> keywords) {
+    public List<String> next(List<String> keywords) {
         return below(keywords).stream()
                 .flatMap(entry -> entry.declaration().path().stream()
                         .skip(keywords.size())
@@ -79,7 +79,7 @@ final class SubcommandTable {
     }
 
     /** The subcommand with the longest name that the operands begin with. */
-    Optional<Entry> find(List<String> operands) {
+    public Optional<Entry> find(List<String> operands) {
         List<String> keywords = operands.stream()
                 .limit(3)
                 .takeWhile(operand -> !operand.contains(" "))
@@ -90,7 +90,7 @@ final class SubcommandTable {
                 .findFirst();
     }
 
-    Entry require(List<String> operands) throws UsageError {
+    public Entry require(List<String> operands) throws UsageError {
         Optional<Entry> found = find(operands);
         boolean hasStrayKeyword = found.map(Entry::declaration)
                 .filter(d -> !d.usage().contains("...")
@@ -118,7 +118,7 @@ final class SubcommandTable {
     }
 
     /** Returns the subcommand, if the arguments fit it. */
-    Entry check(Session session, Parsed arguments) throws UsageError {
+    public Entry check(Session session, Parsed arguments) throws UsageError {
         List<String> operands = arguments.operands();
         Entry entry = require(operands);
         Subcommand declaration = entry.declaration();

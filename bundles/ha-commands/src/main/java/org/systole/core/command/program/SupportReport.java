@@ -37,7 +37,7 @@ import org.systole.core.command.words.UsageError;
  * {@code systole report}: one archive for whoever is asked for help, with a page in front that tells the story. Every
  * node that can be reached sends its part; what it sends is without secrets.
  */
-final class SupportReport {
+public final class SupportReport {
     private static final Duration USUAL = Duration.ofHours(3);
 
     /** A file of the caller has 16 MiB at most. */
@@ -61,7 +61,7 @@ final class SupportReport {
         this.plans = session.cluster().plans().all();
     }
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         Instant now = session.clock().instant();
         TreeSet<NodeId> nodes = nodes(session);
         Wanted wanted = wanted(session, now, nodes.size());

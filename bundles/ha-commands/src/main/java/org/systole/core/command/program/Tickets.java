@@ -23,12 +23,12 @@ import org.systole.core.request.Verb;
 import org.systole.support.Booleans;
 
 /** Lists and changes the tickets of this site. */
-record Tickets(Session session) {
+public record Tickets(Session session) {
     /** A smaller difference between two clocks may be due to rounding. */
     private static final long MIN_OFFSET_SECONDS = 2;
 
-    static final String GRANTED = "granted";
-    static final String STANDBY = "standby";
+    public static final String GRANTED = "granted";
+    public static final String STANDBY = "standby";
     private static final String LAST_GRANTED = "last-granted";
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ROOT);
@@ -37,7 +37,7 @@ record Tickets(Session session) {
         return session.cib().childOrEmpty("status").childOrEmpty("tickets");
     }
 
-    Optional<Element> state(String ticket) {
+    public Optional<Element> state(String ticket) {
         return tickets()
                 .children("ticket_state")
                 .filter(t -> t.id().equals(ticket))
@@ -45,7 +45,7 @@ record Tickets(Session session) {
     }
 
     /** The lines of {@code systole status} for booth's manual tickets. No problem, because that mode is a choice. */
-    static String notes(Element cib) {
+    public static String notes(Element cib) {
         return cib.childOrEmpty("status")
                 .childOrEmpty("tickets")
                 .children("ticket_state")
@@ -57,7 +57,7 @@ record Tickets(Session session) {
     }
 
     /** All that the status knows or a constraint names, or the one asked for. */
-    List<Element> known(Optional<String> asked) throws Refusal {
+    public List<Element> known(Optional<String> asked) throws Refusal {
         Map<String, Element> all = new LinkedHashMap<>();
         tickets().children("ticket_state").forEach(t -> all.put(t.id(), t));
         needing()
@@ -69,12 +69,12 @@ record Tickets(Session session) {
         return List.of(Optional.ofNullable(all.get(asked.get())).orElseThrow(() -> noTicket(asked.get())));
     }
 
-    static Refusal noTicket(String ticket) {
+    public static Refusal noTicket(String ticket) {
         return new Refusal(
                 ExitCode.NO_SUCH_OBJECT, "there is no ticket '" + ticket + "'; to list them, run: systole ticket list");
     }
 
-    List<Element> needing() {
+    public List<Element> needing() {
         return session.cib()
                 .childOrEmpty("configuration")
                 .childOrEmpty("constraints")
@@ -82,7 +82,7 @@ record Tickets(Session session) {
                 .toList();
     }
 
-    String line(Element ticket, boolean details) {
+    public String line(Element ticket, boolean details) {
         String state = (isTrue(ticket, GRANTED) ? GRANTED : "revoked")
                 + (isTrue(ticket, STANDBY) ? " [standby]" : "          ");
         Map<String, String> shown = new LinkedHashMap<>();
@@ -105,7 +105,7 @@ record Tickets(Session session) {
         return ticket.id() + "\t" + state + more;
     }
 
-    static boolean isTrue(Element ticket, String attribute) {
+    public static boolean isTrue(Element ticket, String attribute) {
         return Booleans.isTrue(ticket.attribute(attribute, ""));
     }
 
@@ -117,7 +117,7 @@ record Tickets(Session session) {
     }
 
     /** Deletes all state of the ticket. */
-    ExitCode forget(String ticket) throws Refusal {
+    public ExitCode forget(String ticket) throws Refusal {
         Optional<Element> state = state(ticket);
         if (state.isEmpty()) {
             if (!session.isForced()) {
@@ -137,7 +137,7 @@ record Tickets(Session session) {
     }
 
     /** Sets and deletes attributes of the ticket. A change of {@link #GRANTED} must be forced. */
-    ExitCode change(String ticket, Map<String, String> values, List<String> deleted) throws Refusal {
+    public ExitCode change(String ticket, Map<String, String> values, List<String> deleted) throws Refusal {
         SortedMap<String, String> set = new TreeMap<>(values);
         TreeSet<String> removed = new TreeSet<>(deleted);
         boolean granted = Booleans.isTrue(set.getOrDefault(GRANTED, ""));

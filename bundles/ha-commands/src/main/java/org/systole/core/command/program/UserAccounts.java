@@ -20,13 +20,13 @@ import org.systole.core.request.NotAllowed;
 import org.systole.core.request.Verb;
 
 /** {@code systole user}: who comes in by a password, and what for. */
-final class UserAccounts {
+public final class UserAccounts {
     /** Names of those who need no account, or would be taken for somebody else in the records. */
     private static final Set<String> TAKEN = Set.of("admin", "local", "root", "hacluster");
 
     private UserAccounts() {}
 
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         String task = session.words().operands().get(1);
         List<String> words = session.words().operands().stream().skip(2).toList();
         if (!task.equals("list")) {

@@ -31,8 +31,9 @@ import org.systole.core.command.session.Texts;
  * @param forCrmsh whether to print a clean result in the form that crmsh reads
  * @param saveTo the file for the checked configuration, if it is valid
  */
-record Verification(Session session, boolean verbose, boolean strict, boolean forCrmsh, Optional<String> saveTo) {
-    ExitCode ofCluster() throws Refusal {
+public record Verification(
+        Session session, boolean verbose, boolean strict, boolean forCrmsh, Optional<String> saveTo) {
+    public ExitCode ofCluster() throws Refusal {
         List<Finding> findings = new ArrayList<>(live(session));
         findings.addAll(FailoverFindings.ofCluster(session, findings));
         findings.addAll(DrbdHandlerCheck.findings(session.cib(), DrbdHandlerCheck.CIBADMIN));
@@ -42,7 +43,7 @@ record Verification(Session session, boolean verbose, boolean strict, boolean fo
     }
 
     /** With {@code repairTo}, it first corrects the end tags, and writes the result to that file. */
-    ExitCode ofText(String source, String text, Optional<String> repairTo) throws Refusal {
+    public ExitCode ofText(String source, String text, Optional<String> repairTo) throws Refusal {
         return repairTo.isPresent()
                 ? repair(source, text, repairTo.get())
                 : print(source, saved(load(session, source, text)));
@@ -121,7 +122,7 @@ record Verification(Session session, boolean verbose, boolean strict, boolean fo
     }
 
     /** Findings on what the cluster uses now. */
-    static List<Finding> live(Session session) {
+    public static List<Finding> live(Session session) {
         List<Finding> findings = new ArrayList<>(Verifier.verify(session.cib(), known(session.snapshot())));
         EvaluationTime time = session.snapshot().evaluationTime();
         List<Alert> alerts =
@@ -131,7 +132,7 @@ record Verification(Session session, boolean verbose, boolean strict, boolean fo
     }
 
     /** What the running cluster knows beside its configuration. */
-    static Known known(Snapshot snapshot) {
+    public static Known known(Snapshot snapshot) {
         TreeSet<String> nodes = new TreeSet<>();
         snapshot.present().stream().map(NodeId::value).forEach(nodes::add);
         return new Known(nodes).at(snapshot.evaluationTime());

@@ -27,7 +27,7 @@ import org.systole.core.model.Problem;
 import org.systole.policy.Plan;
 
 /** Says why a resource is where it is, and why it is not elsewhere: the reasons of the plan, by node. */
-final class Why {
+public final class Why {
     private final Snapshot snapshot;
     private final ClusterReport report;
     private final ResourceTree tree;
@@ -43,7 +43,7 @@ final class Why {
     }
 
     /** The given resource, else every resource that is not running as it should. */
-    static ExitCode resources(Session session, Optional<String> given, Optional<String> node) throws Refusal {
+    public static ExitCode resources(Session session, Optional<String> given, Optional<String> node) throws Refusal {
         Why why = new Why(session.planned(), session.forecast(), true);
         if (given.isPresent()) {
             session.print(why.text(given.get(), node));
@@ -61,7 +61,7 @@ final class Why {
     }
 
     /** {@code systole why RESOURCE [NODE]}. */
-    static ExitCode run(Session session) throws Refusal, UsageError {
+    public static ExitCode run(Session session) throws Refusal, UsageError {
         String id = session.words().operand(1, "the resource");
         Optional<String> node = session.words().operands().stream().skip(2).findFirst();
         Why why = new Why(session.planned(), session.forecast(), session.words().has("scores"));

@@ -22,7 +22,7 @@ import org.systole.core.state.ServiceOutages;
 import org.systole.core.state.ServiceOutages.Dropped;
 import org.systole.core.status.StatusModel;
 
-class AvailabilityCommandTest {
+public class AvailabilityCommandTest {
     private static final long NOW = FakeCluster.NOW.toEpochMilli();
     private static final long HOUR = 3_600_000;
 
@@ -64,7 +64,7 @@ class AvailabilityCommandTest {
         cluster.with(withOutages(cluster.snapshot(), history));
     }
 
-    static Snapshot withOutages(Snapshot was, OutageHistory history) {
+    public static Snapshot withOutages(Snapshot was, OutageHistory history) {
         StatusModel.Input input = new StatusModel.Input(
                 was.cib(), was.evaluationTime(), was.votes(), was.problems(), was.agents(), Optional.empty(), history);
         return new Snapshot(

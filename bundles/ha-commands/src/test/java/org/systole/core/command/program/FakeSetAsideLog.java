@@ -12,8 +12,8 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 
 /** A set-aside log with this CIB and these later entries, which reports when it is resolved. */
-record FakeSetAsideLog(Element cib, List<Entry> later, Consumer<Object> effects) implements SetAsideLogs.Log {
-    FakeSetAsideLog(Element cib, Consumer<Object> effects) {
+public record FakeSetAsideLog(Element cib, List<Entry> later, Consumer<Object> effects) implements SetAsideLogs.Log {
+    public FakeSetAsideLog(Element cib, Consumer<Object> effects) {
         this(cib, List.of(), effects);
     }
 

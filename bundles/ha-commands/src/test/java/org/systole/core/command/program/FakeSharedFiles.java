@@ -10,7 +10,7 @@ import org.systole.core.command.SharedFiles;
 import org.systole.core.model.SharedFileReport;
 
 /** Nodes that all lack the file. The consumer gets the path of each installation. */
-record FakeSharedFiles(Consumer<String> installed) implements SharedFiles {
+public record FakeSharedFiles(Consumer<String> installed) implements SharedFiles {
     @Override
     public SortedMap<NodeId, Reply> inspect(Set<NodeId> nodes, String file) {
         SharedFileReport report = new SharedFileReport(true, SharedFileReport.MISSING, new TreeMap<>(), "");

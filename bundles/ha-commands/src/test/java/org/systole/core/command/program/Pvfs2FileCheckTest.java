@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class Pvfs2FileCheckTest {
-    static final String VALID =
+public class Pvfs2FileCheckTest {
+    public static final String VALID =
             """
             <Defaults>
                 BMIModules bmi_tcp

@@ -8,10 +8,10 @@ import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
 
 /** Command lines on a cluster that plans with the product's scheduler. */
-final class Typed {
+public final class Typed {
     private Typed() {}
 
-    static ExitCode on(ClusterAccess cluster, FakeTerminal terminal, String... line) {
+    public static ExitCode on(ClusterAccess cluster, FakeTerminal terminal, String... line) {
         Session.Surroundings surroundings = new Session.Surroundings(
                 cluster, entry -> {}, PlanForecast.withScheduler(FakeCluster.CLOCK), FakeCluster.CLOCK);
         return new Commands(surroundings, (program, bug) -> {
