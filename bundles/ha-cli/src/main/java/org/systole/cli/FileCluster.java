@@ -24,7 +24,7 @@ import org.systole.cib.view.RuleZone;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.FencingTools;
-import org.systole.core.command.program.StatusEdits;
+import org.systole.core.command.forecast.StatusEdits;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.session.Texts;

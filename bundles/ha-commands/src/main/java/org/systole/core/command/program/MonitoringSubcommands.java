@@ -6,6 +6,16 @@ import static org.systole.core.command.words.Subcommand.Access.VIEWER;
 import static org.systole.core.command.words.Subcommand.change;
 import static org.systole.core.command.words.Subcommand.query;
 
+import org.systole.core.command.configuration.ObjectCommand;
+import org.systole.core.command.monitoring.AcknowledgeCommand;
+import org.systole.core.command.monitoring.AuditHistory;
+import org.systole.core.command.monitoring.AvailabilityCommand;
+import org.systole.core.command.monitoring.Chronicle;
+import org.systole.core.command.monitoring.Diagnosis;
+import org.systole.core.command.monitoring.PlanHistory;
+import org.systole.core.command.monitoring.Status;
+import org.systole.core.command.monitoring.Why;
+import org.systole.core.command.syntax.SubcommandTable;
 import org.systole.core.command.words.Option;
 
 /** The subcommands of {@code systole} that show the cluster's state, problems and history. */

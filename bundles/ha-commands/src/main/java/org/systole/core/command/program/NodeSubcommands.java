@@ -7,6 +7,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Product;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;

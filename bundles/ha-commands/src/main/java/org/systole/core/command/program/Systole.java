@@ -6,6 +6,8 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
+import org.systole.core.command.syntax.PcsForms;
+import org.systole.core.command.syntax.SubcommandTable;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 

@@ -1,6 +1,6 @@
 /**
- * The operators' programs, one class each, and the dispatcher that finds them by the first word.
- * They read snapshots and ask for changes through the session; nothing here waits for the controller.
+ * The dispatcher of all programs, and {@code systole} with the declarations of its subcommands.
+ * It uses the packages of all commands, but a subcommand never calls one of Pacemaker's commands.
  * Start reading at {@link org.systole.core.command.program.Commands}.
  */
 package org.systole.core.command.program;

@@ -20,6 +20,8 @@ import org.systole.core.command.program.RemedyTexts.Text;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
+import org.systole.core.command.syntax.PcsForms;
+import org.systole.core.command.syntax.SubcommandTable;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.UsageError;

@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.forecast.PlanForecast;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
+import org.systole.core.command.session.Product;
 import org.systole.core.command.session.Session;
 
 /**

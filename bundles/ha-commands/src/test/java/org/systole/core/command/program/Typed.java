@@ -3,6 +3,7 @@ package org.systole.core.command.program;
 import java.util.List;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.forecast.PlanForecast;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
-import org.systole.core.command.program.PlanForecast;
+import org.systole.core.command.forecast.PlanForecast;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.console.Insight.Overview;
 

@@ -12,7 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
-import org.systole.core.command.program.Views;
+import org.systole.core.command.monitoring.Views;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.PluginView;

@@ -1,0 +1,188 @@
+package org.systole.core.command.operation;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import org.systole.api.agent.AgentTemplate;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.words.UsageError;
+import org.systole.policy.Plan;
+
+/**
+ * A move that waits until it is done and then cleans up after itself: where the resource would stay without the
+ * constraint, the constraint is removed; where it would go back, it stays and the operator is told.
+ */
+public final class PlannedMove {
+    private static final Duration PATIENCE = Duration.ofSeconds(120);
+
+    private final Session session;
+    private final String id;
+    private final String node;
+    private final String constraint;
+    private boolean failedThere;
+
+    public PlannedMove(Session session, String id, String node) {
+        this.session = session;
+        this.id = id;
+        this.node = node;
+        this.constraint = ResourceMoves.preferenceId(id);
+    }
+
+    public static ExitCode run(Session session, String id, String node) throws Refusal, UsageError {
+        new ResourceTree(session.cib()).need(id);
+        return new PlannedMove(session, id, session.node(node).value()).run();
+    }
+
+    public static Element preference(String id, String node) {
+        return ResourceMoves.constraint(ResourceMoves.preferenceId(id), id, node, "INFINITY");
+    }
+
+    public ExitCode run() throws Refusal, UsageError {
+        List<String> places = ResourceMoves.runningOn(session, id);
+        if (places.equals(List.of(node))) {
+            return session.unchanged(id + " is already on " + node + "; nothing to do.");
+        }
+        Element top = new ResourceTree(session.cib()).need(id).get(0);
+        if (places.size() > 1 && top.name().matches("clone|master")) {
+            throw new Refusal(
+                    ExitCode.MULTIPLE,
+                    id + " has instances on " + String.join(" and ", places)
+                            + ", so it cannot move to one node. To take an instance off its node, or to move the promoted role"
+                            + " with --promoted, run: systole resource ban " + top.id() + " NODE");
+        }
+        warnOfMissingAgents();
+        warnIfNotPlanned();
+        ResourceMoves.allow(session, id, node);
+        ResourceMoves.put(session, preference(id, node));
+        if (session.isDryRun()) {
+            return ExitCode.OK;
+        }
+        waitUntilThere();
+        session.println(id + " is on " + node + ".");
+        Optional<String> effect = effectOfRemoval();
+        if (effect.isPresent()) {
+            session.println("Without the constraint " + constraint + " it would " + effect.get()
+                    + ", so the constraint is kept. To remove it: systole resource clear " + id);
+            return ExitCode.OK;
+        }
+        session.delete("rsc_location", constraint);
+        session.println("It stays there without a constraint, so the temporary constraint was removed.");
+        return ExitCode.OK;
+    }
+
+    private void warnOfMissingAgents() throws Refusal {
+        SortedSet<String> offered = session.snapshot().agents().getOrDefault(new NodeId(node), new TreeSet<>());
+        ResourceMoves.instances(session, id).stream()
+                .map(instance -> instance.agent())
+                .distinct()
+                .filter(agent -> !offered.isEmpty() && !AgentTemplate.covers(offered, agent))
+                .forEach(agent -> session.warn("Warning: " + node + " lacks the agent " + agent + ", so " + id
+                        + " cannot run there; install it first."));
+    }
+
+    /** Otherwise the command would wait without a word for a start that the scheduler does not plan. */
+    private void warnIfNotPlanned() throws Refusal {
+        String ban = ResourceMoves.banId(id, node);
+        Plan plan = planWith(constraints -> constraints
+                .mapChildren(c -> c.id().equals(constraint) || c.id().equals(ban) ? null : c)
+                .and(preference(id, node)));
+        List<String> members = ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id));
+        boolean banned = plan.reasons().stream()
+                .filter(reason ->
+                        reason.rule().equals("FAIL-COUNT") && reason.node().equals(node))
+                .anyMatch(reason -> members.contains(reason.resource().value()));
+        SortedSet<String> places = places(plan);
+        if (banned) {
+            session.warn("Warning: " + id + " cannot run on " + node + " because of earlier failures. Fix their cause,"
+                    + " then run: systole resource cleanup " + id);
+        } else if (!places.isEmpty() && !places.contains(node)) {
+            session.warn("Warning: " + id + " cannot move to " + node + " now, so it moves when that becomes possible."
+                    + " For the reason, run: systole why " + id + " " + node);
+        }
+    }
+
+    private void waitUntilThere() throws Refusal, UsageError {
+        Duration patience = session.patience(PATIENCE);
+        long end = session.nanoTime() + patience.toNanos();
+        List<String> members = List.copyOf(ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id)));
+        boolean arrived = session.await(end, () -> {
+            failedThere |= FailedActions.unrecovered(session.snapshot()).stream()
+                    .anyMatch(failure -> failure.node().equals(node) && members.contains(failure.resource()));
+            return there();
+        });
+        if (!arrived) {
+            cancelIfFailedThere();
+            throw new Refusal(
+                    ExitCode.TIMEOUT,
+                    id + " is not on " + node + " after " + patience.toSeconds()
+                            + "s. The move is still requested: systole why " + id
+                            + " shows what blocks it, and systole resource clear " + id + " cancels it.");
+        }
+    }
+
+    /** The constraint would send the resource back to the faulty node whenever its failure expires. */
+    private void cancelIfFailedThere() throws Refusal {
+        if (failedThere) {
+            session.delete("rsc_location", constraint);
+            throw new Refusal(
+                    ExitCode.TIMEOUT,
+                    id + " has failed on " + node + ", so the move was cancelled; see systole why " + id);
+        }
+    }
+
+    /** Everything of the resource that is active is there, something is, and nothing is left to do for it. */
+    private boolean there() throws Refusal {
+        boolean everythingThere = ResourceMoves.instances(session, id).stream()
+                .allMatch(i -> i.disabled()
+                        || i.places().size() == 1
+                                && i.places().get(0).node().equals(node)
+                                && i.role().matches("Started|Promoted|Unpromoted")
+                                && !i.failed());
+        return everythingThere && ResourceMoves.runningOn(session, id).equals(List.of(node));
+    }
+
+    /** What the resource would do without the constraint; empty if it would stay. */
+    private Optional<String> effectOfRemoval() throws Refusal {
+        Plan without = planWith(constraints -> constraints.mapChildren(c -> c.id().equals(constraint) ? null : c));
+        SortedSet<String> places = places(without);
+        places.remove(node);
+        if (!places.isEmpty()) {
+            return Optional.of("move to " + String.join(" ", places));
+        }
+        return placed(without).containsAll(placed(planWith(kept -> kept))) ? Optional.empty() : Optional.of("stop");
+    }
+
+    private List<String> placed(Plan plan) throws Refusal {
+        return ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id)).stream()
+                .filter(member -> !plan.placement()
+                        .getOrDefault(new ResourceId(member), new TreeSet<>())
+                        .isEmpty())
+                .toList();
+    }
+
+    private Plan planWith(UnaryOperator<Element> constraints) throws Refusal {
+        Element cib = session.cib();
+        Element configuration = cib.childOrEmpty("configuration");
+        return session.planFor(
+                cib.replacing(configuration.replacing(constraints.apply(configuration.childOrEmpty("constraints")))));
+    }
+
+    private SortedSet<String> places(Plan plan) throws Refusal {
+        SortedSet<String> places = new TreeSet<>();
+        for (String member : ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id))) {
+            plan.placement().getOrDefault(new ResourceId(member), new TreeSet<>()).stream()
+                    .map(NodeId::value)
+                    .forEach(places::add);
+        }
+        return places;
+    }
+}

@@ -1,0 +1,141 @@
+package org.systole.core.command.verification;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Xml;
+import org.systole.cib.load.CibFile;
+import org.systole.cib.load.Loading;
+import org.systole.cib.load.Verdict;
+import org.systole.cib.malformed.Repair;
+import org.systole.cib.verify.AlertFault;
+import org.systole.cib.verify.Finding;
+import org.systole.cib.verify.Known;
+import org.systole.cib.verify.Verifier;
+import org.systole.cib.view.Alert;
+import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.RuleContext;
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.check.AgentCheck;
+import org.systole.core.command.pvfs2.file.Pvfs2FileFindings;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
+import org.systole.core.command.session.Texts;
+
+/**
+ * Checks a configuration, and prints each finding with its location and remedy.
+ *
+ * @param strict whether a warning fails the check
+ * @param forCrmsh whether to print a clean result in the form that crmsh reads
+ * @param saveTo the file for the checked configuration, if it is valid
+ */
+public record Verification(
+        Session session, boolean verbose, boolean strict, boolean forCrmsh, Optional<String> saveTo) {
+    public ExitCode ofCluster() throws Refusal {
+        List<Finding> findings = new ArrayList<>(live(session));
+        findings.addAll(FailoverFindings.ofCluster(session, findings));
+        findings.addAll(DrbdHandlerCheck.findings(session.cib(), DrbdHandlerCheck.CIBADMIN));
+        findings.addAll(LocalFindings.ofCluster(session));
+        Loading live = withAgents(session, new Loading.Loaded(session.cib(), List.of(), findings));
+        return print("the running configuration", saved(live));
+    }
+
+    /** With {@code repairTo}, it first corrects the end tags, and writes the result to that file. */
+    public ExitCode ofText(String source, String text, Optional<String> repairTo) throws Refusal {
+        return repairTo.isPresent()
+                ? repair(source, text, repairTo.get())
+                : print(source, saved(load(session, source, text)));
+    }
+
+    private static Loading load(Session session, String source, String text) {
+        Loading loading = withAgents(
+                session, FailoverFindings.addTo(CibFile.load(source, text, Known.NOTHING.at(time(session))), session));
+        return LocalFindings.addTo(loading, session, source);
+    }
+
+    private Loading saved(Loading loading) throws Refusal {
+        if (saveTo.isPresent() && loading instanceof Loading.Loaded loaded && loaded.usable()) {
+            Texts.write(session.terminal(), saveTo.get(), Xml.print(loaded.cib()));
+        }
+        return loading;
+    }
+
+    /** Adds the findings from the files of PVFS2, and from the declarations of agents and fencing drivers. */
+    private static Loading withAgents(Session session, Loading loading) {
+        if (!(loading instanceof Loading.Loaded loaded)) {
+            return loading;
+        }
+        List<Finding> all = new ArrayList<>(loaded.findings());
+        if (loaded.usable()) {
+            all.addAll(Pvfs2FileFindings.of(loaded.cib(), session.terminal()));
+        }
+        all.addAll(AgentCheck.verify(loaded.cib(), session.cluster(), session.snapshot()));
+        return new Loading.Loaded(loaded.cib(), loaded.notes(), all);
+    }
+
+    private static EvaluationTime time(Session session) {
+        return EvaluationTime.of(session.clock().instant(), session.clock().getZone());
+    }
+
+    private ExitCode print(String source, Loading loading) {
+        Verdict verdict = Verdict.of(source, loading, verbose, strict);
+        session.data("findings", verdict.lines());
+        if (!session.isQuiet()) {
+            verdict.lines().forEach(line -> print(verdict, line));
+        }
+        return ExitCode.of(verdict.exitCode()).orElse(ExitCode.ERROR);
+    }
+
+    /** crmsh shows each line of standard error as an error unless it contains "warning:". */
+    private void print(Verdict verdict, String line) {
+        if (verdict.exitCode() != Verdict.CLEAN || !forCrmsh) {
+            session.remark(line);
+        } else if (line.contains("warning [")) {
+            session.remark("warning: " + line.substring(line.indexOf("warning [") + "warning ".length()));
+        } else {
+            session.println(line);
+        }
+    }
+
+    /** Writes the mended text, says what was changed, and gives the verdict on the result. */
+    private ExitCode repair(String source, String text, String file) throws Refusal {
+        Repair.Outcome outcome = Repair.repair(source, text);
+        if (outcome instanceof Repair.Outcome.Refused refused) {
+            refused.problems()
+                    .forEach(p -> session.println(p.location() + ": error [not-well-formed] " + p.sentence()));
+            throw new Refusal(ExitCode.CONFIGURATION, refused.sentence());
+        }
+        String mended = text;
+        String judged = source;
+        if (outcome instanceof Repair.Outcome.Repaired repaired) {
+            repaired.changes().forEach(p -> session.println(p.location() + ": repaired: " + p.sentence()));
+            mended = repaired.text();
+            judged = file;
+            Texts.write(session.terminal(), file, mended);
+            session.println(file + ": written, with " + repaired.changes().size() + " changes");
+        } else {
+            session.println(source + ": already well-formed; " + file + " was not written");
+        }
+        return print(judged, load(session, judged, mended));
+    }
+
+    /** Findings on what the cluster uses now. */
+    public static List<Finding> live(Session session) {
+        List<Finding> findings = new ArrayList<>(Verifier.verify(session.cib(), known(session.snapshot())));
+        EvaluationTime time = session.snapshot().evaluationTime();
+        List<Alert> alerts =
+                Alert.allOf(session.cib().childOrEmpty("configuration"), RuleContext.at(time.instant(), time.zone()));
+        findings.addAll(AlertFault.findings(alerts, session.snapshot().agents()));
+        return findings;
+    }
+
+    /** What the running cluster knows beside its configuration. */
+    public static Known known(Snapshot snapshot) {
+        TreeSet<String> nodes = new TreeSet<>();
+        snapshot.present().stream().map(NodeId::value).forEach(nodes::add);
+        return new Known(nodes).at(snapshot.evaluationTime());
+    }
+}
