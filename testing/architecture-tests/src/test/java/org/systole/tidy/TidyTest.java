@@ -160,6 +160,19 @@ class TidyTest {
     }
 
     @Test
+    void bothCommandLanguagesCallTypedOperations() {
+        String commands = "bundles/ha-commands/src/main/java/org/systole/core/command/";
+        holds(lines(
+                main().filter(s -> s.in(commands + "operation/")),
+                Pattern.compile("\\.words\\(\\)|\\bParsed\\b"),
+                "read the argument in the command, and pass its value to the operation"));
+        holds(imports(
+                main().filter(outside(commands + "pacemaker/", commands + "program/Commands.java")),
+                "org\\.systole\\.core\\.command\\.pacemaker\\..*",
+                "call the operation instead of one of Pacemaker's commands"));
+    }
+
+    @Test
     void librariesDoNotPrint() {
         holds(lines(
                 main().filter(s -> s.in("bundles/")).filter(outside("bundles/ha-cli/")),

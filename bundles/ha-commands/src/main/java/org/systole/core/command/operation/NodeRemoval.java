@@ -13,7 +13,7 @@ import org.systole.core.request.Verb;
 public final class NodeRemoval {
     private NodeRemoval() {}
 
-    /** Refuses while the configuration refers to the node, unless the caller chooses to clean or keep the references. */
+    /** Refuses while the configuration refers to the node, unless the references are to be cleaned or kept. */
     public static ExitCode run(Session session, String name, boolean clean, boolean keep) throws Refusal {
         NodeId node = certainlyOff(session, name);
         List<Element> naming = naming(session.cib(), node.value());

@@ -22,8 +22,8 @@ import org.systole.core.command.words.UsageError;
 import org.systole.support.Booleans;
 
 /**
- * Reads, sets and deletes a parameter, meta attribute or utilization attribute of a resource. The name of a meta attribute
- * may have underscores and any case, as in Heartbeat's {@code target_role}.
+ * Reads, sets and deletes a parameter, meta attribute or utilization attribute of a resource. The name of a meta
+ * attribute may have underscores and any case, as in Heartbeat's {@code target_role}.
  */
 public final class ResourceParameter {
     /** Options for the cluster, and the words some of them allow. */
