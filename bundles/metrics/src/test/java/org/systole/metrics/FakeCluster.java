@@ -246,7 +246,8 @@ final class FakeCluster implements ClusterAccess {
                 List.of(),
                 plain.agents(),
                 Optional.empty(),
-                outages);
+                outages,
+                List.of());
         return new Snapshot(
                 plain.self(),
                 plain.cib(),

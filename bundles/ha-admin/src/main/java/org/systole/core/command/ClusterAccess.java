@@ -24,6 +24,7 @@ import org.systole.core.console.PluginView;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Problem;
 import org.systole.core.model.Votes;
+import org.systole.core.model.Wait;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
@@ -305,6 +306,11 @@ public interface ClusterAccess {
         /** What the members have reported. {@link #status} has all problems. */
         public List<Problem> problems() {
             return source.input().reported();
+        }
+
+        /** What the coordinator postpones, and why. */
+        public List<Wait> waits() {
+            return source.input().waits();
         }
 
         /** The resources that a failed first probe keeps from starting, which the CIB does not show. */

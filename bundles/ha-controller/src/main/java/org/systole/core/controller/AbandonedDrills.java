@@ -17,11 +17,6 @@ final class AbandonedDrills {
         this.known = known;
     }
 
-    /** Leadership has changed, so the answer to an earlier proposal may never come. */
-    void forget() {
-        proposed = false;
-    }
-
     @SuppressWarnings("ReferenceEquality") // an unchanged configuration is the same object
     void decide() {
         if (searched != known.state.configuration()) {

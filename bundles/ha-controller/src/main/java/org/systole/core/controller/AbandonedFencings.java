@@ -2,16 +2,16 @@ package org.systole.core.controller;
 
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDelay;
 import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.model.Wait;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.IntentId;
 import org.systole.core.state.InterruptedUnfencings;
+import org.systole.core.state.NodeRecord;
 
 /**
  * Ends the fencing attempts whose executor reports no result. Such an attempt would keep the target from being fenced,
@@ -23,7 +23,6 @@ final class AbandonedFencings {
     private static final int MAX_DOUBLINGS = 4;
 
     private final Knowledge known;
-    private final SortedSet<NodeId> submitted = new TreeSet<>();
     private final SortedMap<NodeId, Deadline> deadlines = new TreeMap<>();
 
     /**
@@ -45,12 +44,7 @@ final class AbandonedFencings {
         this.known = known;
     }
 
-    void forget() {
-        submitted.clear();
-        deadlines.clear();
-    }
-
-    void decide() {
+    void decide(WaitList waits) {
         deadlines.keySet().removeIf(this::isFinished);
         for (Fencing attempt : known.state.fencings().values()) {
             Deadline deadline = deadlines.get(attempt.target());
@@ -58,6 +52,7 @@ final class AbandonedFencings {
                 deadline = newDeadline(attempt, deadline == null ? 0 : deadline.nextDoublings());
                 deadlines.put(attempt.target(), deadline);
             }
+            addWait(attempt, deadline, waits);
             if (hasLeftWhileUnclean(attempt)) {
                 end(attempt, InterruptedUnfencings.executorGone(attempt.executor()));
             } else if (known.nowMillis > deadline.overdueAtMillis()) {
@@ -67,25 +62,24 @@ final class AbandonedFencings {
         }
     }
 
-    List<String> problems() {
-        return known.state.fencings().values().stream()
-                .filter(this::isLate)
-                .map(attempt -> attempt.executor() + " has not reported the result of "
-                        + (attempt.cuts() ? "fencing " : "unfencing ") + attempt.target() + " with "
-                        + attempt.order().device()
-                        + "; the attempt will be cancelled if that lasts. Check the driver on "
-                        + attempt.executor())
-                .toList();
-    }
-
     private boolean isFinished(NodeId target) {
         return !known.state.fencings().containsKey(target)
                 && known.state.fencing().demand(target).isEmpty();
     }
 
-    private boolean isLate(Fencing attempt) {
-        Deadline deadline = deadlines.get(attempt.target());
-        return deadline != null && deadline.attempt().equals(attempt.id()) && known.nowMillis > deadline.lateAtMillis();
+    private void addWait(Fencing attempt, Deadline deadline, WaitList waits) {
+        List<NodeId> target = List.of(attempt.target());
+        if (known.nowMillis > deadline.lateAtMillis()) {
+            String reason = attempt.executor() + " has not reported the result of "
+                    + (attempt.cuts() ? "fencing " : "unfencing ") + attempt.target() + " with "
+                    + attempt.order().device()
+                    + "; the attempt will be cancelled if that lasts. Check the driver on "
+                    + attempt.executor();
+            waits.addUntil(deadline.overdueAtMillis(), Wait.Kind.LATE_ATTEMPT, target, reason);
+        } else if (attempt.devices().contains(NodeRecord.WATCHDOG_DEVICE)) {
+            long end = deadline.lateAtMillis() - attempt.order().timeoutMillis();
+            waits.addUntil(end, Wait.Kind.WATCHDOG, target, "waiting for the watchdog to reset " + attempt.target());
+        }
     }
 
     /** Declaring a member lost ends its attempts, but an unclean executor is not declared lost again. */
@@ -115,10 +109,8 @@ final class AbandonedFencings {
     }
 
     private void end(Fencing attempt, String reason) {
-        if (submitted.add(attempt.target())) {
-            Entry result = new Entry.FenceResult(
-                    attempt.target(), attempt.id(), attempt.executor(), Fencing.Outcome.UNKNOWN, reason, known.at());
-            known.submit(result, submission -> submitted.remove(attempt.target()));
-        }
+        Entry result = new Entry.FenceResult(
+                attempt.target(), attempt.id(), attempt.executor(), Fencing.Outcome.UNKNOWN, reason, known.at());
+        known.submitOnce(this, attempt.target(), result);
     }
 }

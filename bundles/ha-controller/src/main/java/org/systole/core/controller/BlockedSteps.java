@@ -3,14 +3,34 @@ package org.systole.core.controller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Order;
+import org.systole.cib.view.Primitive;
+import org.systole.cib.view.Resource;
+import org.systole.core.model.NodeRanges;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.model.View;
+import org.systole.core.model.Wait.Kind;
 import org.systole.core.state.Admission;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ExclusiveClaims;
+import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.Known;
+import org.systole.core.state.Life;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.UnrecordedActivity;
 import org.systole.core.transition.Leftovers;
 
-/** Why steps of the coordinator's plan cannot run. */
+/** Finds the waits of starts that follow from the state, the view and the newest plan. */
 final class BlockedSteps {
     /** A start often waits for a moment, for example for a probe. */
     private static final long BRIEF_MILLIS = 3000;
@@ -21,56 +41,138 @@ final class BlockedSteps {
     private final Knowledge known;
     private final Planning planning;
 
-    /** Since when each refusal of {@link Admission} has been in every plan. */
+    /** Since when each reason to refuse a due step has been in every plan. */
     private final SortedMap<String, Long> refusedSince = new TreeMap<>();
 
-    private ClusterState leftoversIn;
-    private List<String> leftovers = List.of();
+    private ClusterState examinedState;
+    private View examinedView;
+    private final List<Problem> ofState = new ArrayList<>();
+    private final Set<String> afterAbsent = new TreeSet<>();
+    private List<NodeRecord> absent = List.of();
 
     BlockedSteps(Knowledge known, Planning planning) {
         this.known = known;
         this.planning = planning;
     }
 
-    void forget() {
-        refusedSince.clear();
-    }
-
     /** Called for each new plan. */
     void planned() {
-        SortedMap<String, Long> before = new TreeMap<>(refusedSince);
-        refusedSince.clear();
-        planning.waiting().stream()
-                .filter(Admission::isRefusalToActivate)
-                .forEach(why -> refusedSince.put(why, before.getOrDefault(why, known.nowMillis)));
+        refusedSince.keySet().retainAll(new TreeSet<>(planning.waiting()));
+        planning.waiting().forEach(why -> refusedSince.putIfAbsent(why, known.nowMillis));
     }
 
-    List<String> causes() {
-        List<String> causes = new ArrayList<>(leftovers());
-        if (!planning.trouble().isEmpty()) {
-            causes.add(planning.trouble());
+    @SuppressWarnings("ReferenceEquality") // an unchanged state or view is the same object
+    void addStartWaits(WaitList waits) {
+        if (examinedState != known.state || examinedView != known.view) {
+            examinedState = known.state;
+            examinedView = known.view;
+            examineRecords();
+            examineOrders();
         }
-        causes.addAll(planning.blocked());
-        List<String> refusals = refusedSince.entrySet().stream()
-                .filter(entry -> ExclusiveClaims.isConflict(entry.getKey())
-                        || known.nowMillis - entry.getValue() >= BRIEF_MILLIS)
+        if (!afterAbsent.isEmpty()) {
+            waits.add(
+                    Kind.ABSENT_PREREQUISITE,
+                    absent.stream().map(NodeRecord::node).toList(),
+                    "what is ordered after a resource on the absent " + WaitList.NODES + " does not start",
+                    WaitList.startOrConfirm("NODE"),
+                    intent ->
+                            intent.activates() && afterAbsent.contains(action(intent.operation(), intent.resource())));
+        }
+        for (Problem problem : ofState) {
+            List<NodeId> node = problem.subject().isEmpty() ? List.of() : List.of(new NodeId(problem.subject()));
+            Kind kind = node.isEmpty() ? Kind.BLOCKED_STEP : Kind.UNRECORDED_RESOURCE;
+            waits.add(kind, node, problem.cause(), problem.remedy(), WaitList.ALREADY_REFUSED);
+        }
+        Stream<String> trouble = Stream.of(planning.trouble()).filter(why -> !why.isEmpty());
+        Stream.concat(trouble, Stream.concat(planning.blocked().stream(), refusals(true)))
+                .forEach(why -> waits.add(Kind.BLOCKED_STEP, List.of(), why, "", WaitList.ALREADY_REFUSED));
+        String remedy = "If this lasts, see the log file of that node.";
+        refusals(false)
+                .forEach(why -> waits.add(Kind.OPERATION_REFUSED, List.of(), why, remedy, WaitList.ALREADY_REFUSED));
+    }
+
+    /** The lasting refusals of {@link Admission} to activate a resource, or else all others. */
+    private Stream<String> refusals(boolean toActivate) {
+        List<String> all = refusedSince.entrySet().stream()
+                .filter(entry -> known.nowMillis - entry.getValue() >= BRIEF_MILLIS
+                        || (toActivate && ExclusiveClaims.isConflict(entry.getKey())))
                 .map(Map.Entry::getKey)
+                .filter(why -> Admission.isRefusalToActivate(why) == toActivate)
                 .toList();
-        refusals.stream().limit(MAX_REFUSALS).forEach(causes::add);
-        if (refusals.size() > MAX_REFUSALS) {
-            causes.add("further starts that are refused: " + (refusals.size() - MAX_REFUSALS));
-        }
-        return causes;
+        String further = "further " + (toActivate ? "starts" : "operations") + " that are refused: "
+                + (all.size() - MAX_REFUSALS);
+        return all.size() <= MAX_REFUSALS
+                ? all.stream()
+                : Stream.concat(all.stream().limit(MAX_REFUSALS), Stream.of(further));
     }
 
-    /** Asked after each event, of all resources. */
-    @SuppressWarnings("ReferenceEquality") // an unchanged state is the same object
-    private List<String> leftovers() {
-        if (leftoversIn != known.state) {
-            leftoversIn = known.state;
-            leftovers = new ArrayList<>(Leftovers.problems(known.state));
-            leftovers.addAll(ExclusiveClaims.problems(known.state));
+    private void examineRecords() {
+        ClusterState state = known.state;
+        ofState.clear();
+        ofState.addAll(UnrecordedActivity.problems(state));
+        List<String> unjoined = state.roll().workers().stream()
+                .filter(worker ->
+                        state.node(worker).life() == Life.UNSEEN && !UnrecordedActivity.isReportDue(state, worker))
+                .map(NodeId::value)
+                .toList();
+        if (!unjoined.isEmpty()) {
+            ofState.add(ProblemCode.RECOVERY_BLOCKED
+                    .of(
+                            "",
+                            "these workers have not joined, so the resources that they may run cannot start: "
+                                    + NodeRanges.fold(unjoined))
+                    .withRemedy("Start or reconnect them. If one is switched off, run: systole fence confirm NODE"));
         }
-        return leftovers;
+        ofState.addAll(ProblemCode.RECOVERY_BLOCKED.each("", Leftovers.problems(state)));
+        ofState.addAll(ProblemCode.RECOVERY_BLOCKED.each("", ExclusiveClaims.problems(state)));
+    }
+
+    /**
+     * Finds the starts and promotions that are ordered after a resource on an absent node. After a cold start, such a
+     * node counts as online for up to {@code initdead}, with the records that it had before the outage.
+     */
+    private void examineOrders() {
+        // The records of a node that is back in a new incarnation are outdated until it has joined.
+        Map<Boolean, List<NodeRecord>> byPresence = known.state.nodes().values().stream()
+                .filter(NodeRecord::online)
+                .collect(Collectors.partitioningBy(node -> node.incarnation()
+                        .equals(Optional.ofNullable(known.view.members().get(node.node())))));
+        absent = byPresence.get(false);
+        afterAbsent.clear();
+        if (absent.isEmpty() || known.state.view().orders().isEmpty()) {
+            return;
+        }
+        Set<String> unconfirmed =
+                absent.stream().flatMap(BlockedSteps::done).collect(Collectors.toCollection(TreeSet::new));
+        byPresence.get(true).stream().flatMap(BlockedSteps::done).forEach(unconfirmed::remove);
+        for (Order order : known.state.view().orders()) {
+            if (order.kind() == Order.Kind.MANDATORY
+                    && order.first().stream()
+                            .flatMap(first -> actions(known.state, order.firstAction(), first))
+                            .anyMatch(unconfirmed::contains)) {
+                actions(known.state, order.thenAction(), order.then()).forEach(afterAbsent::add);
+            }
+        }
+    }
+
+    /** The starts and promotions that the node's records show as in effect. */
+    private static Stream<String> done(NodeRecord node) {
+        return node.resources().entrySet().stream()
+                .filter(entry -> entry.getValue().runs())
+                .flatMap(entry -> (entry.getValue().known() == Known.PROMOTED
+                                ? Stream.of("start", "promote")
+                                : Stream.of("start"))
+                        .map(operation -> action(operation, entry.getKey())));
+    }
+
+    private static Stream<String> actions(ClusterState state, String operation, ResourceId resource) {
+        return state.view().resource(resource).stream()
+                .flatMap(Resource::primitives)
+                .map(Primitive::id)
+                .map(primitive -> action(operation, primitive));
+    }
+
+    private static String action(String operation, ResourceId instance) {
+        return operation + " " + KeptSecrets.owner(instance);
     }
 }

@@ -118,13 +118,6 @@ final class CloneNotices {
         return !owed.isEmpty();
     }
 
-    /** Another leader may have acted since. */
-    void forget() {
-        rounds.clear();
-        owed.clear();
-        lists.clear();
-    }
-
     /** A new plan has come: rounds that are in it go on, those that are not any more are over. */
     void planned(Plan plan) {
         rounds.values().forEach(round -> fenced(round).forEach(copy -> lists.get(round.key.whole())

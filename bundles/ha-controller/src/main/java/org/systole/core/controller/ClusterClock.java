@@ -97,6 +97,11 @@ final class ClusterClock {
         return Math.max(logged, Math.floorDiv(ahead + nowMillis, 1000L));
     }
 
+    /** The first second of cluster time in which this monotonic time has passed. */
+    long secondsAt(long millis) {
+        return Math.max(logged, Math.floorDiv(ahead + millis + 999, 1000L));
+    }
+
     /** By how much cluster time is ahead of the monotonic clock; empty until the clocks have agreed once. */
     OptionalLong offset() {
         return hasAgreed ? OptionalLong.of(ahead) : OptionalLong.empty();

@@ -1,20 +1,21 @@
 package org.systole.core.controller;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
+import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
-import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Wait;
+import org.systole.core.model.Wait.Kind;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.DuplicateMachines;
@@ -22,120 +23,93 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.Return;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.core.transition.Walk;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
 /**
- * Decides for the cluster while this node leads. What it decides depends on levels (the state, the view, the time),
- * not on having seen events, so that a new leader misses nothing that happened while nobody led. One proposal of a
- * kind is under way at a time; whatever becomes of it, the next look at the state decides what is still to do.
+ * Decides for the cluster while this node leads. Each change of leader creates a new one, so no plan, timer or wait of
+ * an earlier term remains. Its decisions follow from the state, the view and the time, and not from events, so a new
+ * leader misses nothing that happened without one.
  */
 final class Coordinator {
-    private final Knowledge known;
-    private final FencingDecisions fencing;
-    private final Unfencing unfencing;
-    private final FabricFencedNodes fabricFenced;
-    private final RebootEvidence reboots;
-    private final Planning planning;
-    /** The newest life of each node that was in view here. */
-    private final SortedMap<NodeId, Incarnation> seen = new TreeMap<>();
-    /** Unlike {@link #seen}, not overwritten by a later incarnation that never joins. */
-    private final SortedMap<NodeId, Incarnation> seenAsMember = new TreeMap<>();
-
-    /** Since when members are missing that joined while another node led, and were never in view here. */
-    private final SortedMap<NodeId, Long> missing = new TreeMap<>();
-
-    private final Absences absences;
-    private final Outsiders outsiders;
-    private final WorkerRegistration workers;
-    private final WorkerFencingGuard workerFencing;
-    private final OutstandingGrace grace;
-    private final QuorumReturn quorumReturn;
-    private final LastVoterStartGuard lastVoter;
-    private final HeldFencings heldFencings;
-    private final MemberDeadlines deadlines;
-    private final Forgetting forgetting;
-    private final LastResortRecovery recovery;
-    private final NodeShutdowns shutdowns;
-    private final BlockedSteps blocked;
-    private final MissingAgentProbes missingAgents;
-    private final FirstProbeRetries probeRetries;
-    private final LockLimit lockLimit;
-    private final AbandonedDrills drills;
-    private final DateRuleTimer dateRules;
-    private final SortedSet<NodeId> membershipUnderWay = new TreeSet<>();
-    private boolean barrierUnderWay;
-    private boolean setBackUnderWay;
-    private boolean seedAsked;
-    private boolean intentsUnderWay;
-    private long coldStartEnds = -1;
-    private SortedSet<String> said = new TreeSet<>();
-
-    Coordinator(Knowledge known) {
-        this(known, new Outsiders(known));
+    /** What a voter observes under any leader, because it may become the coordinator. Only this outlasts a term. */
+    record Observations(ViewHistory views, Outsiders outsiders, OutstandingGrace grace, WorkerFencingGuard workers) {
+        Observations(Knowledge known) {
+            this(
+                    new ViewHistory(known),
+                    new Outsiders(known),
+                    new OutstandingGrace(known),
+                    new WorkerFencingGuard(known));
+        }
     }
 
-    Coordinator(Knowledge known, Outsiders outsiders) {
+    private final Knowledge known;
+    private final Observations observed;
+    private final WaitList waits;
+    private final WorkerRegistration workers;
+    private final MembershipDecisions membership;
+    private final MemberDeadlines deadlines;
+    private final FabricFencedNodes fabricFenced;
+    private final FencingDecisions fencing;
+    private final Unfencing unfencing;
+    private final Planning planning;
+    private final BlockedSteps blocked;
+    private final NodeShutdowns shutdowns;
+    private final Cleanups cleanups;
+    private final LastResortRecovery recovery;
+    private final AbandonedDrills drills;
+
+    /** The due operations of the newest plan that wait. When one is released, another plan is needed. */
+    private List<Intent> postponed = List.of();
+
+    private List<NodeId> heldByBreaker = List.of();
+    private List<String> loggedProblems = List.of();
+    private boolean seedAsked;
+    private boolean intentsUnderWay;
+
+    Coordinator(Knowledge known, Observations observed) {
         this.known = known;
-        this.outsiders = outsiders;
+        this.observed = observed;
+        this.waits = new WaitList(known);
+        this.workers = new WorkerRegistration(known);
+        this.membership = new MembershipDecisions(known, waits, observed.views(), workers);
+        this.deadlines = new MemberDeadlines(known);
+        this.fabricFenced = new FabricFencedNodes(known);
         this.fencing = new FencingDecisions(known);
         this.unfencing = new Unfencing(known);
-        this.fabricFenced = new FabricFencedNodes(known);
-        this.reboots = new RebootEvidence(known);
         this.planning = new Planning(known);
-        this.absences = new Absences(known);
-        this.workers = new WorkerRegistration(known);
-        this.workerFencing = new WorkerFencingGuard(known);
-        this.grace = new OutstandingGrace(known);
-        this.quorumReturn = new QuorumReturn(known);
-        this.lastVoter = new LastVoterStartGuard(known);
-        this.heldFencings = new HeldFencings(known);
-        this.deadlines = new MemberDeadlines(known);
-        this.forgetting = new Forgetting(known);
-        this.recovery = new LastResortRecovery(known);
-        this.shutdowns = new NodeShutdowns(known, planning);
         this.blocked = new BlockedSteps(known, planning);
-        this.missingAgents = new MissingAgentProbes(known);
-        this.probeRetries = new FirstProbeRetries(known);
-        this.lockLimit = new LockLimit(known);
+        this.shutdowns = new NodeShutdowns(known, planning);
+        this.cleanups = new Cleanups(known);
+        this.recovery = new LastResortRecovery(known);
         this.drills = new AbandonedDrills(known);
-        this.dateRules = new DateRuleTimer(known);
     }
 
     Optional<Plan> plan() {
         return known.coordinating() ? planning.current() : Optional.empty();
     }
 
-    /** What blocks steps, and what stands in the way of fencing. What only waits is no problem. */
+    List<Wait> waits() {
+        return waits.all();
+    }
+
+    /** The waits that are problems, and what else needs an operator. */
     List<Problem> problems() {
-        if (!known.coordinating()) {
-            return List.of();
+        List<Problem> all = new ArrayList<>();
+        waits.all().forEach(wait -> wait.problem().ifPresent(all::add));
+        if (known.coordinating()) {
+            all.addAll(ProblemCode.FENCING_BLOCKED.each("", fencing.problems()));
+            all.addAll(ProblemCode.NODE_OFFLINE.each("", fabricFenced.problems()));
+            all.addAll(ProblemCode.NODE_OFFLINE.each("", membership.problems()));
+            all.addAll(ProblemCode.NODE_STALLED.each("", deadlines.problems()));
+            workers.problem().ifPresent(all::add);
+            all.addAll(DuplicateMachines.problems(known.state));
+            all.addAll(shutdowns.problems());
+            all.addAll(recovery.problems());
+            all.addAll(planning.pinProblems());
         }
-        List<Problem> all = new ArrayList<>(ProblemCode.FENCING_BLOCKED.each("", fencing.problems()));
-        known.state.nodes().values().stream()
-                .filter(absences::isWaitedFor)
-                .map(record -> ProblemCode.NODE_OFFLINE.of(
-                        record.node(),
-                        record.node()
-                                + " is absent. During maintenance it is not fenced, and resources that it may run are not"
-                                + " started elsewhere; it will be declared lost when maintenance ends:"
-                                + " systole maintenance off"))
-                .forEach(all::add);
-        all.addAll(ProblemCode.FENCING_BLOCKED.each("", heldFencings.problems()));
-        all.addAll(ProblemCode.NODE_OFFLINE.each("", fabricFenced.problems()));
-        all.addAll(ProblemCode.NODE_OFFLINE.each("", reboots.problems()));
-        all.addAll(ProblemCode.NODE_STALLED.each("", deadlines.problems()));
-        all.addAll(workerFencing.problems());
-        all.addAll(workers.problems());
-        all.addAll(DuplicateMachines.problems(known.state));
-        all.addAll(shutdowns.problems());
-        all.addAll(recovery.problems());
-        all.addAll(planning.pinProblems());
-        all.addAll(ProblemCode.RECOVERY_BLOCKED.each("", blocked.causes()));
-        all.addAll(ProblemCode.RECOVERY_BLOCKED.each("", grace.problems()));
         return all;
     }
 
@@ -143,32 +117,7 @@ final class Coordinator {
         workers.restartLeases();
     }
 
-    void leadershipChanged() {
-        workers.restartLeases();
-        barrierUnderWay = false;
-        setBackUnderWay = false;
-        seedAsked = false;
-        intentsUnderWay = false;
-        membershipUnderWay.clear();
-        deadlines.reset();
-        absences.reset();
-        planning.forget();
-        fencing.forget();
-        unfencing.forget();
-        forgetting.forget();
-        recovery.forget();
-        shutdowns.forget();
-        blocked.forget();
-        lockLimit.forget();
-        drills.forget();
-        dateRules.forget();
-        Optional<NodeId> leader = known.leadership.leader();
-        String term = "leader of term " + known.leadership.term() + ": ";
-        known.effect(leader.map(l -> Effect.Say.info("SY-1012 " + term + l))
-                .orElseGet(() -> Effect.Say.debug(term + "none")));
-    }
-
-    /** The state moved on: tells operators what changed, once per cluster, because only the coordinator does. */
+    /** Announces what has changed. Only the coordinator does, so that happens once per cluster. */
     void advanced(ClusterState before) {
         if (known.coordinating()) {
             ClusterEvents.between(before, known.state, known.position, known.at())
@@ -183,67 +132,56 @@ final class Coordinator {
         deadlines.behind(members);
     }
 
-    void powerRead(Event.PowerRead reading) {
-        workerFencing.powerRead(reading);
-    }
-
     void seedFound(Element cib, String clusterId) {
         if (known.coordinating() && !known.state.seeded()) {
             known.submit(new Entry.Seed(clusterId, cib, known.settings.voters(), known.at()), s -> seedAsked = false);
         }
     }
 
+    /** Runs after each event, on every voter. */
     void decide() {
-        coldStartEnds =
-                coldStartEnds < 0 ? known.nowMillis + known.settings.initdead().toMillis() : coldStartEnds;
-        seen.putAll(known.view.members());
-        known.view.members().forEach((node, incarnation) -> {
-            if (known.state.node(node).isLiving(incarnation)) {
-                seenAsMember.put(node, incarnation);
-            }
-        });
-        reboots.observe();
-        boolean released = outsiders.decide();
-        released |= lastVoter.update();
-        released |= quorumReturn.update();
-        if (grace.update() || released) {
+        observed.views().update();
+        observed.outsiders().decide();
+        observed.grace().update();
+        listStartWaits();
+        if (!postponed.stream().allMatch(waits::postpones)) {
+            postponed = List.of();
             planning.askAgain();
         }
-        missing.keySet().removeAll(known.view.members().keySet());
         if (!known.leadership.self() || !known.inMajority()) {
             return;
         }
         if (!known.coordinating()) {
-            prove();
+            known.submitOnce(this, "term", barrier(known.at(), false));
         } else if (!known.state.seeded()) {
             seed();
         } else {
             setTimeBack();
-            if (dateRules.synchronize()) {
+            if (known.state.dateRulesDifferAt(known.at())) {
+                // Nodes evaluate date rules at the time of the log, so all of them switch at this entry.
+                known.submitOnce(this, "date rules", barrier(known.at(), false));
+            } else {
+                waits.clear(action -> action != Wait.Action.START);
                 reconcile();
-                planAndWalk();
+                execute();
+                expel();
+                fencing.decide(dueFencings(), waits);
             }
         }
     }
 
-    private void prove() {
-        if (!barrierUnderWay) {
-            barrierUnderWay = true;
-            known.submit(
-                    new Entry.Barrier(known.leadership.term(), known.self(), known.at()), s -> barrierUnderWay = false);
-        }
+    private Entry barrier(long at, boolean setsTimeBack) {
+        return new Entry.Barrier(known.leadership.term(), known.self(), at, setsTimeBack);
     }
 
     /** Undoes what a wrong clock did to the log. */
     private void setTimeBack() {
-        OptionalLong right = known.clock.setBackTo();
-        if (right.isPresent() && !setBackUnderWay) {
-            setBackUnderWay = true;
-            known.warn("SY-1305 the cluster time in the Raft log is " + (known.state.time() - right.getAsLong())
-                    + " s ahead of the nodes' clocks and is set back");
-            known.submit(
-                    new Entry.Barrier(term(), known.self(), right.getAsLong(), true), s -> setBackUnderWay = false);
-        }
+        known.clock.setBackTo().ifPresent(right -> {
+            if (known.submitOnce(this, "time", barrier(right, true))) {
+                known.warn("SY-1305 the cluster time in the Raft log is " + (known.state.time() - right)
+                        + " s ahead of the nodes' clocks and is set back");
+            }
+        });
     }
 
     private void seed() {
@@ -253,144 +191,54 @@ final class Coordinator {
         }
     }
 
-    /** Compares the recorded members with the view. */
+    /** Every voter reports the outsiders that it hears. */
+    private void listStartWaits() {
+        boolean coordinates = known.coordinating() && known.state.seeded();
+        waits.clear(action -> action == Wait.Action.START || !coordinates);
+        observed.outsiders().addStartWaits(waits);
+        if (coordinates) {
+            observed.views().addStartWaits(waits);
+            observed.grace().addStartWaits(waits);
+            workers.addStartWaits(waits);
+            unfencing.addStartWaits(waits);
+            blocked.addStartWaits(waits);
+        }
+    }
+
     private void reconcile() {
-        absences.look();
         known.view.members().forEach((node, incarnation) -> {
             NodeRecord record = known.state.node(node);
-            boolean other = !record.incarnation().filter(incarnation::equals).isPresent();
-            boolean possibleClone = reboots.isInconclusive(record, incarnation);
-            boolean admitted = other
-                    && joinable(record, incarnation)
-                    && !possibleClone
-                    && !fencing.isSwitchingOff(node)
-                    && !outsiders.refuses(node, incarnation)
-                    && !fabricFenced.blocks(record, incarnation);
-            if (admitted || Return.isOpen(known.state, node, incarnation)) {
-                membership(node, new Entry.Joined(term(), node, incarnation, known.at()));
-            } else if (record.online() && isAnotherMachine(record, incarnation)) {
-                String why = "is absent, and another machine has started under its name";
-                membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
-            } else if (record.online() && possibleClone) {
-                String why = "has started in a new boot, and cannot prove that it is the same machine";
-                membership(node, new Entry.Lost(term(), node, record.incarnation(), why, known.at()));
-            } else if (record.isLiving(incarnation) && shutdowns.isFinished(record)) {
-                membership(node, new Entry.Drained(term(), node, incarnation, known.at()));
+            membership.present(
+                    record,
+                    incarnation,
+                    () -> fencing.isSwitchingOff(node)
+                            || observed.outsiders().refuses(node, incarnation)
+                            || fabricFenced.blocks(record, incarnation));
+            if (record.isLiving(incarnation) && shutdowns.isFinished(record)) {
+                membership.propose(node, new Entry.Drained(known.leadership.term(), node, incarnation, known.at()));
             }
         });
         for (NodeRecord record : known.state.nodes().values()) {
-            shutdowns.fencing(record).ifPresent(request -> membership(record.node(), request));
-            if (!known.view.members().containsKey(record.node()) && giveUp(record)) {
-                String why = record.life() == Life.UNSEEN
-                        ? "was not seen within the startup timeout of "
-                                + known.settings.initdead().toSeconds() + " s"
-                        : Return.ABSENT;
-                membership(record.node(), new Entry.Lost(term(), record.node(), record.incarnation(), why, known.at()));
+            shutdowns.fencing(record, waits).ifPresent(request -> membership.propose(record.node(), request));
+            if (!known.view.members().containsKey(record.node())) {
+                LastVoterWaits.add(known, record, observed.views().startupEnds(), waits);
+                membership.absent(record);
             }
         }
-        Map<NodeId, String> overdue = deadlines.check();
-        planning.current()
-                .ifPresent(plan -> heldFencings.retain(node -> overdue.containsKey(node) || fences(plan, node)));
-        overdue.forEach(this::loseRunningMember);
     }
 
-    private static boolean fences(Plan plan, NodeId node) {
-        return plan.steps().stream()
-                .anyMatch(step -> step.action() instanceof Action.Fence fence
-                        && fence.node().equals(node));
-    }
-
-    private void loseRunningMember(NodeId node, String why) {
-        if (heldFencings.holds(node, why)) {
-            return;
+    private void execute() {
+        workers.decide();
+        if (!WorkerUnfencing.isStandbyDue(known)) {
+            planning.ask();
         }
-        membership(node, new Entry.Lost(term(), node, known.state.node(node).incarnation(), why, known.at(), true));
-    }
-
-    private long term() {
-        return known.leadership.term();
-    }
-
-    /** A view may be older than the record, and a boot that was declared dead never joins again. */
-    private static boolean joinable(NodeRecord record, Incarnation incarnation) {
-        boolean older = record.incarnation()
-                .filter(i -> i.uuid().equals(incarnation.uuid()) && i.counter() >= incarnation.counter())
-                .isPresent();
-        boolean nameInUse = !record.isDownAndIdle() && isAnotherMachine(record, incarnation);
-        return !older && !nameInUse && !incarnation.boot().equals(record.barredBoot());
-    }
-
-    private static boolean isAnotherMachine(NodeRecord record, Incarnation incarnation) {
-        return record.incarnation()
-                .filter(i -> !i.uuid().equals(incarnation.uuid()))
-                .isPresent();
-    }
-
-    /** A member is given up when it leaves the view; a node that has not joined, when the cold start is over. */
-    private boolean giveUp(NodeRecord record) {
-        boolean candidate = record.life() == Life.ONLINE || record.life() == Life.UNSEEN;
-        boolean expected = isExpected(record) || workers.isAwaited(record);
-        boolean over = known.nowMillis >= coldStartEnds;
-        return candidate
-                && (over || hasJoinedAndLeft(record))
-                && !expected
-                && !workers.mayReconnect(record.node())
-                && !quorumReturn.othersMayFollow()
-                && !absences.isWaitedFor(record)
-                && !(record.isAwaitedAfterCleanStop() && known.state.fencingEnabled())
-                && FenceLoopGuard.pausedUntil(known, record).isEmpty()
-                && !absences.isBetweenLives(record);
-    }
-
-    /** Views change often during a cold start: a node that was in one before it could join has not failed. */
-    private boolean hasJoinedAndLeft(NodeRecord record) {
-        Incarnation last = seen.get(record.node());
-        return last != null
-                && record.incarnation().isPresent()
-                && (!joinable(record, last) || record.incarnation().get().equals(seenAsMember.get(record.node())));
-    }
-
-    /**
-     * Whether the member came while another node led, and may just not have reached this node's view: views come to
-     * nodes at different times. One that was in view here, in that life or a later one, is really gone.
-     */
-    private boolean isExpected(NodeRecord record) {
-        if (record.life() != Life.ONLINE || record.incarnation().isEmpty()) {
-            return false;
-        }
-        Incarnation life = record.incarnation().get();
-        Incarnation newest = seen.get(record.node());
-        boolean gone = newest != null && newest.uuid().equals(life.uuid()) && newest.counter() >= life.counter();
-        long since = missing.computeIfAbsent(record.node(), n -> known.nowMillis);
-        return !gone && known.nowMillis - since < QuorumReturn.VIEWS_APART_MILLIS;
-    }
-
-    private void membership(NodeId node, Entry entry) {
-        if (membershipUnderWay.add(node)) {
-            known.submit(entry, s -> {
-                membershipUnderWay.remove(node);
-                if (s.how() == Event.Submission.How.REFUSED) {
-                    known.warn("SY-1121 " + node + " cannot be added or removed: " + s.text());
-                }
-            });
-        }
-    }
-
-    private void planAndWalk() {
-        if (workers.decide()) {
-            planning.askAgain();
-        }
-        planning.ask();
         if (!intentsUnderWay) {
             begin(planning.next());
         }
-        forgetting.decide(planning);
+        cleanups.decide(planning);
         recovery.decide();
-        probeRetries.decide();
-        lockLimit.decide();
         drills.decide();
         unfencing.decide();
-        fencing.decide(fences());
     }
 
     /** A plan has been made beside the controller. */
@@ -400,62 +248,104 @@ final class Coordinator {
         } else if (known.coordinating() && planning.made(event)) {
             blocked.planned();
             recovery.planned(event.plan().orElseThrow(), event.request().state());
-            sayWaiting();
-            missingAgents.planned(event.plan().orElseThrow(), event.request().state());
-            forgetting.decide(planning);
+            listStartWaits();
+            logProblems();
+            cleanups.planned(planning, event.request().state());
             if (!intentsUnderWay) {
-                begin(planning.intents());
+                List<Intent> wanted = planning.intents();
+                postponed = wanted.stream().filter(waits::postpones).toList();
+                begin(wanted);
             }
         }
     }
 
     private void begin(List<Intent> wanted) {
-        boolean holdsStarts = !wanted.isEmpty()
-                && (grace.holdsStarts()
-                        || workers.holdsStarts()
-                        || lastVoter.holdsStarts()
-                        || quorumReturn.holdsStarts());
-        Predicate<Intent> awaitsNode =
-                wanted.isEmpty() ? intent -> false : AbsentPrerequisites.holds(known.state, known.view.members());
         List<Intent> due = planning.announced(wanted.stream()
-                .filter(awaitsNode.negate())
-                .filter(i -> !outsiders.holds(i) && !UnrecordedActivity.isLeftToNode(known.state, i))
-                .filter(i ->
-                        !unfencing.holds(i) && !(holdsStarts && i.destination().isPresent()))
+                .filter(intent -> !waits.postpones(intent) && !UnrecordedActivity.isLeftToNode(known.state, intent))
                 .toList());
         if (!due.isEmpty()) {
-            propose(due);
+            intentsUnderWay = true;
+            known.submit(new Entry.Intents(known.leadership.term(), due, known.at(), known.position.index()), s -> {
+                intentsUnderWay = false;
+                planning.askAgain();
+            });
         }
     }
 
-    private void propose(List<Intent> intents) {
-        intentsUnderWay = true;
-        known.submit(new Entry.Intents(term(), intents, known.at(), known.position.index()), s -> {
-            intentsUnderWay = false;
-            planning.askAgain();
-        });
-    }
-
     /**
-     * Nodes to be fenced now. A member that the plan wants fenced, because a stop failed there, is given up first;
-     * while nodes that were never seen may still turn up, they are waited for, not fenced.
+     * A member that makes no progress, or on which a stop has failed, is declared lost before it is fenced. While the
+     * circuit breaker postpones that, it blocks only what it may run, and nothing has to be undone afterwards.
      */
-    private SortedMap<NodeId, Walk.Fence> fences() {
-        TreeMap<NodeId, Walk.Fence> due = new TreeMap<>(planning.fences());
-        due.forEach((node, fence) -> {
-            NodeRecord record = known.state.node(node);
-            if (record.online() && planning.unchanged(node)) {
-                loseRunningMember(node, "must be fenced: " + fence.reason());
+    private void expel() {
+        SortedMap<NodeId, String> overdue = deadlines.overdue();
+        SortedMap<NodeId, String> causes = new TreeMap<>(overdue);
+        planning.fences().forEach((node, fence) -> {
+            if (known.state.node(node).online()) {
+                causes.putIfAbsent(node, "must be fenced: " + fence.reason());
             }
         });
+        List<NodeId> held = new ArrayList<>();
+        causes.forEach((node, why) -> {
+            known.state
+                    .fencing()
+                    .brake()
+                    .holdsRunning(node, known.state, known.at())
+                    .ifPresent(reason -> {
+                        String text = node + " is online, with fencing pending: it " + why + ". " + reason;
+                        waits.add(Kind.CIRCUIT_BREAKER, node, text, "");
+                        held.add(node);
+                        if (!heldByBreaker.contains(node)) {
+                            alertBreaker(node, text);
+                        }
+                    });
+            if (!waits.postpones(Wait.Action.EXPULSION, node)
+                    && (overdue.containsKey(node) || planning.unchanged(node))) {
+                membership.declareLost(known.state.node(node), why, true);
+            }
+        });
+        heldByBreaker = held;
+    }
+
+    private void alertBreaker(NodeId target, String reason) {
+        known.warn("SY-1501 " + reason);
+        known.effect(new Effect.Announce(new ClusterEvent(
+                known.position + ".brake." + target,
+                Instant.ofEpochSecond(known.at()),
+                ClusterEvent.Kind.FENCING_FAILED,
+                target.value(),
+                "",
+                "fencing is suspended by the circuit breaker",
+                reason,
+                Map.of())));
+    }
+
+    /** The unclean nodes that are to be fenced. Lists the waits that do not depend on the fence devices. */
+    private SortedMap<NodeId, Walk.Fence> dueFencings() {
+        TreeMap<NodeId, Walk.Fence> due = new TreeMap<>(planning.fences());
         known.state.fencing().demands().values().stream()
                 .filter(this::isLeftOutOfPlan)
                 .forEach(demand -> due.putIfAbsent(demand.target(), new Walk.Fence(demand.how(), demand.reason())));
         planning.current().ifPresent(plan -> Takeover.complete(known, due));
         planning.current().ifPresent(plan -> InterruptedReboots.repeatOvertaken(known, due));
-        due.keySet()
-                .removeIf(n -> known.state.node(n).life() != Life.UNCLEAN || absences.isBack(n) || hasBootedAnew(n));
-        due.keySet().removeAll(workerFencing.held(planning.newest()));
+        due.keySet().removeIf(node -> known.state.node(node).life() != Life.UNCLEAN);
+        observed.workers().addWaits(planning.newest(), waits);
+        for (NodeRecord record : known.state.nodes().values()) {
+            NodeId node = record.node();
+            if (due.containsKey(node) && membership.isRejoining(record)) {
+                waits.add(
+                        Kind.REJOINING,
+                        node,
+                        node + " is not fenced, because it has returned and is about to join",
+                        "If this lasts, see its log file.");
+            } else if (record.life() == Life.UNCLEAN && !due.containsKey(node) && isUnplanned(node)) {
+                waits.add(
+                        Kind.NOT_PLANNED,
+                        node,
+                        "the plan does not fence " + WaitList.NODES
+                                + " now: fencing is disabled, nothing is managed, or another step comes first",
+                        WaitList.startOrConfirm("NODE"));
+            }
+        }
         return due;
     }
 
@@ -463,29 +353,33 @@ final class Coordinator {
     private boolean isLeftOutOfPlan(Demand demand) {
         boolean omitted = !demand.byCluster()
                 && planning.current()
-                        .filter(plan -> !fences(plan, demand.target()))
+                        .filter(plan -> fencing(plan, demand.target()).isEmpty())
                         .isPresent();
         return demand.cuts() && !demand.how().isEmpty() && (known.inMaintenance() || omitted);
     }
 
-    /** Its machine went down meanwhile, and it is about to be taken in: an order would hit the new boot. */
-    private boolean hasBootedAnew(NodeId node) {
-        NodeRecord record = known.state.node(node);
-        Incarnation present = known.view.members().get(node);
-        return present != null
-                && joinable(record, present)
-                && !reboots.isInconclusive(record, present)
-                && record.incarnation()
-                        .filter(i -> !i.boot().equals(present.boot()))
-                        .isPresent();
+    private boolean isUnplanned(NodeId node) {
+        return planning.unchanged(node)
+                && !known.state.fencings().containsKey(node)
+                && known.state.fencing().demand(node).stream().allMatch(Demand::cuts)
+                && fencing(planning.newest().orElseThrow(), node)
+                        .filter(Plan.Step::inFlight)
+                        .isEmpty();
     }
 
-    private void sayWaiting() {
-        planning.waiting().forEach(w -> known.effect(new Effect.Say(Effect.Say.Level.DEBUG, w)));
-        List<String> now = Problem.causes(problems());
-        now.stream()
-                .filter(p -> !said.contains(p))
-                .forEach(p -> known.effect(new Effect.Say(Effect.Say.Level.INFO, "SY-1010 " + p)));
-        said = new TreeSet<>(now);
+    private static Optional<Plan.Step> fencing(Plan plan, NodeId node) {
+        return plan.steps().stream()
+                .filter(step -> step.action() instanceof Action.Fence fence
+                        && fence.node().equals(node))
+                .findFirst();
+    }
+
+    private void logProblems() {
+        planning.waiting().forEach(why -> known.effect(Effect.Say.debug(why)));
+        SortedSet<String> before = new TreeSet<>(loggedProblems);
+        loggedProblems = Problem.causes(problems());
+        loggedProblems.stream()
+                .filter(cause -> !before.contains(cause))
+                .forEach(cause -> known.info("SY-1010 " + cause));
     }
 }

@@ -42,7 +42,7 @@ final class FabricFencedNodes {
 
     /** Whether the fenced machine may still be running, and nothing proves that the candidate is that machine. */
     boolean blocks(NodeRecord node, Incarnation candidate) {
-        return !RebootEvidence.isSameMachine(node, candidate) && holdsName(node);
+        return !isSameMachine(node, candidate) && holdsName(node);
     }
 
     /** After a device of unknown kind, another machine endangers nothing unless the cluster would unfence it. */
@@ -93,5 +93,12 @@ final class FabricFencedNodes {
 
     private boolean isFabric(Device device) {
         return device.isFabric(known.fencingMethods().traits(device));
+    }
+
+    /** Whether the candidate certainly runs on the machine of the recorded incarnation. */
+    static boolean isSameMachine(NodeRecord node, Incarnation candidate) {
+        return node.incarnation()
+                .filter(recorded -> recorded.uuid().equals(candidate.uuid()))
+                .isPresent();
     }
 }

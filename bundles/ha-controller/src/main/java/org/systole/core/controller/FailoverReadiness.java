@@ -115,7 +115,7 @@ public final class FailoverReadiness {
 
     /** The plan as the coordinator would execute it: a restart in place does not wait for a fencing. */
     public Plan asExecuted(Plan plan) {
-        return HeldFencings.withoutNeedlessWaits(state, plan, node -> false);
+        return Planning.withoutNeedlessWaits(state, plan, node -> false);
     }
 
     public List<Problem> blockedResources() {

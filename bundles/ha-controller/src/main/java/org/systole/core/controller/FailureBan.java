@@ -83,7 +83,7 @@ record FailureBan(ResourceId resource, NodeId node, ResourceRecord record, long 
     /** A cleanup, unless that would erase the stop which allows a {@link RestartInPlace}. */
     Entry clearing(ClusterState state, long at) {
         List<Entry.SetAttribute> counts = state.node(node).attributes().keySet().stream()
-                .filter(name -> Forgetting.counts(name, resource.value()))
+                .filter(name -> counts(name, resource.value()))
                 .map(name -> new Entry.SetAttribute(node, name, Optional.empty(), at))
                 .toList();
         boolean inPlace = state.fencing().demands().keySet().stream()
@@ -99,5 +99,12 @@ record FailureBan(ResourceId resource, NodeId node, ResourceRecord record, long 
                 .map(line -> "the " + line.operation() + " of " + resource + " failed on " + node + " ("
                         + (line.reason().isBlank() ? "exit code " + line.rc() : line.reason()) + ")")
                 .orElse(resource + " has reached its migration-threshold on " + node);
+    }
+
+    /** Whether the node attribute records failures of the resource. */
+    static boolean counts(String attribute, String resource) {
+        return Stream.of("fail-count-", "last-failure-")
+                .map(kind -> kind + resource)
+                .anyMatch(name -> attribute.equals(name) || attribute.startsWith(name + "#"));
     }
 }

@@ -1,12 +1,9 @@
 package org.systole.core.controller;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.fencing.FencingDriver.Kind;
@@ -16,6 +13,7 @@ import org.systole.core.fencing.config.FencingRound;
 import org.systole.core.fencing.config.FencingRound.Try;
 import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.fencing.config.FencingTopology.Levels;
+import org.systole.core.model.Wait;
 import org.systole.core.state.Demand;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
@@ -40,11 +38,8 @@ final class FencingDecisions {
     private final WorkerUnfencing workerUnfencing;
     private final AbandonedFencings abandoned;
     private final InterruptedReboots interrupted;
-    private final SortedSet<NodeId> underWay = new TreeSet<>();
     private final SortedMap<NodeId, Long> notBefore = new TreeMap<>();
     private final SortedMap<NodeId, Integer> tried = new TreeMap<>();
-    private final SortedMap<NodeId, String> problems = new TreeMap<>();
-    private final SortedSet<NodeId> held = new TreeSet<>();
 
     FencingDecisions(Knowledge known) {
         this.known = known;
@@ -53,19 +48,18 @@ final class FencingDecisions {
         this.interrupted = new InterruptedReboots(known);
     }
 
-    void forget() {
-        workerUnfencing.forget();
-        underWay.clear();
-        notBefore.clear();
-        tried.clear();
-        held.clear();
-        abandoned.forget();
+    /** What goes wrong without making a resource wait. */
+    List<String> problems() {
+        Stream<String> stillOn = known.state.fencing().demands().keySet().stream()
+                .filter(target -> isToBeSwitchedOff(target) && vain(target) > 0)
+                .map(target -> target
+                        + " is down, but could not be switched off as requested. No resource waits for that. To end"
+                        + " the attempts, switch it off and run: systole fence confirm " + target);
+        return Stream.concat(stillOn, workerUnfencing.problems().stream()).toList();
     }
 
-    List<String> problems() {
-        return Stream.of(problems.values(), abandoned.problems(), workerUnfencing.problems())
-                .flatMap(Collection::stream)
-                .toList();
+    private boolean isToBeSwitchedOff(NodeId target) {
+        return known.state.fencingEnabled() && known.state.beingSwitchedOff(target);
     }
 
     /** Whether a device may be about to switch off this node, which is down, or has just done so. It must not join. */
@@ -105,29 +99,27 @@ final class FencingDecisions {
     }
 
     /** @param cuts nodes whose power is to be cut now */
-    void decide(SortedMap<NodeId, Walk.Fence> cuts) {
-        abandoned.decide();
+    void decide(SortedMap<NodeId, Walk.Fence> cuts, WaitList waits) {
+        abandoned.decide(waits);
         workerUnfencing.decide();
         interrupted.decide();
         SortedMap<NodeId, Walk.Fence> due = new TreeMap<>(cuts);
         known.state.fencing().demands().values().stream()
-                .filter(d -> !d.cuts() || (known.state.fencingEnabled() && known.state.beingSwitchedOff(d.target())))
+                .filter(d -> !d.cuts() || isToBeSwitchedOff(d.target()))
                 .forEach(d -> due.putIfAbsent(d.target(), new Walk.Fence(d.how(), d.reason())));
-        problems.keySet().retainAll(due.keySet());
         tried.keySet().retainAll(due.keySet());
-        held.retainAll(due.keySet());
         due.forEach((target, fence) -> {
-            if (!known.state.fencings().containsKey(target)) {
-                decide(target, fence);
+            if (!known.state.fencings().containsKey(target) && !waits.postpones(Wait.Action.FENCING, target)) {
+                decide(target, fence, waits);
             }
         });
     }
 
-    private void decide(NodeId target, Walk.Fence fence) {
+    private void decide(NodeId target, Walk.Fence fence, WaitList waits) {
         Kind kind = fence.how().equals(FencingOrder.ON) ? Kind.ON : Kind.OFF;
         Optional<String> ambiguous = DuplicateMachines.fencingObstacle(known.state, target);
         if (kind == Kind.OFF && ambiguous.isPresent()) {
-            problems.put(target, ambiguous.get());
+            waits.add(Wait.Kind.NO_ATTEMPT, target, ambiguous.get(), "");
             return;
         }
         Levels levels = kind == Kind.ON
@@ -135,37 +127,26 @@ final class FencingDecisions {
                 : attempts().irreversible(target, levels(target, kind), known.at());
         FencingRound round = attempts().round(target, levels, kind, action(target, fence));
         if (round.tries().isEmpty()) {
-            problems.put(target, attempts().whyNoAttempt(target, levels, kind));
+            waits.add(Wait.Kind.NO_ATTEMPT, target, attempts().whyNoAttempt(target, levels, kind), "");
             return;
         }
         if (kind == Kind.ON && isGivenUp(target, round)) {
-            problems.put(
+            waits.add(
+                    Wait.Kind.NO_ATTEMPT,
                     target,
-                    target + " could not be unfenced by its devices; to retry, run: systole fence on " + target);
+                    target + " could not be unfenced by its devices; to retry, run: systole fence on " + target,
+                    "");
             return;
         }
         pauseAfterARound(target, round);
-        Optional<String> brake =
-                kind == Kind.ON ? Optional.empty() : known.state.fencing().held(target, known.state, known.at());
-        if (brake.isPresent()) {
-            problems.put(target, brake.get());
-            shout(target, brake.get());
-            return;
-        }
-        held.remove(target);
-        problems.remove(target);
-        if (known.state.beingSwitchedOff(target) && vain(target) > 0) {
-            problems.put(
-                    target,
-                    target + " is down, but could not be switched off as requested. No resource waits for that. To end"
-                            + " the attempts, switch it off and run: systole fence confirm " + target);
-        }
+        String pause = "all fencing levels of " + target + " have failed, and are tried again after a pause";
+        waits.addUntil(notBefore.getOrDefault(target, Long.MIN_VALUE), Wait.Kind.RETRY, List.of(target), pause);
         Optional<Try> next = next(target, round);
         if (next.isEmpty() && kind == Kind.OFF) {
-            problems.put(target, whyWaiting(target, round));
+            waits.add(Wait.Kind.DEVICE_BUSY, target, whyWaiting(target, round), "");
         }
-        if (known.nowMillis >= notBefore.getOrDefault(target, 0L)) {
-            next.filter(t -> underWay.add(target)).ifPresent(t -> propose(target, fence, t));
+        if (!waits.postpones(Wait.Action.FENCING, target)) {
+            next.ifPresent(attempt -> propose(target, fence, attempt));
         }
     }
 
@@ -257,12 +238,6 @@ final class FencingDecisions {
         return known.state.fencing().demand(target).map(Demand::tries).orElse(0);
     }
 
-    private void shout(NodeId target, String why) {
-        if (held.add(target)) {
-            HeldFencings.alert(known, target, why);
-        }
-    }
-
     /** What is to be tried next, unless its devices are in other nodes' hands: a strip lets few in at a time. */
     private Optional<Try> next(NodeId target, FencingRound round) {
         int vain = vain(target);
@@ -341,7 +316,7 @@ final class FencingDecisions {
                 demand.map(Demand::who).orElse(""),
                 known.at(),
                 how.equals(FencingOrder.ON) ? FencingEffect.UNKNOWN : effect(next));
-        known.submit(new Entry.FenceIntent(known.leadership.term(), order), s -> underWay.remove(target));
+        known.submitOnce(this, target, new Entry.FenceIntent(known.leadership.term(), order));
     }
 
     private FencingEffect effect(Try next) {

@@ -1,6 +1,7 @@
 package org.systole.core.controller;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,7 +48,9 @@ final class Knowledge {
     private final Map<Long, TicketHolder> tickets = new TreeMap<>();
     private final FencingDeviceCache fencingDevices = new FencingDeviceCache();
     private FencingMethods fencingMethods = new FencingMethods(EMPTY);
+    private final Set<List<Object>> unanswered = new LinkedHashSet<>();
     private long lastTicket;
+    private long lastPlan;
     private View countedView;
     private Roll countedRoll;
     private Votes votes;
@@ -177,6 +180,28 @@ final class Knowledge {
         long ticket = ++lastTicket;
         tickets.put(ticket, holder);
         effects.add(new Effect.Submit(ticket, entry));
+    }
+
+    /** Submits the entry unless this proposer still awaits an answer on the subject, and returns whether it did. */
+    boolean submitOnce(Object proposer, Object subject, Entry entry, TicketHolder holder) {
+        List<Object> key = List.of(proposer, subject);
+        boolean first = unanswered.add(key);
+        if (first) {
+            submit(entry, answer -> {
+                unanswered.remove(key);
+                holder.settled(answer);
+            });
+        }
+        return first;
+    }
+
+    boolean submitOnce(Object proposer, Object subject, Entry entry) {
+        return submitOnce(proposer, subject, entry, answer -> {});
+    }
+
+    /** Unique in this process, so that a plan for an earlier coordinator is never taken for the awaited one. */
+    long nextPlanNumber() {
+        return ++lastPlan;
     }
 
     void execute(TakeoverStep step, TicketHolder holder) {

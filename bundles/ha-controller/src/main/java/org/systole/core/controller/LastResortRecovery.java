@@ -73,13 +73,6 @@ final class LastResortRecovery {
         this.known = known;
     }
 
-    /** A new coordinator begins with the shortest delay. */
-    void forget() {
-        outages.clear();
-        services = new TreeMap<>();
-        forecasts = Optional.empty();
-    }
-
     /** Takes the coordinator's newest plan, and the state for which it was made. */
     void planned(Plan plan, ClusterState state) {
         SortedMap<ResourceId, BannedService> before = services;
@@ -122,8 +115,9 @@ final class LastResortRecovery {
         RetryForecasts current = forecasts.orElseThrow();
         Optional<ClusterState> assumed = current.next();
         if (assumed.isPresent()) {
-            known.effect(new Effect.MakePlan(new PlanRequest(
-                    ++number, PlanRequest.Manner.FORECAST, assumed.get(), known.present(), known.at())));
+            number = known.nextPlanNumber();
+            known.effect(new Effect.MakePlan(
+                    new PlanRequest(number, PlanRequest.Manner.FORECAST, assumed.get(), known.present(), known.at())));
             return;
         }
         forecasts = Optional.empty();

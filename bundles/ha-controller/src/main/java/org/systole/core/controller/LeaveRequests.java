@@ -36,14 +36,6 @@ final class LeaveRequests {
         this.known = known;
     }
 
-    /** Another leader may have acted since. */
-    void forget() {
-        seen = null;
-        asked.clear();
-        due.clear();
-        lastSince = -1;
-    }
-
     /** The nodes that have asked, but too lately to act on it. */
     SortedSet<NodeId> early() {
         look();

@@ -44,8 +44,8 @@ final class ManualUnfencingGuard {
                             + " probes have finished and no resource is active on two nodes")
                     : Optional.empty();
         }
-        boolean seenInNewBoot =
-                present.filter(now -> RebootEvidence.isSameMachine(node, now)).isPresent();
+        boolean seenInNewBoot = present.filter(now -> FabricFencedNodes.isSameMachine(node, now))
+                .isPresent();
         return seenInNewBoot || !fenced.mayStillRun(node)
                 ? Optional.empty()
                 : Optional.of(name + " may still use what other nodes have taken over: its fencing may have left"

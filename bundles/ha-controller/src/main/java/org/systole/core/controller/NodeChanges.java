@@ -275,7 +275,7 @@ final class NodeChanges {
         }
         return present > 1
                 && !Votes.isMajority(present, next.size())
-                && known.nowMillis - candidateSince < QuorumReturn.VIEWS_APART_MILLIS;
+                && known.nowMillis - candidateSince < ViewHistory.VIEWS_APART_MILLIS;
     }
 
     private boolean isAnnounced(NodeId node) {

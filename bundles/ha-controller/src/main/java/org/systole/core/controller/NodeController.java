@@ -14,11 +14,11 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
+import org.systole.core.model.Wait;
 import org.systole.core.request.Answer;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.CrashLoops;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.Life;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.policy.Plan;
 
@@ -33,13 +33,12 @@ import org.systole.policy.Plan;
 public final class NodeController {
     private final Knowledge known;
     private final Participant participant;
-    private final Coordinator coordinator;
+    private final Coordinator.Observations observed;
     private final Alone alone;
     private final LocalActivity activity;
     private final UnrecordedResources unrecorded;
     private final InconclusiveProbes inconclusive;
     private final UncommittedStopFailures stopFailures;
-    private final Outsiders outsiders;
     private final Requests requests;
     private final SelfFencing selfFencing;
     private final TwoNodeQuorum twoNodes;
@@ -49,13 +48,14 @@ public final class NodeController {
     private final SettingProblems settingProblems = new SettingProblems();
 
     private List<String> publishedProbes = List.of();
+    private Coordinator coordinator;
     private boolean leaving;
 
     public NodeController(ControllerSettings settings, Brain brain, Incarnation incarnation) {
         known = new Knowledge(settings, brain, incarnation);
         participant = new Participant(known);
-        outsiders = new Outsiders(known);
-        coordinator = new Coordinator(known, outsiders);
+        observed = new Coordinator.Observations(known);
+        coordinator = new Coordinator(known, observed);
         activity = new LocalActivity(known);
         unrecorded = new UnrecordedResources(known, activity);
         inconclusive = new InconclusiveProbes(known, activity);
@@ -140,8 +140,7 @@ public final class NodeController {
         } else if (event instanceof Event.OutOfTouch e) {
             selfFencing.outOfTouch(e.members());
         } else if (event instanceof Event.LeadershipChanged e) {
-            known.leadership = e.leadership();
-            coordinator.leadershipChanged();
+            leadershipChanged(e.leadership());
         } else if (event instanceof Event.MembersBehind e) {
             coordinator.membersBehind(e.members());
         } else if (event instanceof Event.ClockRead e) {
@@ -168,13 +167,13 @@ public final class NodeController {
         } else if (event instanceof Event.DeviceChanged e) {
             participant.deviceChanged(e.device());
         } else if (event instanceof Event.PowerRead e) {
-            coordinator.powerRead(e);
+            observed.workers().powerRead(e);
         } else if (event instanceof Event.AgentsChanged e) {
             participant.offered(e.offered());
         } else if (event instanceof Event.ActivityRestored e) {
             activity.restore(e.records());
         } else if (event instanceof Event.OutsiderHeard e) {
-            outsiders.heard(e.outsider());
+            observed.outsiders().heard(e.outsider());
         } else if (event instanceof Event.Asked e) {
             asked(e);
         } else if (event instanceof Event.SeedFound e) {
@@ -183,7 +182,7 @@ public final class NodeController {
             participant.paused(e.millis());
             twoNodes.paused(e.millis());
             coordinator.paused();
-            outsiders.paused();
+            observed.outsiders().paused();
         } else if (event instanceof Event.WasAway) {
             alone.wasAway();
         } else if (event instanceof Event.LifeBegan e) {
@@ -196,6 +195,16 @@ public final class NodeController {
             participant.drainSelf();
             alone.drainSelf();
         }
+    }
+
+    private void leadershipChanged(Leadership leadership) {
+        known.leadership = leadership;
+        coordinator = new Coordinator(known, observed);
+        String term = "leader of term " + leadership.term() + ": ";
+        known.effect(leadership
+                .leader()
+                .map(leader -> Effect.Say.info("SY-1012 " + term + leader))
+                .orElseGet(() -> Effect.Say.debug(term + "none")));
     }
 
     private void planned(Event.Planned e) {
@@ -289,15 +298,19 @@ public final class NodeController {
         return coordinator.plan();
     }
 
+    /** What this node postpones as the coordinator. */
+    public List<Wait> waits() {
+        return known.coordinating() ? coordinator.waits() : List.of();
+    }
+
     /** The problems that this node knows of, beyond what the replicated state shows. */
     public List<Problem> problems() {
-        List<Problem> all = new ArrayList<>(
-                known.coordinating() ? coordinator.problems() : ProblemCode.FENCING_BLOCKED.each("", held()));
+        List<Problem> all = new ArrayList<>(coordinator.problems());
         twoNodes.problem().ifPresent(cause -> all.add(ProblemCode.TWO_NODE.of("", cause)));
         all.addAll(ProblemCode.NODE_STALLED.each(known.self(), participant.problems()));
         all.addAll(alone.problems());
         NodeShutdowns.leftOnWitness(known.me()).ifPresent(all::add);
-        all.addAll(outsiders.problems());
+        all.addAll(observed.outsiders().problems());
         unrecorded.problem().ifPresent(all::add);
         all.addAll(inconclusive.problems());
         if (known.coordinating()) {
@@ -322,17 +335,6 @@ public final class NodeController {
     /** By how many milliseconds cluster time is ahead of the monotonic clock; empty until the clocks have agreed. */
     public OptionalLong clockOffset() {
         return known.clock.offset();
-    }
-
-    /** That the safety brake holds is told on every node: it is for a human to release. */
-    private List<String> held() {
-        if (known.state.fencing().demands().isEmpty()) {
-            return List.of();
-        }
-        return known.state.nodes().values().stream()
-                .filter(n -> n.life() == Life.UNCLEAN)
-                .flatMap(n -> known.state.fencing().held(n.node(), known.state, known.at()).stream())
-                .toList();
     }
 
     /** Answers a request that cannot be taken at all. */

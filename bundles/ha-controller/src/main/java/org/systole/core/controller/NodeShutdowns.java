@@ -13,6 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Wait;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
@@ -121,21 +122,20 @@ final class NodeShutdowns {
                                 && state.facts().sameResource(reason.resource(), resource));
     }
 
-    void forget() {
-        managedSince.clear();
-        evaluated = null;
-    }
-
     /** The request to fence an absent node, once all that it has left running is managed again. */
-    Optional<Entry> fencing(NodeRecord node) {
+    Optional<Entry> fencing(NodeRecord node, WaitList waits) {
         if (!node.hasLeftResources() || known.view.members().containsKey(node.node())) {
             managedSince.remove(node.node());
             return Optional.empty();
         }
         Optional<Plan> plan = planning.current();
         plan.ifPresent(this::evaluate);
-        long since = managedSince.getOrDefault(node.node(), known.nowMillis);
-        return plan.isEmpty() || known.nowMillis - since < RETURN_MILLIS
+        if (!managedSince.containsKey(node.node())) {
+            return Optional.empty();
+        }
+        long end = managedSince.get(node.node()) + RETURN_MILLIS;
+        waits.addUntil(end, Wait.Kind.LEFT_RESOURCES, List.of(node.node()), node.node() + " may still join");
+        return plan.isEmpty() || waits.postpones(Wait.Action.LOSS, node.node())
                 ? Optional.empty()
                 : Optional.of(new Entry.FenceRequest(
                         node.node(),

@@ -1,11 +1,9 @@
 package org.systole.core.controller;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.change.NodesChange;
@@ -13,9 +11,9 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Outsider;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Wait;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 
@@ -85,8 +83,7 @@ final class Outsiders {
         sightings.values().removeIf(sighting -> !sighting.confirmed());
     }
 
-    /** Returns whether starts have just been released. */
-    boolean decide() {
+    void decide() {
         sightings
                 .values()
                 .removeIf(sighting -> known.nowMillis - sighting.last() > FORGET_MILLIS
@@ -99,8 +96,8 @@ final class Outsiders {
         if (known.quorate() && known.nowMillis >= nextSubmission) {
             sightings.values().stream().filter(this::awaitsLog).findFirst().ifPresent(this::submit);
         }
-        boolean released = active.values().removeIf(this::isOver);
-        return unregistered.keySet().removeIf(this::isAccountedFor) || released;
+        active.values().removeIf(this::isOver);
+        unregistered.keySet().removeIf(this::isAccountedFor);
     }
 
     /** A second machine that runs resources is recorded even if it has fallen silent, so that they stay blocked. */
@@ -169,48 +166,47 @@ final class Outsiders {
                         .isPresent();
     }
 
-    boolean holds(Intent intent) {
-        return intent.destination().isPresent()
-                && (intent.operation().equals("promote") || known.state.facts().exclusive(intent.resource()))
-                && Stream.concat(
-                                unregistered.values().stream(),
-                                active.values().stream()
-                                        .map(report -> report.outsider().resources()))
-                        .anyMatch(resources -> resources.contains(intent.resource()));
+    void addStartWaits(WaitList waits) {
+        unregistered.forEach((worker, resources) -> addWait(
+                waits,
+                worker,
+                resources,
+                "the worker " + worker + " is not a member",
+                "Register it: systole worker add " + worker));
+        for (Report report : active.values()) {
+            Outsider outsider = report.outsider();
+            NodeId node = outsider.node();
+            String machine = DuplicateMachines.describe(outsider.machine(), outsider.address());
+            String remedy = "If it is the real " + node
+                    + ", drain the member and run 'systole identify'. Otherwise stop Systole on it.";
+            addWait(waits, node, outsider.resources(), "the machine " + machine + " is not the member " + node, remedy);
+        }
+    }
+
+    private void addWait(WaitList waits, NodeId node, List<ResourceId> resources, String who, String remedy) {
+        String names = resources.stream().map(ResourceId::value).collect(Collectors.joining(", "));
+        waits.add(
+                Wait.Kind.UNRECORDED_RESOURCE,
+                List.of(node),
+                who + ", but may be running " + names + ", which cannot start elsewhere",
+                remedy,
+                intent -> intent.destination().isPresent()
+                        && (intent.operation().equals("promote")
+                                || known.state.facts().exclusive(intent.resource()))
+                        && resources.contains(intent.resource()));
     }
 
     List<Problem> problems() {
-        List<Problem> problems = new ArrayList<>();
-        unregistered.forEach((worker, resources) -> problems.add(ProblemCode.UNRECORDED_RESOURCE
-                .of(
-                        worker,
-                        "the worker " + worker + " is not a member, but may be running "
-                                + resources.stream().map(ResourceId::value).collect(Collectors.joining(", "))
-                                + ", which cannot start elsewhere")
-                .withRemedy("Register it: systole worker add " + worker)));
-        active.values().stream()
-                .map(Report::outsider)
-                .forEach(outsider -> problems.add(ProblemCode.UNRECORDED_RESOURCE
-                        .of(
-                                outsider.node(),
-                                "the machine " + DuplicateMachines.describe(outsider.machine(), outsider.address())
-                                        + " is not the member " + outsider.node() + ", but may be running "
-                                        + outsider.resources().stream()
-                                                .map(ResourceId::value)
-                                                .collect(Collectors.joining(", "))
-                                        + ", which cannot start elsewhere")
-                        .withRemedy("If it is the real " + outsider.node()
-                                + ", drain the member and run 'systole identify'. Otherwise stop Systole on it.")));
-        sightings.values().stream()
+        return sightings.values().stream()
                 .filter(Sighting::confirmed)
                 .map(Sighting::outsider)
                 .filter(outsider -> !DuplicateMachines.isUnresolved(known.state, outsider.node()))
-                .forEach(outsider -> problems.add(ProblemCode.DUPLICATE_NAME
+                .map(outsider -> ProblemCode.DUPLICATE_NAME
                         .of(
                                 outsider.node(),
                                 "the machine " + DuplicateMachines.describe(outsider.machine(), outsider.address())
                                         + " also runs under the name " + outsider.node())
-                        .withRemedy("Rename that machine, or stop Systole on it.")));
-        return problems;
+                        .withRemedy("Rename that machine, or stop Systole on it."))
+                .toList();
     }
 }

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDeviceCache;
 import org.systole.core.fencing.config.FencingTimes;
+import org.systole.core.model.Wait;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.Life;
@@ -28,8 +28,8 @@ final class OutstandingGrace {
         this.known = known;
     }
 
-    /** Runs after each event. Returns whether a wait has just ended. */
-    boolean update() {
+    /** Runs after each event. */
+    void update() {
         if (previous.seeded() && !known.state.resolvesLike(previous)) {
             configurationChanged();
         }
@@ -41,9 +41,7 @@ final class OutstandingGrace {
                     .forEach(node -> endsMillis.merge(node, known.nowMillis + left.toMillis(), Math::max));
         }
         previous = known.state;
-        boolean waited = holdsStarts();
         endsMillis.values().removeIf(end -> known.nowMillis >= end);
-        return waited && !holdsStarts();
     }
 
     private boolean hasMissedAConfiguration() {
@@ -66,19 +64,17 @@ final class OutstandingGrace {
         }
     }
 
-    boolean holdsStarts() {
-        return !endsMillis.isEmpty() && awaited().findAny().isPresent();
-    }
-
-    List<String> problems() {
-        return awaited()
-                .map(node -> "starts wait until the no-quorum-grace of " + node
-                        + " is over: it may have been cut off before the fencing configuration changed")
-                .toList();
-    }
-
-    private Stream<NodeId> awaited() {
-        return endsMillis.keySet().stream().filter(node -> isDownWithoutPowerCut(known.state.node(node)));
+    void addStartWaits(WaitList waits) {
+        endsMillis.forEach((node, end) -> {
+            if (isDownWithoutPowerCut(known.state.node(node))) {
+                waits.addUntil(
+                        end,
+                        Wait.Kind.QUORUM_GRACE,
+                        List.of(node),
+                        "starts wait until the no-quorum-grace of " + node
+                                + " is over: it may have been cut off before the fencing configuration changed");
+            }
+        });
     }
 
     private static boolean isDownWithoutPowerCut(NodeRecord node) {

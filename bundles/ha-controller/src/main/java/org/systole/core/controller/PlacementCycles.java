@@ -3,10 +3,8 @@ package org.systole.core.controller;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -33,20 +31,12 @@ final class PlacementCycles {
 
     private final Knowledge known;
     private final SortedMap<String, Integer> transitions = new TreeMap<>();
-    private final Set<String> proposed = new TreeSet<>();
     private Element searched;
     private PinConditions conditions;
     private ClusterState examined;
 
     PlacementCycles(Knowledge known) {
         this.known = known;
-    }
-
-    /** Leadership has changed, so the answer to an earlier proposal may never come. */
-    void forget() {
-        transitions.clear();
-        proposed.clear();
-        examined = null;
     }
 
     /** The plan for the present state has nothing to do, so the next operation has a cause outside the plans. */
@@ -151,10 +141,7 @@ final class PlacementCycles {
     }
 
     private void set(NodeId node, String attribute, Optional<String> value) {
-        String key = node + " " + attribute;
-        if (proposed.add(key)) {
-            known.submit(new Entry.SetAttribute(node, attribute, value, known.at()), answer -> proposed.remove(key));
-        }
+        known.submitOnce(this, List.of(node, attribute), new Entry.SetAttribute(node, attribute, value, known.at()));
     }
 
     List<Problem> problems() {

@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Problem;
@@ -16,6 +18,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.RestartInPlace;
 import org.systole.core.transition.ActionLimits;
 import org.systole.core.transition.PlanConflicts;
 import org.systole.core.transition.UnderWay;
@@ -49,13 +52,10 @@ final class Planning {
 
     private static final long GATHER_MILLIS = 50;
 
-    private static final Walk NOTHING = new Walk(List.of(), new TreeMap<>(), List.of());
-
     private final Knowledge known;
     private final CloneNotices notices;
     private final LeaveRequests leaving;
     private final PlacementCycles cycles;
-    private long number;
     private Optional<PlanRequest> underWay = Optional.empty();
     private ClusterState asked;
     private SortedSet<NodeId> askedPresent = new TreeSet<>();
@@ -68,7 +68,7 @@ final class Planning {
     private long restsUntil = Long.MIN_VALUE;
     private int inVain;
     private long madeAt;
-    private Walk walk = NOTHING;
+    private Walk walk = new Walk(List.of(), new TreeMap<>(), List.of());
     private ClusterState lookedAt;
     private String trouble = "";
     private Returning returning = Returning.NOTHING;
@@ -78,23 +78,6 @@ final class Planning {
         this.notices = new CloneNotices(known);
         this.leaving = new LeaveRequests(known);
         this.cycles = new PlacementCycles(known);
-    }
-
-    /** Another leader may have acted since: what is known so far counts for nothing. */
-    void forget() {
-        underWay = Optional.empty();
-        asked = null;
-        base = null;
-        plan = null;
-        blocked = List.of();
-        chores = List.of();
-        walk = NOTHING;
-        lookedAt = null;
-        inVain = 0;
-        returning = Returning.NOTHING;
-        notices.forget();
-        leaving.forget();
-        cycles.forget();
     }
 
     /** Who has asked to leave, and whether plans reckon with it. */
@@ -134,15 +117,13 @@ final class Planning {
         boolean changed = asked != known.state && !rests() && !gathers()
                 || !askedPresent.equals(present)
                 || !askedEarly.equals(early);
-        if (underWay.isEmpty()
-                && (changed || isOld(known.nowMillis - askedAt))
-                && !WorkerUnfencing.isStandbyDue(known)) {
+        if (underWay.isEmpty() && (changed || isOld(known.nowMillis - askedAt))) {
             asked = known.state;
             askedPresent = present;
             askedEarly = early;
             askedAt = known.nowMillis;
             PlanRequest request = new PlanRequest(
-                    ++number,
+                    known.nextPlanNumber(),
                     PlanRequest.Manner.TOGETHER,
                     known.state,
                     present,
@@ -189,7 +170,7 @@ final class Planning {
     /** Another plan is needed although nothing has changed: what was proposed of the last did not come about. */
     void askAgain() {
         asked = null;
-        walk = NOTHING;
+        walk = new Walk(List.of(), walk.fences(), walk.waiting());
     }
 
     /** @return whether the plan is one to act on */
@@ -202,7 +183,15 @@ final class Planning {
         if (event.plan().isEmpty()) {
             return false;
         }
-        plan = HeldFencings.withoutNeedlessWaits(known, event.plan().get());
+        plan = withoutNeedlessWaits(
+                known.state,
+                event.plan().get(),
+                node -> known.state.node(node).online()
+                        && known.state
+                                .fencing()
+                                .brake()
+                                .holdsRunning(node, known.state, known.at())
+                                .isPresent());
         blocked = plan.steps().stream()
                 .map(Plan.Step::blocked)
                 .filter(why -> !why.isEmpty())
@@ -328,5 +317,38 @@ final class Planning {
                         && Objects.equals(
                                 before.resources().get(resource),
                                 now.resources().get(resource));
+    }
+
+    /**
+     * The scheduler orders every start after every fencing. A member whose fencing the circuit breaker postpones still
+     * reports what it runs, so a start waits only through the stops that the fencing implies. A {@link RestartInPlace}
+     * does not wait either.
+     */
+    static Plan withoutNeedlessWaits(ClusterState state, Plan plan, Predicate<NodeId> isHeld) {
+        SortedMap<Integer, NodeId> fencings = new TreeMap<>();
+        for (Plan.Step step : plan.steps()) {
+            if (step.action() instanceof Action.Fence fence && !fence.how().equals(Action.Fence.ON)) {
+                fencings.put(step.id(), fence.node());
+            }
+        }
+        if (fencings.isEmpty()) {
+            return plan;
+        }
+        List<NodeId> held = fencings.values().stream().filter(isHeld).toList();
+        List<Plan.Step> steps = new ArrayList<>();
+        for (Plan.Step step : plan.steps()) {
+            SortedSet<Integer> after = new TreeSet<>(step.after());
+            after.removeIf(id -> fencings.containsKey(id) && isNeedless(state, step, fencings.get(id), held));
+            steps.add(new Plan.Step(step.id(), step.action(), after, step.inFlight(), step.blocked(), step.reason()));
+        }
+        return new Plan(steps, plan.placement(), plan.reasons(), plan.warnings(), plan.unstartable());
+    }
+
+    /** The fencing of another node does not queue behind a held one either. */
+    private static boolean isNeedless(ClusterState state, Plan.Step step, NodeId fenced, List<NodeId> held) {
+        if (step.action() instanceof Action.ResourceAction start && start.operation() == Action.Operation.START) {
+            return held.contains(fenced) || RestartInPlace.ignores(state, start.resource(), start.node(), fenced);
+        }
+        return step.action() instanceof Action.Fence && held.contains(fenced);
     }
 }

@@ -1,7 +1,6 @@
 package org.systole.core.controller;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -203,50 +202,21 @@ final class TwoNodeQuorum {
         }
         NodeId peer = known.peer().node();
         if (isWithoutPeer()) {
-            return Optional.of(peer + " is unreachable. " + situation() + ". " + confirmAdvice());
+            return Optional.of(peer + " is unreachable. " + situation()
+                    + ". If you are sure that it is off, run: systole fence confirm " + peer);
         }
-        if (known.peer().isAwaitedAfterCleanStop() && !known.seesPeer()) {
-            return Optional.of("both nodes were shut down, so " + known.self() + " starts resources when " + peer
-                    + " has joined. To continue without it, run: " + continueCommand());
-        }
-        Optional<Instant> paused = FenceLoopGuard.pausedUntil(known, known.peer());
-        if (paused.isPresent() && !known.seesPeer()) {
-            return Optional.of(known.self() + " has rebooted soon after it fenced " + peer + " again, so " + peer
-                    + " may have fenced " + known.self() + " and be serving. Repair the cluster network. "
-                    + known.self()
-                    + " waits until " + paused.get() + "; to continue now, run: " + continueCommand());
-        }
-        if (known.peer().life() == Life.UNSEEN && !known.seesPeer()) {
-            return Optional.of(known.self() + " was the last voter. It starts resources when " + peer
-                    + " has joined or, after initdead, has been fenced. " + confirmAdvice());
-        }
-        if (!known.me().isLiving(known.incarnation) || known.me().draining()) {
+        boolean isAwaited = known.peer().life() == Life.UNSEEN && !known.seesPeer(); // see LastVoterWaits
+        if (isAwaited || !known.me().isLiving(known.incarnation) || known.me().draining()) {
             return Optional.empty();
         }
         if (known.state.fencingEnabled() && known.peer().drained()) {
             return Optional.of("if " + known.self() + " restarts while " + peer
                     + " is shut down, its resources stay stopped until " + peer
-                    + " joins or you run: " + continueCommand());
+                    + " joins or you run: " + LastVoterWaits.continueCommand(known, peer));
         }
         return fencing()
                 .whyNoTakeover(known.me(), vote.mayTakeOver())
                 .or(() -> fencing().delays().problem());
-    }
-
-    /** SBD, for example, cannot fence a node that is recorded as down. */
-    private String continueCommand() {
-        NodeId peer = known.peer().node();
-        return new FencingReadiness(known.fencingMethods())
-                        .of(peer, known.view, known.self())
-                        .obstacle()
-                        .isEmpty()
-                ? "systole fence off " + peer
-                : "systole fence confirm " + peer + ", after you have switched it off";
-    }
-
-    private String confirmAdvice() {
-        return "If you are sure that it is off, run: systole fence confirm "
-                + known.peer().node();
     }
 
     private String situation() {

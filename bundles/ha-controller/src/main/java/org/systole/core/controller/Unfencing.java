@@ -3,15 +3,13 @@ package org.systole.core.controller;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingDevices.Device;
+import org.systole.core.model.Wait;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.Intent;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.SwitchedOn;
 
@@ -21,14 +19,9 @@ import org.systole.core.state.SwitchedOn;
  */
 final class Unfencing {
     private final Knowledge known;
-    private final SortedSet<NodeId> underWay = new TreeSet<>();
 
     Unfencing(Knowledge known) {
         this.known = known;
-    }
-
-    void forget() {
-        underWay.clear();
     }
 
     /** Has nodes switched on that need it. */
@@ -40,8 +33,9 @@ final class Unfencing {
         for (NodeRecord node : known.state.nodes().values()) {
             Optional<Demand> demand = known.state.fencing().demand(node.node());
             if (needs(node) && demand.isEmpty() && !mayStillUseStorage(known.state, node)) {
-                submit(
-                        node,
+                known.submitOnce(
+                        this,
+                        node.node(),
                         new Entry.FenceRequest(
                                 node.node(), FencingOrder.ON, Demand.cluster(known.self()), reason(node), known.at()));
             } else if (node.online() && isSettled(node, demand)) {
@@ -49,7 +43,8 @@ final class Unfencing {
                         .map(Device::id)
                         .toList();
                 Optional<String> words = Optional.of(SwitchedOn.words(known.state, all));
-                submit(node, new Entry.SetAttribute(node.node(), SwitchedOn.DEVICES, words, known.at()));
+                known.submitOnce(
+                        this, node.node(), new Entry.SetAttribute(node.node(), SwitchedOn.DEVICES, words, known.at()));
             }
         }
     }
@@ -66,12 +61,6 @@ final class Unfencing {
                 .map(Map.Entry::getKey)
                 .anyMatch(id ->
                         state.facts().exclusive(id) && state.mayBeActive(id).test(node));
-    }
-
-    private void submit(NodeRecord node, Entry entry) {
-        if (underWay.add(node.node())) {
-            known.submit(entry, s -> underWay.remove(node.node()));
-        }
     }
 
     private static String reason(NodeRecord node) {
@@ -96,9 +85,19 @@ final class Unfencing {
         return before || vain && known.fencingMethods().dueUnfencing(node).isEmpty();
     }
 
-    /** Whether the intent has to wait until its destination was switched on. */
-    boolean holds(Intent intent) {
-        return intent.destination().map(known.state::node).filter(this::needs).isPresent();
+    void addStartWaits(WaitList waits) {
+        List<NodeId> nodes = known.state.nodes().values().stream()
+                .filter(this::needs)
+                .map(NodeRecord::node)
+                .toList();
+        if (!nodes.isEmpty()) {
+            waits.add(
+                    Wait.Kind.UNFENCING,
+                    nodes,
+                    "nothing starts on " + WaitList.NODES + " before its unfencing",
+                    "If this lasts, run: systole fence history",
+                    intent -> intent.destination().filter(nodes::contains).isPresent());
+        }
     }
 
     private boolean needs(NodeRecord node) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -17,10 +16,8 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibVersion;
-import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Position;
-import org.systole.core.model.Problem;
-import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Wait;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
@@ -47,9 +44,8 @@ final class WorkerFencingGuard {
     private final SortedMap<NodeId, Forecast> forecasts = new TreeMap<>();
     private final Knowledge known;
     private final SortedMap<NodeId, Long> lastHeldMillis = new TreeMap<>();
-    private final SortedMap<String, List<String>> heldByReason = new TreeMap<>();
     private List<Object> evaluated = List.of();
-    private final SortedSet<NodeId> held = new TreeSet<>();
+    private final SortedMap<NodeId, String> held = new TreeMap<>();
 
     private final PowerReadings power;
     private long lastOffMillis = Long.MIN_VALUE;
@@ -62,30 +58,34 @@ final class WorkerFencingGuard {
     void powerRead(Event.PowerRead reading) {
         power.received(reading);
         if (reading.off().isEmpty()) {
-            power.request(held);
+            power.request(held.keySet());
         } else {
             lastOffMillis = known.nowMillis;
             evaluated = List.of();
         }
     }
 
-    /** The workers that must not be fenced now. The plan may be for an earlier state. */
-    Set<NodeId> held(Optional<Plan> plan) {
+    /** Lists the workers that must not be fenced now. The plan may be for an earlier state. */
+    void addWaits(Optional<Plan> plan, WaitList waits) {
         if (known.state.roll().workers().isEmpty()
                 || known.state.fencing().demands().isEmpty()) {
             lastHeldMillis.clear();
             forecasts.clear();
-            heldByReason.clear();
             held.clear();
-            return Set.of();
+            return;
         }
         List<Object> inputs = List.of(known.state.version(), known.view, known.nowMillis / 1000, plan.map(Plan::steps));
         if (!inputs.equals(evaluated)) {
             evaluated = inputs;
             evaluate(plan.map(this::fencingsThatEnableNothing).orElse(Set.of()));
-            power.request(held);
+            power.request(held.keySet());
         }
-        return held;
+        held.forEach(
+                (worker, reason) -> waits.add(
+                        Wait.Kind.WORKERS_SUSPENDED,
+                        worker,
+                        "the fencing of " + WaitList.NODES + " is suspended: " + reason,
+                        "Their resources may still be running. Repair the network, or resume fencing: systole fence release --reason TEXT"));
     }
 
     private void evaluate(Set<NodeId> enablesNothing) {
@@ -111,7 +111,6 @@ final class WorkerFencingGuard {
         lastHeldMillis
                 .keySet()
                 .retainAll(absent.stream().map(Demand::target).collect(Collectors.toCollection(TreeSet::new)));
-        heldByReason.clear();
         held.clear();
         int limit = known.state.options().workerFencingLimit();
         for (Demand demand : absent) {
@@ -121,7 +120,7 @@ final class WorkerFencingGuard {
                     .count();
             if (lostTogether > limit) {
                 lastHeldMillis.put(worker, known.nowMillis);
-                hold(
+                held.put(
                         worker,
                         "more than " + limit
                                 + " workers were lost together (worker-fencing-limit), which suggests a network failure");
@@ -129,11 +128,11 @@ final class WorkerFencingGuard {
                     && (lostTogether > 1 || runsServices(worker))
                     && !isReplaceableInMaintenance(worker)) {
                 lastHeldMillis.put(worker, known.nowMillis);
-                hold(worker, "no reachable node could take over");
+                held.put(worker, "no reachable node could take over");
             } else if (lastHeldMillis.containsKey(worker)
                     && known.nowMillis - lastHeldMillis.get(worker) < WINDOW_SECONDS * 1000) {
                 boolean othersOff = lastOffMillis >= lastHeldMillis.get(worker);
-                hold(
+                held.put(
                         worker,
                         (othersOff
                                         ? "other workers were read as off, but these may still return"
@@ -182,11 +181,6 @@ final class WorkerFencingGuard {
                         .filter(time -> time > released && at - time <= WINDOW_SECONDS)
                         .count()
                 >= state.options().workerFencingLimit();
-    }
-
-    private void hold(NodeId worker, String reason) {
-        held.add(worker);
-        heldByReason.computeIfAbsent(reason, key -> new ArrayList<>()).add(worker.value());
     }
 
     /** The resources of a node in maintenance get a new place only in the plan that follows its fencing. */
@@ -258,18 +252,5 @@ final class WorkerFencingGuard {
                 && List.of(Action.Operation.START, Action.Operation.PROMOTE, Action.Operation.MIGRATE_FROM)
                         .contains(action.operation())
                 && known.view.members().containsKey(action.node());
-    }
-
-    List<Problem> problems() {
-        return heldByReason.entrySet().stream()
-                .map(
-                        entry -> ProblemCode.FENCING_BLOCKED
-                                .of(
-                                        "",
-                                        "the fencing of " + NodeRanges.fold(entry.getValue()) + " is suspended: "
-                                                + entry.getKey())
-                                .withRemedy(
-                                        "Their resources may still be running. Repair the network, or resume fencing: systole fence release --reason TEXT"))
-                .toList();
     }
 }

@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
@@ -28,7 +26,6 @@ import org.systole.core.state.ResourceRecord;
  */
 final class WorkerUnfencing {
     private final Knowledge known;
-    private final SortedSet<NodeId> inProgress = new TreeSet<>();
     private List<Object> evaluated = List.of();
     private SortedMap<String, List<NodeId>> obstacles = new TreeMap<>();
 
@@ -96,13 +93,12 @@ final class WorkerUnfencing {
         boolean possible = hasOnTargetDriver(known.state);
         for (NodeRecord node : known.state.nodes().values()) {
             boolean blocked = possible && node.online() && isBlocked(known, node);
-            if (node.online()
-                    && blocked != node.attributes().containsKey(WorkerDeclarations.UNFENCING_BLOCKED)
-                    && inProgress.add(node.node())) {
+            if (node.online() && blocked != node.attributes().containsKey(WorkerDeclarations.UNFENCING_BLOCKED)) {
                 Optional<String> value = blocked ? Optional.of("true") : Optional.empty();
-                known.submit(
-                        new Entry.SetAttribute(node.node(), WorkerDeclarations.UNFENCING_BLOCKED, value, known.at()),
-                        submission -> inProgress.remove(node.node()));
+                known.submitOnce(
+                        this,
+                        node.node(),
+                        new Entry.SetAttribute(node.node(), WorkerDeclarations.UNFENCING_BLOCKED, value, known.at()));
             }
         }
     }
@@ -124,11 +120,6 @@ final class WorkerUnfencing {
                 && known.fencingMethods().dueUnfencing(node).stream()
                         .anyMatch(device -> isOnTarget(known.state, device) && hasSecret(known.state, node, device))
                 && node.resources().values().stream().noneMatch(ResourceRecord::runs);
-    }
-
-    /** Called when this node stops coordinating. */
-    void forget() {
-        inProgress.clear();
     }
 
     List<String> problems() {

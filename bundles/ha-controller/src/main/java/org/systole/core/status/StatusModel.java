@@ -27,6 +27,7 @@ import org.systole.core.model.ClusterHealth;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
+import org.systole.core.model.Wait;
 import org.systole.core.state.MissingSecrets;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.state.TargetChecks.Finding;
@@ -64,8 +65,9 @@ public final class StatusModel {
             List<Problem> reported,
             SortedMap<NodeId, SortedSet<String>> agents,
             Optional<Supplier<FailoverReadiness>> readiness,
-            OutageHistory outages) {
-        /** Without recorded outages. */
+            OutageHistory outages,
+            List<Wait> waits) {
+        /** Without recorded outages, and without a coordinator that waits. */
         public Input(
                 Element cib,
                 EvaluationTime time,
@@ -73,7 +75,7 @@ public final class StatusModel {
                 List<Problem> reported,
                 SortedMap<NodeId, SortedSet<String>> agents,
                 Optional<Supplier<FailoverReadiness>> readiness) {
-            this(cib, time, votes, reported, agents, readiness, OutageHistory.NONE);
+            this(cib, time, votes, reported, agents, readiness, OutageHistory.NONE, List.of());
         }
     }
 

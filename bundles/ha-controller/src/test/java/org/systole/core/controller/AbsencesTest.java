@@ -26,7 +26,7 @@ import org.systole.core.state.NodeRecord;
 /** Members that are out of view for a moment. */
 class AbsencesTest {
     private final Members members = members("true");
-    private final Coordinator coordinator = new Coordinator(members.known);
+    private final Coordinator coordinator = members.coordinator();
 
     private static Members members(String fencing) {
         return new Members(

@@ -58,6 +58,7 @@ final class CoordinatedCluster {
     /** Nodes that the fence devices report as off. */
     final SortedSet<NodeId> off = new TreeSet<>();
 
+    private Coordinator.Observations observed;
     private Coordinator coordinator;
     private int probes;
 
@@ -85,7 +86,8 @@ final class CoordinatedCluster {
             offers(node, level);
         }
         members.see(joined);
-        coordinator = new Coordinator(members.known);
+        observed = new Coordinator.Observations(members.known);
+        coordinator = new Coordinator(members.known, observed);
     }
 
     /** A {@code crm_config} with one set of options, each given as {@code name=value}. */
@@ -155,7 +157,8 @@ final class CoordinatedCluster {
     /** The coordinator's process restarts, and reads the state from a snapshot. */
     CoordinatedCluster restartCoordinator() {
         members.known.state = StateCodec.decode(StateCodec.encode(state()));
-        coordinator = new Coordinator(members.known);
+        observed = new Coordinator.Observations(members.known);
+        coordinator = new Coordinator(members.known, observed);
         return settle();
     }
 
@@ -319,7 +322,7 @@ final class CoordinatedCluster {
             busy |= effect instanceof Effect.Submit || effect instanceof Effect.MakePlan;
             if (effect instanceof Effect.ReadPower read) {
                 busy = true;
-                coordinator.powerRead(new Event.PowerRead(read.device(), new TreeSet<>(off)));
+                observed.workers().powerRead(new Event.PowerRead(read.device(), new TreeSet<>(off)));
             }
             if (effect instanceof Effect.MakePlan make) {
                 var plan = new PlanMaker(new PolicyBrain()).make(make.request());

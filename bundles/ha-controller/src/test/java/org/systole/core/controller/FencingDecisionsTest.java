@@ -3,7 +3,6 @@ package org.systole.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -34,7 +33,7 @@ class FencingDecisionsTest {
     private final Knowledge known =
             new Knowledge(ControllerSettings.of(SELF, NODES, Duration.ofSeconds(20)), new PolicyBrain(), life(SELF));
     private final FencingDecisions decisions = new FencingDecisions(known);
-    private final List<String> announced = new ArrayList<>();
+    private WaitList waits;
     private long index;
 
     private static Incarnation life(NodeId node) {
@@ -102,11 +101,9 @@ class FencingDecisionsTest {
     private Optional<Entry.FenceIntent> decide(NodeId target) {
         TreeMap<NodeId, Walk.Fence> due = new TreeMap<>();
         due.put(target, new Walk.Fence("reboot", "a test"));
-        decisions.decide(due);
+        waits = new WaitList(known);
+        decisions.decide(due, waits);
         List<Effect> effects = known.takeEffects();
-        effects.stream()
-                .filter(e -> e instanceof Effect.Announce)
-                .forEach(e -> announced.add(((Effect.Announce) e).event().title()));
         Optional<Effect.Submit> submit = effects.stream()
                 .filter(e -> e instanceof Effect.Submit)
                 .map(e -> (Effect.Submit) e)
@@ -201,7 +198,7 @@ class FencingDecisionsTest {
         lost(SELF);
 
         assertThat(decide(SELF)).isEmpty();
-        assertThat(decisions.problems())
+        assertThat(Members.causes(waits))
                 .containsExactly(
                         "node3 must be fenced, but no other node is available to operate [power (stonith:strip)], and a"
                                 + " node cannot confirm its own fencing; start another node, or make sure that it is off and"
@@ -214,7 +211,7 @@ class FencingDecisionsTest {
         lost(NODES.get(0));
 
         assertThat(decide(NODES.get(0))).isEmpty();
-        assertThat(decisions.problems())
+        assertThat(Members.causes(waits))
                 .singleElement()
                 .asString()
                 .contains("none of the other available nodes [node2, node3] has the driver for");
@@ -241,30 +238,6 @@ class FencingDecisionsTest {
         lost(NODES.get(0));
 
         assertThat(decided(NODES.get(0)).order().executor()).isEqualTo(NODES.get(1));
-    }
-
-    @Test
-    void beforeLevel5TheBreakerDelaysAnyFencingAndIsAnnouncedOnce() {
-        TreeSet<String> earlier =
-                Members.published("stonith:strip", LogLevel.WORD + (LogLevel.BREAKER_FOR_RUNNING_NODES - 1));
-        apply(new Entry.Agents(SELF, life(SELF), earlier, 100));
-        NodeId node1 = NODES.get(0);
-        NodeId node2 = NODES.get(1);
-        lost(node1);
-        tried(node1, Fencing.Outcome.CONFIRMED);
-        lost(node2);
-
-        assertThat(decide(node2)).isEmpty();
-        assertThat(decide(node2)).isEmpty();
-        assertThat(decisions.problems())
-                .singleElement()
-                .asString()
-                .startsWith("node2 is not fenced: the circuit breaker");
-        assertThat(announced).containsExactly("fencing is suspended by the circuit breaker");
-
-        apply(new Entry.ReleaseBrake("ana", "looked at it", 101));
-        assertThat(decide(node2)).isPresent();
-        assertThat(decisions.problems()).isEmpty();
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.systole.core.state.Entry;
 /** Whom the first part of a network that finds a majority gives up, and when. */
 class HealedNetworkTest {
     private final Members members = new Members("<crm_config/><nodes/><resources/><constraints/>");
-    private final Coordinator coordinator = new Coordinator(members.known);
+    private final Coordinator coordinator = members.coordinator();
 
     @BeforeEach
     void longTogether() {

@@ -33,7 +33,7 @@ final class Household {
 
     final Members members;
     final Planning planning;
-    private final Forgetting forgetting;
+    private final Cleanups cleanups;
     /** What really runs, as {@code node agent parameters}. */
     private final SortedMap<NodeId, SortedSet<String>> real = new TreeMap<>();
     /** What was done, but for probes. */
@@ -58,7 +58,7 @@ final class Household {
         members = new Members(configuration, offered(LogLevel.WORD + LogLevel.NEWEST));
         says(Members.NODE2, level);
         planning = new Planning(members.known);
-        forgetting = new Forgetting(members.known);
+        cleanups = new Cleanups(members.known);
         Members.NODES.forEach(n -> {
             real.put(n, new TreeSet<>());
             lives.put(n, Members.life(n));
@@ -142,7 +142,7 @@ final class Household {
         if (came) {
             PlanRequest request = asked.remove(0);
             planning.made(new Event.Planned(request, Optional.of(new PlanMaker(new PolicyBrain()).make(request)), ""));
-            forgetting.decide(planning);
+            cleanups.decide(planning);
             members.effects();
             due = planning.intents();
         }

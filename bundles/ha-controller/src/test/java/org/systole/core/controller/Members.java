@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -14,6 +16,7 @@ import org.systole.cib.Xml;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
+import org.systole.core.model.Problem;
 import org.systole.core.model.View;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
@@ -23,6 +26,7 @@ import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.OperationRecord.Ended;
 import org.systole.core.state.ResourceRecord;
+import org.systole.core.transition.Walk;
 
 /** Three members that see each other, as the third of them, which leads, knows them. */
 final class Members {
@@ -128,6 +132,29 @@ final class Members {
                 .orElseThrow(() -> new AssertionError("no plan is asked for"));
         return new Event.Planned(
                 effect.request(), Optional.of(new PlanMaker(new PolicyBrain()).make(effect.request())), "");
+    }
+
+    Coordinator coordinator() {
+        return new Coordinator(known, new Coordinator.Observations(known));
+    }
+
+    /** A new list with the waits that this part adds. */
+    WaitList waits(Consumer<WaitList> part) {
+        WaitList waits = new WaitList(known);
+        part.accept(waits);
+        return waits;
+    }
+
+    /** Lets the fencings be decided, and returns the causes of the problems among their waits. */
+    List<String> decide(FencingDecisions decisions, SortedMap<NodeId, Walk.Fence> due) {
+        return causes(waits(waits -> decisions.decide(due, waits)));
+    }
+
+    static List<String> causes(WaitList waits) {
+        return waits.all().stream()
+                .flatMap(wait -> wait.problem().stream())
+                .map(Problem::cause)
+                .toList();
     }
 
     void lost(NodeId node) {

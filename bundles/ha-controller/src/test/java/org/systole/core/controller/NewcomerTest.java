@@ -20,7 +20,7 @@ class NewcomerTest {
     private static final Incarnation NOW = new Incarnation("uuid-node1", "boot2", 2);
 
     private final Members members = new Members("<crm_config/><nodes/><resources/><constraints/>", "systole:node");
-    private final Coordinator coordinator = new Coordinator(members.known);
+    private final Coordinator coordinator = members.coordinator();
 
     @BeforeEach
     void anotherLeads() {

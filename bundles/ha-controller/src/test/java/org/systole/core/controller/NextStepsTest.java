@@ -29,7 +29,7 @@ class NextStepsTest {
 
     private final Members members = new Members(GROUP, "ocf:x:Y", "systole:node");
     private final Knowledge known = members.known;
-    private final Planning planning = new Planning(known);
+    private Planning planning = new Planning(known);
 
     /** Everything is probed; the plan that is known says to start both members on node1, and the first is begun. */
     @BeforeEach
@@ -69,7 +69,7 @@ class NextStepsTest {
         members.intend("start", "web", NODE1, 0);
         members.end(NODE1, 0);
         members.monitor("web", NODE1, 1);
-        planning.forget();
+        planning = new Planning(known);
         planning.made(members.plan(planning));
         assertThat(planning.intents())
                 .extracting(Object::toString)
@@ -142,7 +142,7 @@ class NextStepsTest {
 
     @Test
     void aPlanOfAnEarlierLeadershipIsNotGoneOnWith() {
-        planning.forget();
+        planning = new Planning(known);
         members.end(NODE1, 0);
 
         assertThat(next()).isEmpty();
@@ -150,7 +150,7 @@ class NextStepsTest {
 
     @Test
     void whileNoPlanIsBeingMadeTheNewestAloneCounts() {
-        planning.forget();
+        planning = new Planning(known);
         planning.made(members.plan(planning));
         members.end(NODE1, 0);
 

@@ -121,18 +121,18 @@ class OutsidersTest {
         outsiders.heard(real);
         members.known.nowMillis += 600_000;
         outsiders.decide();
-        assertThat(outsiders.holds(start)).isTrue();
+        assertThat(members.waits(outsiders::addStartWaits).postpones(start)).isTrue();
 
         outsiders.heard(real);
         confirmDown(NODE1);
         change(new NodesChange.Identify(NODE1, "sec"));
         assertThat(joins(SECOND)).isTrue();
         outsiders.decide();
-        assertThat(outsiders.holds(start)).isTrue();
+        assertThat(members.waits(outsiders::addStartWaits).postpones(start)).isTrue();
 
         members.apply(new Entry.Agents(NODE1, SECOND, members.known.me().agents(), 100));
-        assertThat(outsiders.decide()).isTrue();
-        assertThat(outsiders.holds(start)).isFalse();
+        outsiders.decide();
+        assertThat(members.waits(outsiders::addStartWaits).postpones(start)).isFalse();
     }
 
     @Test
@@ -147,7 +147,7 @@ class OutsidersTest {
             members.effects();
         }
 
-        assertThat(outsiders.holds(start)).isTrue();
+        assertThat(members.waits(outsiders::addStartWaits).postpones(start)).isTrue();
         assertThat(DuplicateMachines.isUnresolved(members.known.state, NODE1)).isTrue();
     }
 
@@ -159,11 +159,11 @@ class OutsidersTest {
         members.known.nowMillis += 600_000;
         change(new NodesChange.AddWorkers(List.of(WORKER), true));
         outsiders.decide();
-        assertThat(outsiders.holds(start)).isTrue();
+        assertThat(members.waits(outsiders::addStartWaits).postpones(start)).isTrue();
 
         members.apply(new Entry.ConfirmDown(WORKER, "root", 100));
 
-        assertThat(outsiders.decide()).isTrue();
-        assertThat(outsiders.holds(start)).isFalse();
+        outsiders.decide();
+        assertThat(members.waits(outsiders::addStartWaits).postpones(start)).isFalse();
     }
 }

@@ -135,10 +135,11 @@ class PlanningTest {
     @Test
     void aPlanOfALeadershipThatIsOverIsNotActedOn() {
         Event.Planned planned = ask();
-        planning.forget();
+        Planning next = new Planning(known);
+        next.ask();
 
-        assertThat(planning.made(planned)).isFalse();
-        assertThat(planning.intents()).isEmpty();
+        assertThat(next.made(planned)).isFalse();
+        assertThat(next.intents()).isEmpty();
     }
 
     @Test

@@ -200,10 +200,10 @@ class SelfFencingTest {
         FencingDecisions decisions = new FencingDecisions(cluster.known);
         cluster.lost(Members.NODE1);
 
-        decisions.decide(due());
+        List<String> problems = cluster.decide(decisions, due());
 
         assertThat(cluster.submitted()).isEmpty();
-        assertThat(decisions.problems())
+        assertThat(problems)
                 .singleElement()
                 .asString()
                 .contains("waiting for its watchdog to reset it")
@@ -248,7 +248,7 @@ class SelfFencingTest {
         FencingDecisions decisions = new FencingDecisions(cluster.known);
         cluster.see(List.of(Members.NODE2, Members.SELF));
         cluster.lost(Members.NODE1);
-        decisions.decide(due());
+        cluster.decide(decisions, due());
         cluster.effects();
 
         Fencing attempt = cluster.known.state.fencings().get(Members.NODE1);
@@ -280,10 +280,10 @@ class SelfFencingTest {
         FencingDecisions decisions = new FencingDecisions(cluster.known);
         cluster.see(List.of(Members.NODE2, Members.SELF));
         cluster.lost(Members.NODE1);
-        decisions.decide(due());
+        List<String> problems = cluster.decide(decisions, due());
 
         assertThat(cluster.submitted()).isEmpty();
-        assertThat(decisions.problems())
+        assertThat(problems)
                 .singleElement()
                 .asString()
                 .contains(
@@ -298,10 +298,10 @@ class SelfFencingTest {
         FencingDecisions decisions = new FencingDecisions(cluster.known);
         cluster.see(List.of(Members.NODE2, Members.SELF));
         cluster.lost(Members.NODE1);
-        decisions.decide(due());
+        List<String> problems = cluster.decide(decisions, due());
 
         assertThat(cluster.submitted()).isEmpty();
-        assertThat(decisions.problems())
+        assertThat(problems)
                 .singleElement()
                 .asString()
                 .contains("No watchdog was running on node1 when it was last seen");
@@ -321,10 +321,10 @@ class SelfFencingTest {
         cluster.see(List.of(Members.NODE2, Members.SELF));
         cluster.lost(Members.NODE1);
 
-        decisions.decide(due());
+        List<String> problems = cluster.decide(decisions, due());
 
         assertThat(cluster.submitted()).isEmpty();
-        assertThat(decisions.problems())
+        assertThat(problems)
                 .singleElement()
                 .asString()
                 .contains(

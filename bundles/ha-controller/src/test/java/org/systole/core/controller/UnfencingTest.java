@@ -50,8 +50,11 @@ class UnfencingTest {
 
     @Test
     void nodesThatTheDeviceCoversAreSwitchedOnByThemselvesBeforeAnythingStarts() {
-        assertThat(unfencing.holds(start(Members.NODE1))).isTrue();
-        assertThat(unfencing.holds(start(Members.SELF))).as("not covered").isFalse();
+        assertThat(cluster.waits(unfencing::addStartWaits).postpones(start(Members.NODE1)))
+                .isTrue();
+        assertThat(cluster.waits(unfencing::addStartWaits).postpones(start(Members.SELF)))
+                .as("not covered")
+                .isFalse();
         unfencing.decide();
         assertThat(asked(cluster.submitted())).containsExactly("node1 on", "node2 on");
         assertThat(Admission.refusal(cluster.known.state, start(Members.NODE1)))
@@ -59,7 +62,7 @@ class UnfencingTest {
 
         assertThat(awaited(cluster)).as("plans reckon with it").containsExactly("node1", "node2");
 
-        decisions.decide(new TreeMap<>());
+        cluster.decide(decisions, new TreeMap<>());
         cluster.effects();
         Fencing attempt = cluster.known.state.fencings().get(Members.NODE1);
         assertThat(attempt.how()).isEqualTo("on");
@@ -67,7 +70,8 @@ class UnfencingTest {
         cluster.apply(
                 new Entry.FenceResult(Members.NODE1, attempt.id(), Members.NODE1, Fencing.Outcome.CONFIRMED, "", 101));
 
-        assertThat(unfencing.holds(start(Members.NODE1))).isFalse();
+        assertThat(cluster.waits(unfencing::addStartWaits).postpones(start(Members.NODE1)))
+                .isFalse();
         assertThat(cluster.known.state.node(Members.NODE1).attributes()).containsEntry(NodeRecord.UNFENCED, "101");
         assertThat(awaited(cluster)).containsExactly("node2");
         unfencing.decide();
@@ -123,16 +127,18 @@ class UnfencingTest {
         Unfencing unfencing = new Unfencing(members.known);
         unfencing.decide();
         members.effects();
-        new FencingDecisions(members.known).decide(new TreeMap<>());
+        members.decide(new FencingDecisions(members.known), new TreeMap<>());
         members.effects();
         Fencing attempt = members.known.state.fencings().get(Members.NODE1);
         if (attempt == null) {
-            assertThat(unfencing.holds(start(Members.NODE1))).isFalse();
+            assertThat(members.waits(unfencing::addStartWaits).postpones(start(Members.NODE1)))
+                    .isFalse();
             assertThat(Admission.refusal(members.known.state, start(Members.NODE1)))
                     .hasValueSatisfying(why -> assertThat(why).doesNotContain("unfenced"));
             return List.of();
         }
-        assertThat(unfencing.holds(start(Members.NODE1))).isTrue();
+        assertThat(members.waits(unfencing::addStartWaits).postpones(start(Members.NODE1)))
+                .isTrue();
         members.apply(
                 new Entry.FenceResult(Members.NODE1, attempt.id(), Members.NODE1, Fencing.Outcome.CONFIRMED, "", 101));
         return attempt.devices();
@@ -165,7 +171,7 @@ class UnfencingTest {
         Members members = knowing(devices("a x"), LogLevel.NEWEST);
         new Unfencing(members.known).decide();
         members.effects();
-        new FencingDecisions(members.known).decide(new TreeMap<>());
+        members.decide(new FencingDecisions(members.known), new TreeMap<>());
         members.effects();
         Fencing attempt = members.known.state.fencings().get(Members.NODE1);
         configure(members, devices("a y"));
@@ -214,7 +220,8 @@ class UnfencingTest {
     void otherDriversAskForNothing() {
         Members plain = new Members(CONFIGURATION, DRIVER, "ocf:x:Y");
 
-        assertThat(new Unfencing(plain.known).holds(start(Members.NODE1))).isFalse();
+        assertThat(plain.waits(new Unfencing(plain.known)::addStartWaits).postpones(start(Members.NODE1)))
+                .isFalse();
     }
 
     @Test
@@ -223,9 +230,9 @@ class UnfencingTest {
         plain.apply(new Entry.FenceRequest(Members.NODE1, "on", "ana", "", 100));
         FencingDecisions theirs = new FencingDecisions(plain.known);
         for (int i = 0; i < 2; i++) {
-            theirs.decide(new TreeMap<>());
+            plain.decide(theirs, new TreeMap<>());
             plain.known.nowMillis += 10_000;
-            theirs.decide(new TreeMap<>());
+            plain.decide(theirs, new TreeMap<>());
             plain.effects();
             Fencing attempt = plain.known.state.fencings().get(Members.NODE1);
             assertThat(attempt).as("try %d", i).isNotNull();
@@ -233,9 +240,9 @@ class UnfencingTest {
                     Members.NODE1, attempt.id(), attempt.executor(), Fencing.Outcome.FAILED, "", 101));
         }
         plain.known.nowMillis += 10_000;
-        theirs.decide(new TreeMap<>());
+        List<String> problems = plain.decide(theirs, new TreeMap<>());
 
         assertThat(plain.submitted()).isEmpty();
-        assertThat(theirs.problems()).singleElement().asString().contains("systole fence on node1");
+        assertThat(problems).singleElement().asString().contains("systole fence on node1");
     }
 }

@@ -36,7 +36,7 @@ class VoterSelectionTest {
         for (int step = 0; step < 10; step++) {
             int before = cluster.state().roll().voters().size();
             changes.decide();
-            cluster.members.known.nowMillis += QuorumReturn.VIEWS_APART_MILLIS;
+            cluster.members.known.nowMillis += ViewHistory.VIEWS_APART_MILLIS;
             changes.decide(); // a voter that the majority needs is added when all nodes see it
             if (cluster.members.effects().isEmpty()) {
                 return cluster.state().roll().voters().toString().replaceAll("\\D", "");

@@ -27,7 +27,7 @@ class WaitingForANodeTest {
             "systole:node",
             LogLevel.WORD + LogLevel.NEWEST);
     private final Planning planning = new Planning(members.known);
-    private final LockLimit limit = new LockLimit(members.known);
+    private final Cleanups cleanups = new Cleanups(members.known);
 
     WaitingForANodeTest() {
         Members.NODES.forEach(n -> members.carriedOut("monitor", n, "", 7));
@@ -66,12 +66,12 @@ class WaitingForANodeTest {
     void itStartsNowhereElseUntilTheLimitHasPassed() {
         leaves();
         members.known.wallSeconds = 399;
-        limit.decide();
+        cleanups.decide(planning);
         assertThat(members.submitted()).isEmpty();
 
         members.known.nowMillis += 301_000;
         members.known.wallSeconds = 401;
-        limit.decide();
+        cleanups.decide(planning);
         assertThat(members.submitted()).hasSize(1);
         assertThat(planned()).singleElement().asString().startsWith("start web on node");
     }

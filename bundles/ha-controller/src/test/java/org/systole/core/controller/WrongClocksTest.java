@@ -14,7 +14,7 @@ class WrongClocksTest {
     private static final long AHEAD = RIGHT + 172_800;
 
     private final Members members = new Members("<crm_config/><resources/>", "ocf:x:Y");
-    private final Coordinator coordinator = new Coordinator(members.known);
+    private final Coordinator coordinator = members.coordinator();
 
     private void offer(String... words) {
         for (NodeId node : Members.NODES) {

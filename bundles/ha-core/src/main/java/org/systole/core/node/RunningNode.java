@@ -185,7 +185,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 services::problems,
                 (leader, report) -> dispatch.ask(leader, Dispatch.STATUS, report, ASK_TIMEOUT),
                 runtime::tell));
-        return new SnapshotCache(exchange::problems, System::nanoTime);
+        return new SnapshotCache(exchange::problems, exchange::waits, System::nanoTime);
     }
 
     NodeSnapshot now() {

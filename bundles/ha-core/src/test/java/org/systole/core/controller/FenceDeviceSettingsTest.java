@@ -134,7 +134,8 @@ class FenceDeviceSettingsTest {
     /** The coordinator's attempt to fence the node; null if there is none. */
     private Fencing decide(NodeId target, String action) {
         cluster.lost(target);
-        new FencingDecisions(cluster.known).decide(new TreeMap<>(Map.of(target, new Walk.Fence(action, "a test"))));
+        cluster.decide(
+                new FencingDecisions(cluster.known), new TreeMap<>(Map.of(target, new Walk.Fence(action, "a test"))));
         cluster.effects();
         return cluster.known.state.fencings().get(target);
     }
@@ -321,15 +322,15 @@ class FenceDeviceSettingsTest {
     }
 
     private boolean isHeld(NodeId node) {
-        return new Unfencing(cluster.known)
-                .holds(new Intent("start", new ResourceId("web"), node, Members.life(node), 1000, 0, "", 100));
+        return cluster.waits(new Unfencing(cluster.known)::addStartWaits)
+                .postpones(new Intent("start", new ResourceId("web"), node, Members.life(node), 1000, 0, "", 100));
     }
 
     /** The unfencing attempts that the coordinator begins now. */
     private List<Fencing> unfencings() {
         new Unfencing(cluster.known).decide();
         cluster.effects();
-        new FencingDecisions(cluster.known).decide(new TreeMap<>());
+        cluster.decide(new FencingDecisions(cluster.known), new TreeMap<>());
         cluster.effects();
         return new ArrayList<>(cluster.known.state.fencings().values());
     }

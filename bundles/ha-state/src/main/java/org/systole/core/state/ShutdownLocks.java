@@ -8,7 +8,7 @@ import org.systole.api.model.ResourceId;
 /**
  * The rules about resources that wait for their node when it was shut down (Pacemaker Explained, Cluster Options,
  * shutdown-lock): which are locked to it, and what is kept of it meanwhile. The policy decides what a lock means, and
- * {@code controller.LockLimit} when it is over.
+ * {@code controller.Cleanups} when it is over.
  */
 final class ShutdownLocks {
     private ShutdownLocks() {}

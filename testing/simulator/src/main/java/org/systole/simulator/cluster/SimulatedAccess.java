@@ -24,6 +24,7 @@ import org.systole.core.command.LostMajority;
 import org.systole.core.command.session.Session;
 import org.systole.core.controller.Event;
 import org.systole.core.model.Problem;
+import org.systole.core.model.Wait;
 import org.systole.core.node.RequestPath;
 import org.systole.core.node.WorkerRights;
 import org.systole.core.node.membership.Outliving;
@@ -66,7 +67,7 @@ public final class SimulatedAccess implements ClusterAccess {
         VirtualTimer timer = new VirtualTimer(cluster, process);
         this.cluster = cluster;
         this.process = process;
-        this.snapshots = new SnapshotCache(this::reportedProblems, timer::nanoTime);
+        this.snapshots = new SnapshotCache(this::reportedProblems, this::reportedWaits, timer::nanoTime);
 
         this.services = new NodeServices(self, timer);
         this.own = new OwnChanges(OwnChanges.PATIENCE, timer);
@@ -103,6 +104,15 @@ public final class SimulatedAccess implements ClusterAccess {
                 .filter(other -> !other.equals(process) && cluster.network.reaches(process.node(), other.node()))
                 .flatMap(other -> other.controller().problems().stream())
                 .toList();
+    }
+
+    private List<Wait> reportedWaits(NodeSnapshot own) {
+        return own.leadership()
+                .leader()
+                .filter(leader -> cluster.network.reaches(process.node(), leader))
+                .flatMap(cluster::process)
+                .map(leader -> leader.controller().waits())
+                .orElse(own.waits());
     }
 
     private NodeSnapshot now() {

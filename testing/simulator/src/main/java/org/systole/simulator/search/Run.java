@@ -37,6 +37,7 @@ import org.systole.simulator.check.RightsCheck;
 import org.systole.simulator.check.SecretCheck;
 import org.systole.simulator.check.SecretLifeCheck;
 import org.systole.simulator.check.ServiceCheck;
+import org.systole.simulator.check.WaitCheck;
 import org.systole.simulator.check.WorkerCheck;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Setup;
@@ -126,6 +127,7 @@ public final class Run {
                 new QuorumLossCheck(facts),
                 new PlacementCheck(facts),
                 new ServiceCheck(facts),
+                new WaitCheck(facts),
                 new DisturbanceCheck(facts),
                 new RecoveryCheck(facts),
                 new CrashLoopCheck(facts),

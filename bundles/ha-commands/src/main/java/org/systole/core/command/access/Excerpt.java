@@ -42,7 +42,7 @@ final class Excerpt {
         Excerpt excerpt = new Excerpt(hidden);
         Element left = excerpt.withoutTraces(readable);
         boolean sayable = excerpt.state(excerpt.withoutTraces(whole.cib())).equals(excerpt.state(left));
-        // Problems and the reasons for fencings may name anything.
+        // Problems, waits and the reasons for fencings may name anything.
         Problem omitted = ProblemCode.STATUS_INCOMPLETE
                 .of("", caller + " may read only a part of the configuration; the rest is omitted")
                 .withRemedy("Read the status as a user who may read all of it.");
@@ -55,7 +55,8 @@ final class Excerpt {
                 List.of(omitted),
                 sayable ? whole.agents() : new TreeMap<>(),
                 Optional.empty(),
-                whole.outages().restrictedTo(service -> sayable && isFullyReadable(whole, service, hidden)));
+                whole.outages().restrictedTo(service -> sayable && isFullyReadable(whole, service, hidden)),
+                List.of());
         String refusal = "permission denied: " + caller
                 + " may read only a part of the cluster's state, so a status report would"
                 + " be incorrect; use systole config xml to print the readable part.";

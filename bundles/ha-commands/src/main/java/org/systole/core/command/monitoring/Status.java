@@ -92,6 +92,13 @@ public final class Status {
         return problem.cause() + " [" + problem.code().severity() + " " + problem.id() + "]";
     }
 
+    /** The waits that are not already listed as problems. */
+    static Stream<String> waitLines(Snapshot snapshot) {
+        return snapshot.waits().stream()
+                .filter(wait -> wait.problem().isEmpty())
+                .map(wait -> wait.text() + " [" + wait.kind().key() + "]");
+    }
+
     static void problems(Session session, ClusterHealth health) {
         session.data(
                 "problems",
@@ -142,6 +149,16 @@ public final class Status {
                         r.drill()));
         session.data("plan", doing());
         session.data(
+                "waits",
+                snapshot.waits(),
+                "kind nodes reason deadline remedy",
+                w -> List.of(
+                        w.kind().key(),
+                        w.nodes(),
+                        w.reason(),
+                        w.deadline().map(Instant::toString).orElse(""),
+                        w.remedy()));
+        session.data(
                 "failures",
                 FailedActions.newestFirst(snapshot),
                 "time action resource node result reason",
@@ -182,6 +199,9 @@ public final class Status {
         doing().stream()
                 .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
                 .forEach(l -> text.append("DOING  ").append(l).append('\n'));
+        waitLines(snapshot)
+                .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
+                .forEach(line -> text.append("WAIT   " + line + "\n"));
         DrillConstraint.in(snapshot.cib().childOrEmpty("configuration"))
                 .ifPresent(drill -> text.append("NOTE   a drill of " + drill.service() + " is in progress on "
                         + drill.owner() + "; to end it, run: systole resource clear " + drill.service() + "\n"));

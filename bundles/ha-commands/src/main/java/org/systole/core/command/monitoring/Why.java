@@ -219,6 +219,7 @@ public final class Why {
             out.add("This node has not computed a plan yet; reasons are shown once it has.");
         }
         out.addAll(Problem.causes(snapshot.problems()));
+        Status.waitLines(snapshot).forEach(out::add);
         return out;
     }
 

@@ -67,7 +67,14 @@ public class AvailabilityCommandTest {
 
     public static Snapshot withOutages(Snapshot was, OutageHistory history) {
         StatusModel.Input input = new StatusModel.Input(
-                was.cib(), was.evaluationTime(), was.votes(), was.problems(), was.agents(), Optional.empty(), history);
+                was.cib(),
+                was.evaluationTime(),
+                was.votes(),
+                was.problems(),
+                was.agents(),
+                Optional.empty(),
+                history,
+                List.of());
         return new Snapshot(
                 was.self(),
                 was.cib(),

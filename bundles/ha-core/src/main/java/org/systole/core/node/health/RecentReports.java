@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
+import org.systole.core.model.Wait;
 
 /**
  * The latest report of each member, received directly or through the leader. A report stays valid across elections and
@@ -18,14 +19,14 @@ import org.systole.core.model.Problem;
 final class RecentReports {
     static final Duration MAX_AGE = Duration.ofSeconds(10);
 
-    /** The problems that a member had {@code age} ago. */
-    record Report(Duration age, List<Problem> problems) {
+    /** The problems that a member had {@code age} ago. Only the coordinator has waits. */
+    record Report(Duration age, List<Problem> problems, List<Wait> waits) {
         Report olderBy(Duration delay) {
-            return new Report(age.plus(delay), problems);
+            return new Report(age.plus(delay), problems, waits);
         }
     }
 
-    private record Stored(Incarnation incarnation, long createdNanos, List<Problem> problems) {}
+    private record Stored(Incarnation incarnation, long createdNanos, Report report) {}
 
     private final SortedMap<NodeId, Stored> reports = new TreeMap<>();
     private final LongSupplier nanoTime;
@@ -43,7 +44,7 @@ final class RecentReports {
     void add(NodeId member, Incarnation incarnation, Report report) {
         reports.merge(
                 member,
-                new Stored(incarnation, nanoTime.getAsLong() - report.age().toNanos(), report.problems()),
+                new Stored(incarnation, nanoTime.getAsLong() - report.age().toNanos(), report),
                 (known, received) -> received.createdNanos() - known.createdNanos() >= 0 ? received : known);
     }
 
@@ -51,8 +52,12 @@ final class RecentReports {
     SortedMap<NodeId, Report> all(Map<NodeId, Incarnation> members) {
         long now = nanoTime.getAsLong();
         SortedMap<NodeId, Report> valid = new TreeMap<>();
-        reports.forEach((node, stored) ->
-                valid.put(node, new Report(Duration.ofNanos(now - stored.createdNanos()), stored.problems())));
+        reports.forEach((node, stored) -> valid.put(
+                node,
+                new Report(
+                        Duration.ofNanos(now - stored.createdNanos()),
+                        stored.report().problems(),
+                        stored.report().waits())));
         valid.keySet().removeIf(node -> !reports.get(node).incarnation().equals(members.get(node)));
         valid.values().removeIf(report -> report.age().compareTo(MAX_AGE) >= 0);
         return valid;

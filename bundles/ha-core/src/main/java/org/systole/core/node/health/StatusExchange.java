@@ -29,6 +29,7 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Wait;
 import org.systole.core.node.health.RecentReports.Report;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
@@ -236,7 +237,8 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
         return new Report(
                 Duration.ZERO,
                 Stream.concat(localProblems(snapshot).stream(), snapshot.problems().stream())
-                        .toList());
+                        .toList(),
+                snapshot.waits());
     }
 
     private List<Problem> localProblems(NodeSnapshot snapshot) {
@@ -331,13 +333,23 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
         if (!silent.isEmpty()) {
             own.add(outdated(snapshot.self() + " has no recent status report of " + NodeRanges.list(silent, ", ")));
         }
-        all.put(snapshot.self(), new Report(Duration.ZERO, List.copyOf(own)));
+        all.put(snapshot.self(), new Report(Duration.ZERO, List.copyOf(own), snapshot.waits()));
         return all;
     }
 
     /** Otherwise the rest may have elected another leader, which this one has not learned of. */
     private boolean hearsMajority(NodeSnapshot snapshot) {
         return snapshot.votes().hasMajorityWithout(silentMembers());
+    }
+
+    /** The waits of the coordinator, as it has last reported them. */
+    public synchronized List<Wait> waits(NodeSnapshot snapshot) {
+        return snapshot.leadership()
+                .leader()
+                .filter(leader -> !leader.equals(snapshot.self()))
+                .map(reports.all(snapshot.view().members())::get)
+                .map(Report::waits)
+                .orElse(snapshot.waits());
     }
 
     /** This node's own problems, followed by those of other nodes that it does not have itself. */

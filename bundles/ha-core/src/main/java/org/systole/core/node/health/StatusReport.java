@@ -2,16 +2,19 @@ package org.systole.core.node.health;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Wait;
 import org.systole.core.node.health.RecentReports.Report;
 import org.systole.core.state.DiagnosticText;
 
@@ -23,6 +26,7 @@ import org.systole.core.state.DiagnosticText;
  */
 record StatusReport(long appliedIndex, SortedMap<NodeId, Report> nodes) {
     private static final int MAX_PROBLEMS_PER_NODE = 20;
+    private static final int MAX_WAITS = 40;
 
     byte[] encode() {
         List<Element> children = new ArrayList<>();
@@ -32,8 +36,9 @@ record StatusReport(long appliedIndex, SortedMap<NodeId, Report> nodes) {
                         node.value(),
                         "age-ms",
                         String.valueOf(report.age().toMillis()))
-                .withChildren(truncate(node, report.problems()).stream()
-                        .map(StatusReport::encode)
+                .withChildren(Stream.concat(
+                                truncate(node, report.problems()).stream().map(StatusReport::encode),
+                                report.waits().stream().limit(MAX_WAITS).map(StatusReport::encode))
                         .toList())));
         Element status =
                 Element.of("status", "applied", String.valueOf(appliedIndex)).withChildren(children);
@@ -47,6 +52,18 @@ record StatusReport(long appliedIndex, SortedMap<NodeId, Report> nodes) {
         return problem.equals(problem.withGeneralRemedy())
                 ? line
                 : line.with("remedy", DiagnosticText.sanitize(problem.remedy()));
+    }
+
+    /** A node of 0.3.0 ignores this element. It gets the waits that are problems as such. */
+    private static Element encode(Wait wait) {
+        return Element.of("wait", "kind", wait.kind().key(), "nodes", String.join(" ", wait.nodes()))
+                .with("text", DiagnosticText.sanitize(wait.reason()))
+                .with(
+                        "until",
+                        wait.deadline()
+                                .map(end -> String.valueOf(end.getEpochSecond()))
+                                .orElse(""))
+                .with("remedy", DiagnosticText.sanitize(wait.remedy()));
     }
 
     private static List<Problem> truncate(NodeId node, List<Problem> problems) {
@@ -77,7 +94,23 @@ record StatusReport(long appliedIndex, SortedMap<NodeId, Report> nodes) {
                 Duration.ofMillis(Long.parseLong(node.attribute("age-ms", "0"))),
                 node.children("problem")
                         .map(line -> problem(line, node.attribute("name", "")))
-                        .toList());
+                        .toList(),
+                node.children("wait").flatMap(StatusReport::knownWait).toList());
+    }
+
+    private static Stream<Wait> knownWait(Element line) {
+        return Stream.of(Wait.Kind.values())
+                .filter(kind -> kind.key().equals(line.attribute("kind", "")))
+                .map(kind -> new Wait(
+                        kind,
+                        Stream.of(line.attribute("nodes", "").split(" "))
+                                .filter(name -> !name.isEmpty())
+                                .toList(),
+                        line.attribute("text", ""),
+                        line.attribute("until")
+                                .filter(end -> end.matches("[0-9]{1,15}"))
+                                .map(end -> Instant.ofEpochSecond(Long.parseLong(end))),
+                        line.attribute("remedy", "")));
     }
 
     private static Problem problem(Element line, String node) {

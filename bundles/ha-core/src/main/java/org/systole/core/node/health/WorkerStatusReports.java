@@ -25,7 +25,8 @@ public final class WorkerStatusReports {
                 .map(Problem::withGeneralRemedy)
                 .toList();
         return new StatusReport(
-                        report.appliedIndex(), new TreeMap<>(Map.of(worker, new Report(Duration.ZERO, problems))))
+                        report.appliedIndex(),
+                        new TreeMap<>(Map.of(worker, new Report(Duration.ZERO, problems, List.of()))))
                 .encode();
     }
 }

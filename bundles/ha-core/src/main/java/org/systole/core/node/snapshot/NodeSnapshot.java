@@ -24,6 +24,7 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
+import org.systole.core.model.Wait;
 import org.systole.core.state.Brake;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
@@ -57,7 +58,8 @@ public record NodeSnapshot(
         Votes votes,
         ClusterState displayed,
         boolean membersMissing,
-        boolean keepsResources) {
+        boolean keepsResources,
+        List<Wait> waits) {
     /** Of a node that has done nothing without a majority. */
     public NodeSnapshot(
             NodeId self,
@@ -69,7 +71,7 @@ public record NodeSnapshot(
             List<Problem> problems,
             long time,
             Votes votes) {
-        this(self, state, view, leadership, quorate, plan, problems, time, votes, state, false, quorate);
+        this(self, state, view, leadership, quorate, plan, problems, time, votes, state, false, quorate, List.of());
     }
 
     public static NodeSnapshot of(NodeId self, NodeController controller) {
@@ -85,7 +87,8 @@ public record NodeSnapshot(
                 controller.votes(),
                 controller.displayedState(),
                 controller.hasMissingMembers(),
-                controller.keepsResources());
+                controller.keepsResources(),
+                controller.waits());
     }
 
     /** The view without the workers. */
@@ -149,7 +152,8 @@ public record NodeSnapshot(
     }
 
     /** The form that commands read; made on the reader's thread. */
-    ClusterAccess.Snapshot forCommands(List<Problem> local, RenderedCib rendered, PluginView plugins) {
+    ClusterAccess.Snapshot forCommands(
+            List<Problem> local, List<Wait> coordinatorWaits, RenderedCib rendered, PluginView plugins) {
         TreeMap<NodeId, java.util.SortedSet<String>> agents = new TreeMap<>();
         state.nodes().values().stream()
                 .filter(n -> !n.agents().isEmpty())
@@ -173,7 +177,8 @@ public record NodeSnapshot(
                 all,
                 agents,
                 Optional.of(() -> new FailoverReadiness(state, view, time)),
-                state.outages());
+                state.outages(),
+                coordinatorWaits);
         return new ClusterAccess.Snapshot(
                 self,
                 input.cib(),

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.model.Problem;
+import org.systole.core.model.Wait;
 import org.systole.core.node.plugin.view.PluginViews;
 import org.systole.core.state.RenderedCib;
 
@@ -16,13 +17,18 @@ public final class SnapshotCache {
     private final RenderedCib rendered = new RenderedCib();
     private final PluginViews plugins = new PluginViews();
     private final Function<NodeSnapshot, List<Problem>> localProblems;
+    private final Function<NodeSnapshot, List<Wait>> coordinatorWaits;
     private final LongSupplier nanoTime;
     private volatile Cached cached;
 
     private record Cached(NodeSnapshot source, List<Problem> problems, Snapshot snapshot, long collectedAt) {}
 
     /** @param localProblems collects the problems that the controller does not know of */
-    public SnapshotCache(Function<NodeSnapshot, List<Problem>> localProblems, LongSupplier nanoTime) {
+    public SnapshotCache(
+            Function<NodeSnapshot, List<Problem>> localProblems,
+            Function<NodeSnapshot, List<Wait>> coordinatorWaits,
+            LongSupplier nanoTime) {
+        this.coordinatorWaits = coordinatorWaits;
         this.localProblems = localProblems;
         this.nanoTime = nanoTime;
     }
@@ -31,10 +37,13 @@ public final class SnapshotCache {
     public Snapshot current(NodeSnapshot source) {
         long begun = nanoTime.getAsLong();
         List<Problem> problems = localProblems.apply(source);
+        List<Wait> waits = coordinatorWaits.apply(source);
         Cached last = cached;
-        boolean same =
-                last != null && last.source().shows(source) && last.problems().equals(problems);
-        Snapshot snapshot = same ? last.snapshot() : render(source, problems);
+        boolean same = last != null
+                && last.source().shows(source)
+                && last.problems().equals(problems)
+                && last.snapshot().waits().equals(waits);
+        Snapshot snapshot = same ? last.snapshot() : render(source, problems, waits);
         cached = new Cached(source, problems, snapshot, begun);
         return snapshot;
     }
@@ -46,10 +55,11 @@ public final class SnapshotCache {
         return recent && last.source().shows(source) ? last.snapshot() : current(source);
     }
 
-    private Snapshot render(NodeSnapshot source, List<Problem> problems) {
+    private Snapshot render(NodeSnapshot source, List<Problem> problems, List<Wait> waits) {
         synchronized (rendered) {
             return source.forCommands(
                     problems,
+                    waits,
                     rendered,
                     plugins.of(source.state(), source.view().members().keySet()));
         }

@@ -23,7 +23,7 @@ class RecentReportsTest {
 
     @Test
     void aForwardedReportExpiresByItsOriginalAge() {
-        reports.add(NODE, INCARNATION, new Report(RecentReports.MAX_AGE.minusSeconds(2), List.of()));
+        reports.add(NODE, INCARNATION, new Report(RecentReports.MAX_AGE.minusSeconds(2), List.of(), List.of()));
 
         nanos += Duration.ofSeconds(1).toNanos();
         assertThat(reports.all(MEMBERS)).containsOnlyKeys(NODE);
@@ -33,9 +33,18 @@ class RecentReportsTest {
 
     @Test
     void anOlderReportDoesNotReplaceANewerOne() {
-        reports.add(NODE, INCARNATION, new Report(Duration.ofSeconds(1), List.of(ProblemCode.DISK.of("", "first"))));
-        reports.add(NODE, INCARNATION, new Report(Duration.ofSeconds(1), List.of(ProblemCode.DISK.of("", "second"))));
-        reports.add(NODE, INCARNATION, new Report(Duration.ofSeconds(2), List.of(ProblemCode.DISK.of("", "older"))));
+        reports.add(
+                NODE,
+                INCARNATION,
+                new Report(Duration.ofSeconds(1), List.of(ProblemCode.DISK.of("", "first")), List.of()));
+        reports.add(
+                NODE,
+                INCARNATION,
+                new Report(Duration.ofSeconds(1), List.of(ProblemCode.DISK.of("", "second")), List.of()));
+        reports.add(
+                NODE,
+                INCARNATION,
+                new Report(Duration.ofSeconds(2), List.of(ProblemCode.DISK.of("", "older")), List.of()));
 
         assertThat(reports.all(MEMBERS).get(NODE).problems())
                 .extracting(Problem::cause)
@@ -44,7 +53,7 @@ class RecentReportsTest {
 
     @Test
     void theReportOfANodeThatLeftIsDropped() {
-        reports.add(NODE, INCARNATION, new Report(Duration.ofSeconds(0), List.of()));
+        reports.add(NODE, INCARNATION, new Report(Duration.ofSeconds(0), List.of(), List.of()));
 
         reports.retain(Set.of());
 

@@ -21,6 +21,7 @@ import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
+import org.systole.core.model.Wait;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
@@ -49,6 +50,7 @@ class StatusExchangeTest {
         private Incarnation incarnation = LIFE;
         private boolean connected = true;
         private boolean inView = true;
+        private List<Wait> waits = List.of();
         private NodeSnapshot frozen;
         private long applied = 9;
         private CompletableFuture<Void> delivery = CompletableFuture.completedFuture(null);
@@ -91,7 +93,11 @@ class StatusExchangeTest {
                     Optional.empty(),
                     List.of(),
                     100,
-                    state.layout().votes(members.keySet()));
+                    state.layout().votes(members.keySet()),
+                    state,
+                    false,
+                    true,
+                    waits);
         }
 
         List<String> shown() {
@@ -146,6 +152,20 @@ class StatusExchangeTest {
         rounds(2);
         assertThat(nodes).allMatch(node -> node.shown().isEmpty());
         assertThat(events).isEmpty();
+    }
+
+    @Test
+    void everyNodeShowsTheWaitsOfTheCurrentCoordinator() {
+        form();
+        List<Wait> waits = List.of(new Wait(Wait.Kind.UNFENCING, List.of("n3"), "reason", Optional.empty(), "remedy"));
+        leader.waits = waits;
+        rounds(1);
+
+        assertThat(nodes).allMatch(node -> node.exchange.waits(node.snapshot()).equals(waits));
+
+        elect(second);
+
+        assertThat(third.exchange.waits(third.snapshot())).isEmpty();
     }
 
     @Test

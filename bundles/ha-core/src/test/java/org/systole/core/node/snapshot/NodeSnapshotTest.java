@@ -40,7 +40,7 @@ class NodeSnapshotTest {
                 List.of(),
                 100,
                 new Votes(1, 1));
-        return snapshot.forCommands(List.of(), new RenderedCib(), PluginView.NONE)
+        return snapshot.forCommands(List.of(), List.of(), new RenderedCib(), PluginView.NONE)
                 .cib()
                 .attribute("dc-uuid", "none");
     }
@@ -60,7 +60,7 @@ class NodeSnapshotTest {
 
         ClusterAccess.Snapshot snapshot = new NodeSnapshot(
                         OURS, state, view, Leadership.NONE, true, Optional.empty(), List.of(), 100, votes)
-                .forCommands(List.of(), new RenderedCib(), PluginView.NONE);
+                .forCommands(List.of(), List.of(), new RenderedCib(), PluginView.NONE);
 
         assertThat(snapshot.keepsQuorumWithout("worker1")).isTrue();
         assertThat(snapshot.keepsQuorumWithout("node2")).isTrue();

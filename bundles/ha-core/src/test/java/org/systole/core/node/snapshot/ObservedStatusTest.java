@@ -81,7 +81,7 @@ class ObservedStatusTest {
                 List.of(),
                 100,
                 new Votes(1, 2));
-        return Views.of(snapshot.forCommands(List.of(), new RenderedCib(), PluginView.NONE), 0);
+        return Views.of(snapshot.forCommands(List.of(), List.of(), new RenderedCib(), PluginView.NONE), 0);
     }
 
     @Test
@@ -107,13 +107,14 @@ class ObservedStatusTest {
                 new Votes(1, 1),
                 state,
                 membersMissing,
-                true);
+                true,
+                List.of());
     }
 
     @Test
     void withQuorumAMemberIsUncleanOnceItCountsAsMissing() throws Xml.Malformed {
         form(true);
-        SnapshotCache cache = new SnapshotCache(source -> List.of(), System::nanoTime);
+        SnapshotCache cache = new SnapshotCache(source -> List.of(), NodeSnapshot::waits, System::nanoTime);
         ClusterView before = Views.of(cache.current(seenWithQuorum(false)), 0);
         ClusterView after = Views.of(cache.current(seenWithQuorum(true)), 0);
 

@@ -13,12 +13,14 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
+import org.systole.core.model.Wait;
 import org.systole.core.state.ClusterState;
 
 class SnapshotCacheTest {
     private static final ClusterState STATE = ClusterState.empty();
 
     private List<String> problems = List.of();
+    private List<Wait> waits = List.of();
     private int collections;
     private long nanos;
     private final SnapshotCache cache = new SnapshotCache(
@@ -26,6 +28,7 @@ class SnapshotCacheTest {
                 collections++;
                 return ProblemCode.DISK.each("", problems);
             },
+            source -> waits,
             () -> nanos);
 
     private static NodeSnapshot source(boolean quorate) {
@@ -51,6 +54,15 @@ class SnapshotCacheTest {
         assertThat(cache.current(source(true)).problems())
                 .extracting(Problem::cause)
                 .containsExactly("the disk hangs");
+    }
+
+    @Test
+    void commandsSeeANewWaitAtOnce() {
+        cache.current(source(true));
+
+        waits = List.of(new Wait(Wait.Kind.UNFENCING, List.of("n1"), "reason", Optional.empty(), "remedy"));
+
+        assertThat(cache.current(source(true)).waits()).isEqualTo(waits);
     }
 
     @Test

@@ -29,6 +29,7 @@ import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.model.ResourceId;
 import org.systole.core.executor.OperationRunner;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.snapshot.SnapshotCache;
 import org.systole.core.state.Entry;
 import org.systole.core.state.TargetChecks;
@@ -187,7 +188,7 @@ class TargetCheckerTest {
     }
 
     private StatusModel status() {
-        return new SnapshotCache(snapshot -> List.of(), System::nanoTime)
+        return new SnapshotCache(snapshot -> List.of(), NodeSnapshot::waits, System::nanoTime)
                 .current(cluster.snapshot(N3))
                 .status();
     }

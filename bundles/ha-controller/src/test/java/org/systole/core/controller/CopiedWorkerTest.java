@@ -11,7 +11,7 @@ import org.systole.cib.change.NodesChange;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Entry;
 
-class RebootEvidenceTest {
+class CopiedWorkerTest {
     private static final NodeId WORKER = new NodeId("io1");
     private static final Incarnation NEW_BOOT =
             new Incarnation(Members.life(NODE1).uuid(), "boot2", 2);

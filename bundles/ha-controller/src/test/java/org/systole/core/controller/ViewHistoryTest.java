@@ -10,17 +10,25 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Reprobe;
 
-class QuorumReturnTest {
+class ViewHistoryTest {
     private Members cluster;
-    private QuorumReturn quorum;
+    private ViewHistory quorum;
 
     private void runWebOn(NodeId node, String policy) {
         cluster = new Members(CoordinatedCluster.options("no-quorum-policy=" + policy) + "<resources>"
                 + CoordinatedCluster.service("web") + "</resources>");
         NODES.forEach(each -> cluster.carriedOut("monitor", each, "", 7));
         cluster.carriedOut("start", node, "", 0);
-        quorum = new QuorumReturn(cluster.known);
+        quorum = new ViewHistory(cluster.known);
         quorum.update();
+    }
+
+    private boolean holdsStarts() {
+        return !cluster.waits(quorum::addStartWaits).all().isEmpty();
+    }
+
+    private boolean othersMayFollow() {
+        return cluster.known.nowMillis < quorum.mergeEnds();
     }
 
     private void loseAndRegainQuorum() {
@@ -33,14 +41,14 @@ class QuorumReturnTest {
     @Test
     void startsAndFencingsWaitOnlyBrieflyAfterALossOfQuorum() {
         runWebOn(NODE1, "stop");
-        assertThat(List.of(quorum.holdsStarts(), quorum.othersMayFollow())).containsOnly(false);
+        assertThat(List.of(holdsStarts(), othersMayFollow())).containsOnly(false);
 
         loseAndRegainQuorum();
-        assertThat(List.of(quorum.holdsStarts(), quorum.othersMayFollow())).containsOnly(true);
+        assertThat(List.of(holdsStarts(), othersMayFollow())).containsOnly(true);
 
-        cluster.known.nowMillis += QuorumReturn.VIEWS_APART_MILLIS;
-        assertThat(quorum.update()).as("released").isTrue();
-        assertThat(List.of(quorum.holdsStarts(), quorum.othersMayFollow())).containsOnly(false);
+        cluster.known.nowMillis += ViewHistory.VIEWS_APART_MILLIS;
+        quorum.update();
+        assertThat(List.of(holdsStarts(), othersMayFollow())).containsOnly(false);
     }
 
     @Test
@@ -49,11 +57,12 @@ class QuorumReturnTest {
         loseAndRegainQuorum();
 
         cluster.apply(new Reprobe(NODE1, Members.life(NODE1), cluster.known.position.index()).entry(100));
-        assertThat(quorum.update()).as("released").isTrue();
+        quorum.update();
+        assertThat(holdsStarts()).isFalse();
 
         cluster.carriedOut("monitor", NODE1, "", 0);
         quorum.update();
-        assertThat(quorum.holdsStarts()).isFalse();
+        assertThat(holdsStarts()).isFalse();
     }
 
     @Test
@@ -61,7 +70,7 @@ class QuorumReturnTest {
         runWebOn(NODE1, "freeze");
         loseAndRegainQuorum();
 
-        assertThat(quorum.holdsStarts()).isFalse();
+        assertThat(holdsStarts()).isFalse();
     }
 
     /** Else the takeover of one of two nodes would wait. */
@@ -70,6 +79,6 @@ class QuorumReturnTest {
         runWebOn(SELF, "stop");
         loseAndRegainQuorum();
 
-        assertThat(quorum.holdsStarts()).isFalse();
+        assertThat(holdsStarts()).isFalse();
     }
 }

@@ -18,12 +18,12 @@ import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 /** The last voter of two has fenced its dead peer twice, and boots again. */
-class FenceLoopGuardTest {
+class LastVoterWaitsTest {
     private final Members members = new Members("");
     private final Knowledge known = members.known;
     private int boots;
 
-    FenceLoopGuardTest() {
+    LastVoterWaitsTest() {
         known.state = ClusterState.empty();
         members.apply(new Entry.Barrier(1, SELF, 100));
         String cib = "<cib><configuration>" + CoordinatedCluster.options("two-node=true") + "</configuration></cib>";
@@ -70,7 +70,7 @@ class FenceLoopGuardTest {
     void itPausesAfterALossOfPower() {
         boot();
 
-        assertThat(FenceLoopGuard.pausedUntil(known, known.peer())).isPresent();
+        assertThat(LastVoterWaits.pausedUntil(known, known.peer())).isPresent();
     }
 
     @Test
@@ -79,6 +79,6 @@ class FenceLoopGuardTest {
         members.apply(new Entry.Drained(1, SELF, known.incarnation, 100));
         boot();
 
-        assertThat(FenceLoopGuard.pausedUntil(known, known.peer())).isEmpty();
+        assertThat(LastVoterWaits.pausedUntil(known, known.peer())).isEmpty();
     }
 }

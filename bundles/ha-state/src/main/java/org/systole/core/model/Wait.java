@@ -1,0 +1,95 @@
+package org.systole.core.model;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * A reason for which the coordinator postpones starts, a declaration of loss or a fencing. It has a deadline, or else
+ * a remedy.
+ *
+ * @param nodes the nodes that are waited for, or whose loss or fencing is postponed
+ * @param deadline the cluster time at which it ends at the latest
+ * @param remedy empty only if there is a deadline
+ */
+public record Wait(Kind kind, List<String> nodes, String reason, Optional<Instant> deadline, String remedy) {
+    /** What is postponed. A start includes a promotion and a live migration, and a fencing includes an unfencing. */
+    public enum Action {
+        START,
+        /** Declaring an absent node lost. */
+        LOSS,
+        /** Declaring a running member lost, in order to fence it. */
+        EXPULSION,
+        FENCING
+    }
+
+    /** All reasons to wait. docs/reference/waits.md explains each. */
+    public enum Kind {
+        QUORUM_REPORTS(Action.START, null),
+        QUORUM_GRACE(Action.START, ProblemCode.RECOVERY_BLOCKED),
+        PEER_UNKNOWN(Action.START, null),
+        NEW_WORKERS(Action.START, null),
+        UNRECORDED_RESOURCE(Action.START, ProblemCode.UNRECORDED_RESOURCE),
+        ABSENT_PREREQUISITE(Action.START, null),
+        UNFENCING(Action.START, null),
+        OPERATION_REFUSED(Action.START, null),
+        BLOCKED_STEP(Action.START, ProblemCode.RECOVERY_BLOCKED),
+        STARTUP(Action.LOSS, null),
+        VIEWS_DIFFER(Action.LOSS, null),
+        NEW_INCARNATION(Action.LOSS, null),
+        WORKER_CONNECTING(Action.LOSS, null),
+        MAINTENANCE(Action.LOSS, ProblemCode.NODE_OFFLINE),
+        LAST_VOTER(Action.LOSS, ProblemCode.TWO_NODE),
+        PEER_SHUT_DOWN(Action.LOSS, ProblemCode.TWO_NODE),
+        FENCE_LOOP(Action.LOSS, ProblemCode.TWO_NODE),
+        LEFT_RESOURCES(Action.LOSS, null),
+        CIRCUIT_BREAKER(Action.EXPULSION, ProblemCode.FENCING_BLOCKED),
+        WORKERS_SUSPENDED(Action.FENCING, ProblemCode.FENCING_BLOCKED),
+        REJOINING(Action.FENCING, null),
+        NOT_PLANNED(Action.FENCING, null),
+        NO_ATTEMPT(Action.FENCING, ProblemCode.FENCING_BLOCKED),
+        DEVICE_BUSY(Action.FENCING, ProblemCode.FENCING_BLOCKED),
+        RETRY(Action.FENCING, null),
+        WATCHDOG(Action.FENCING, null),
+        LATE_ATTEMPT(Action.FENCING, ProblemCode.FENCING_BLOCKED);
+
+        private final Action action;
+        private final ProblemCode code;
+
+        Kind(Action action, ProblemCode code) {
+            this.action = action;
+            this.code = code;
+        }
+
+        public Action action() {
+            return action;
+        }
+
+        public String key() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** Without a remedy of its own, a wait that is a problem has that of the problem's code. */
+    public Wait {
+        nodes = List.copyOf(nodes);
+        if (remedy.isEmpty() && deadline.isEmpty() && kind.code == null) {
+            throw new IllegalArgumentException("a wait needs a deadline or a remedy: " + reason);
+        }
+        remedy =
+                remedy.isEmpty() && kind.code != null ? kind.code.of("", reason).remedy() : remedy;
+    }
+
+    /** The problem as which the status reports this wait. The others are part of normal operation. */
+    public Optional<Problem> problem() {
+        String subject = kind == Kind.MAINTENANCE || kind == Kind.UNRECORDED_RESOURCE ? String.join(" ", nodes) : "";
+        return Optional.ofNullable(kind.code).map(code -> new Problem(code, subject, reason, remedy));
+    }
+
+    public String text() {
+        return reason
+                + deadline.map(end -> "; until " + end + " at the latest").orElse("")
+                + (remedy.isEmpty() ? "" : ". " + remedy);
+    }
+}
