@@ -399,7 +399,7 @@ final class HistoryUnpacker {
         }
     }
 
-    /** Whether the present failure stays. A monitor that replaced an equally strict one would clear it by recovering. */
+    /** Whether the present failure stays. A monitor that replaced a blocking one would clear it by recovering. */
     private boolean outlasts(HistoryEntry later, OnFail wish) {
         boolean recoverable =
                 answer == OnFail.BLOCK && wish == OnFail.BLOCK && later.recurring() && !failure.recurring();
