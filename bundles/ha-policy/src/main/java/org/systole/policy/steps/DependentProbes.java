@@ -6,6 +6,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;
+import org.systole.policy.state.Instance;
 import org.systole.policy.state.RuntimeResource;
 import org.systole.policy.steps.actions.ResourceActions;
 import org.systole.policy.steps.actions.WholeOrder;
@@ -43,17 +44,18 @@ final class DependentProbes {
                 .flatMap(RuntimeResource::instances)
                 .flatMap(instance ->
                         byWork.get(works.get(instance.id())).of(order.firstAct().opposite()).stream())
-                .filter(step -> !draft.underWay(step) && draft.action(step) instanceof Action.ResourceAction)
                 .toList();
-        if (undoing.isEmpty()) {
-            return;
+        if (!undoing.isEmpty()) {
+            order.then().instances().forEach(dependent -> await(dependent, undoing));
         }
-        order.then()
-                .instances()
-                .flatMap(instance -> probes.of(instance).stream()
-                        .filter(probe -> snapshot.offers(node(probe), instance.primitive())))
-                .distinct()
+    }
+
+    /** Lets each of the stops or demotions wait for the dependent's probe on its node. */
+    void await(Instance dependent, List<Integer> undoing) {
+        probes.of(dependent).stream()
+                .filter(probe -> snapshot.offers(node(probe), dependent.primitive()))
                 .forEach(probe -> undoing.stream()
+                        .filter(step -> !draft.underWay(step) && draft.action(step) instanceof Action.ResourceAction)
                         .filter(step -> node(step).equals(node(probe)))
                         .forEach(step -> draft.orderOptional(probe, step)));
     }

@@ -123,12 +123,13 @@ final class OrphanOrder {
 
     /**
      * Lets an orphan stop before the probes of a resource that may be its new name, which would otherwise take the old
-     * instance for its own. A node may also hold such a probe until the stop, so the stop must not wait for it.
+     * instance for its own. A node may also hold such a probe until the stop, so the stop must not wait for it. It
+     * waits only for the probes of its former dependents on its node, as in {@link DependentProbes}.
      */
-    void stopBeforeProbes(Draft draft, Map<ResourceActions, Steps> byWork, Probes probes) {
-        List<ResourceActions> stopping = orphans.stream()
-                .map(Orphan::work)
-                .filter(work -> work.unstoppable.none())
+    void stopBeforeProbes(
+            Draft draft, Map<ResourceActions, Steps> byWork, Probes probes, DependentProbes dependentProbes) {
+        List<Orphan> stopping = orphans.stream()
+                .filter(orphan -> orphan.work().unstoppable.none())
                 .toList();
         if (stopping.isEmpty()) {
             return;
@@ -140,17 +141,22 @@ final class OrphanOrder {
                 .toList();
         inactive.forEach(instance -> awaited.addAll(probes.of(instance)));
         List<Integer> stops = stopping.stream()
-                .flatMap(work -> down(byWork.get(work)).stream())
+                .flatMap(orphan -> down(byWork.get(orphan.work())).stream())
                 .toList();
         Prerequisites.closure(stops, draft::awaited).forEach(step -> draft.dropOptional(step, awaited::contains));
-        for (ResourceActions orphan : stopping) {
+        for (Orphan orphan : stopping) {
+            List<Integer> own = down(byWork.get(orphan.work()));
+            List<Instance> dependents =
+                    orphan.dependents().stream().map(work -> work.instance).toList();
+            dependents.forEach(dependent -> dependentProbes.await(dependent, own));
             inactive.stream()
+                    .filter(instance -> !dependents.contains(instance))
                     .filter(instance -> instance.primitive()
                             .agent()
-                            .equals(orphan.instance.primitive().agent()))
+                            .equals(orphan.work().instance.primitive().agent()))
                     .flatMap(instance -> probes.of(instance).stream())
                     .filter(probe -> !draft.underWay(probe))
-                    .forEach(probe -> down(byWork.get(orphan)).forEach(stop -> draft.orderOptional(stop, probe)));
+                    .forEach(probe -> own.forEach(stop -> draft.orderOptional(stop, probe)));
         }
     }
 

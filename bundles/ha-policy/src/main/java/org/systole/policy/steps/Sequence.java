@@ -73,13 +73,13 @@ public final class Sequence {
         new NodeSteps(snapshot, health, draft).add(byWork, fences.all().values(), probes);
         fences.guests(byWork);
         new RemoteOrder(health, draft, decisions, byWork).apply();
+        DependentProbes dependents = new DependentProbes(snapshot, draft, probes, decisions.works(), byWork);
         if (snapshot.origin().stopsAfterProbes() && health.quorate()) {
             toAssumeRunning = new StopsAfterProbes(instances, draft, byWork).add(snapshot.configuration(), probes);
             RecoveryStops.skipRemoteProbes(draft, byWork, probes);
-            DependentProbes dependents = new DependentProbes(snapshot, draft, probes, decisions.works(), byWork);
             decisions.relations().wholes().forEach(dependents::add);
         }
-        decisions.orphans().stopBeforeProbes(draft, byWork, probes);
+        decisions.orphans().stopBeforeProbes(draft, byWork, probes, dependents);
         return DeferredStops.apply(draft.steps(), byWork, decisions.relations().all(), health);
     }
 
