@@ -243,7 +243,8 @@ public final class AgentCheck {
     private static Stream<Finding> ofResource(Use use, OcfMetadata metadata) {
         String reference = "see systole agent describe " + use.agent();
         String remedy = use.isStrict()
-                ? "the built-in agent refuses to start with it, so remove it, or use the OCF script by removing the agent from \"native\" in agent-ocf.conf"
+                ? "the built-in agent refuses to start with it, so remove it, or use the OCF script by"
+                        + " removing the agent from \"native\" in agent-ocf.conf"
                 : reference;
         List<String> known = metadata.parameterNames();
         Stream<Finding> unknown = use.pairs().keySet().stream()

@@ -166,8 +166,8 @@ class AgentCheckTest {
 
     @Test
     void aMissingAgentIsAWarningAndAnInstanceNeedsOnlyItsTemplate() {
-        String units =
-                "<primitive id='db' class='systemd' type='db@main'/><primitive id='files' class='service' type='smbd'/>";
+        String units = "<primitive id='db' class='systemd' type='db@main'/>"
+                + "<primitive id='files' class='service' type='smbd'/>";
 
         assertThat(findings(units, "systemd:db@"))
                 .singleElement()
