@@ -253,7 +253,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         ClusterState current = state;
         SortedMap<NodeId, Incarnation> present = members.view().members();
         Leadership leader = leadership.get();
-        boolean quorate = current.layout().isMajority(present::containsKey)
+        boolean quorate = current.layout().isMajority(node -> present.containsKey(node))
                 && leader.leader().filter(node -> present.containsKey(node)).isPresent();
         List<String> absent = current.roll().workers().stream()
                 .filter(worker -> !membership.view().members().containsKey(worker)

@@ -105,9 +105,9 @@ final class FencingMethods {
     /** Also true of a device of unknown kind. It needs a node that has the driver and reports all traits. */
     boolean mayCutPower(Device device) {
         return device.id().equals(NodeRecord.WATCHDOG_DEVICE)
-                || !device.leavesPowerOn(traits(device))
+                || (!device.leavesPowerOn(traits(device))
                         && state.nodes().values().stream()
-                                .anyMatch(node -> node.capabilities().hasDriver(device.type()));
+                                .anyMatch(node -> node.capabilities().hasDriver(device.type())));
     }
 
     /** Whether the attempt ended a boot. If an earlier version ordered it, the present devices have to show that. */

@@ -69,6 +69,4 @@ final class WatchdogPromise {
         return !words.subSet(Capabilities.WATCHDOG, Capabilities.WATCHDOG + Character.MAX_VALUE)
                 .isEmpty();
     }
-
-    /** The loss of the voters must not reset the workers. */
 }

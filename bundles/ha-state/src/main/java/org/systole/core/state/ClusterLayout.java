@@ -81,7 +81,7 @@ public final class ClusterLayout {
         if (!state.roll().called() && !isTwoNodeMode() && !hasDynamicVoters()) {
             return Optional.empty();
         }
-        SortedSet<NodeId> next = new TreeSet<>(voters());
+        TreeSet<NodeId> next = new TreeSet<>(voters());
         Optional<NodeId> leaving = voters().stream()
                 .filter(node -> !state.nodes().containsKey(node) || handsOverVote(node, present))
                 .findFirst();
@@ -101,7 +101,7 @@ public final class ClusterLayout {
                         .filter(node -> !wanted.contains(node))
                         .min(Comparator.comparing(present::contains))
                         .ifPresent(next::remove));
-        return Optional.of(next).filter(changed -> changed.size() != voters().size());
+        return next.size() == voters().size() ? Optional.empty() : Optional.of(next);
     }
 
     /** Whether one of two voters shuts down while the other stays. */
