@@ -41,8 +41,10 @@ final class BlockedSteps {
     private final Knowledge known;
     private final Planning planning;
 
-    /** Since when each reason to refuse a due step has been in every plan. */
-    private final SortedMap<String, Long> refusedSince = new TreeMap<>();
+    /** The reasons to refuse a due step that have been in every plan since they appeared. */
+    private final SortedMap<String, Refusal> refused = new TreeMap<>();
+
+    private record Refusal(boolean toActivate, long reportAtMillis) {}
 
     private ClusterState examinedState;
     private View examinedView;
@@ -57,8 +59,11 @@ final class BlockedSteps {
 
     /** Called for each new plan. */
     void planned() {
-        refusedSince.keySet().retainAll(new TreeSet<>(planning.waiting()));
-        planning.waiting().forEach(why -> refusedSince.putIfAbsent(why, known.nowMillis));
+        refused.keySet().retainAll(new TreeSet<>(planning.waiting()));
+        for (String why : planning.waiting()) {
+            long reportAt = known.nowMillis + (ExclusiveClaims.isConflict(why) ? 0 : BRIEF_MILLIS);
+            refused.putIfAbsent(why, new Refusal(Admission.isRefusalToActivate(why), reportAt));
+        }
     }
 
     @SuppressWarnings("ReferenceEquality") // an unchanged state or view is the same object
@@ -74,7 +79,7 @@ final class BlockedSteps {
                     Kind.ABSENT_PREREQUISITE,
                     absent.stream().map(NodeRecord::node).toList(),
                     "what is ordered after a resource on the absent " + WaitList.NODES + " does not start",
-                    WaitList.startOrConfirm("NODE"),
+                    WaitList.START_OR_CONFIRM,
                     intent ->
                             intent.activates() && afterAbsent.contains(action(intent.operation(), intent.resource())));
         }
@@ -83,8 +88,7 @@ final class BlockedSteps {
             Kind kind = node.isEmpty() ? Kind.BLOCKED_STEP : Kind.UNRECORDED_RESOURCE;
             waits.add(kind, node, problem.cause(), problem.remedy(), WaitList.ALREADY_REFUSED);
         }
-        Stream<String> trouble = Stream.of(planning.trouble()).filter(why -> !why.isEmpty());
-        Stream.concat(trouble, Stream.concat(planning.blocked().stream(), refusals(true)))
+        Stream.concat(planning.blocked(), refusals(true))
                 .forEach(why -> waits.add(Kind.BLOCKED_STEP, List.of(), why, "", WaitList.ALREADY_REFUSED));
         String remedy = "If this lasts, see the log file of that node.";
         refusals(false)
@@ -93,11 +97,10 @@ final class BlockedSteps {
 
     /** The lasting refusals of {@link Admission} to activate a resource, or else all others. */
     private Stream<String> refusals(boolean toActivate) {
-        List<String> all = refusedSince.entrySet().stream()
-                .filter(entry -> known.nowMillis - entry.getValue() >= BRIEF_MILLIS
-                        || (toActivate && ExclusiveClaims.isConflict(entry.getKey())))
+        List<String> all = refused.entrySet().stream()
+                .filter(entry -> entry.getValue().toActivate() == toActivate
+                        && known.nowMillis >= entry.getValue().reportAtMillis())
                 .map(Map.Entry::getKey)
-                .filter(why -> Admission.isRefusalToActivate(why) == toActivate)
                 .toList();
         String further = "further " + (toActivate ? "starts" : "operations") + " that are refused: "
                 + (all.size() - MAX_REFUSALS);

@@ -16,6 +16,7 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Wait;
 import org.systole.core.model.Wait.Kind;
+import org.systole.core.state.Brake;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.DuplicateMachines;
@@ -25,7 +26,6 @@ import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.core.transition.Walk;
-import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
 /**
@@ -285,19 +285,16 @@ final class Coordinator {
             }
         });
         List<NodeId> held = new ArrayList<>();
+        Brake breaker = known.state.fencing().brake();
         causes.forEach((node, why) -> {
-            known.state
-                    .fencing()
-                    .brake()
-                    .holdsRunning(node, known.state, known.at())
-                    .ifPresent(reason -> {
-                        String text = node + " is online, with fencing pending: it " + why + ". " + reason;
-                        waits.add(Kind.CIRCUIT_BREAKER, node, text, "");
-                        held.add(node);
-                        if (!heldByBreaker.contains(node)) {
-                            alertBreaker(node, text);
-                        }
-                    });
+            breaker.holdsRunning(node, known.state, known.at()).ifPresent(reason -> {
+                String text = node + " is online, with fencing pending: it " + why + ". " + reason;
+                waits.add(Kind.CIRCUIT_BREAKER, node, text, "");
+                held.add(node);
+                if (!heldByBreaker.contains(node)) {
+                    alertBreaker(node, text);
+                }
+            });
             if (!waits.postpones(Wait.Action.EXPULSION, node)
                     && (overdue.containsKey(node) || planning.unchanged(node))) {
                 membership.declareLost(known.state.node(node), why, true);
@@ -332,18 +329,12 @@ final class Coordinator {
         for (NodeRecord record : known.state.nodes().values()) {
             NodeId node = record.node();
             if (due.containsKey(node) && membership.isRejoining(record)) {
-                waits.add(
-                        Kind.REJOINING,
-                        node,
-                        node + " is not fenced, because it has returned and is about to join",
-                        "If this lasts, see its log file.");
+                String reason = node + " is not fenced, because it has returned and is about to join";
+                waits.add(Kind.REJOINING, node, reason, "If this lasts, see its log file.");
             } else if (record.life() == Life.UNCLEAN && !due.containsKey(node) && isUnplanned(node)) {
-                waits.add(
-                        Kind.NOT_PLANNED,
-                        node,
-                        "the plan does not fence " + WaitList.NODES
-                                + " now: fencing is disabled, nothing is managed, or another step comes first",
-                        WaitList.startOrConfirm("NODE"));
+                String reason = "the plan does not fence " + WaitList.NODES
+                        + " now: fencing is disabled, nothing is managed, or another step comes first";
+                waits.add(Kind.NOT_PLANNED, node, reason, WaitList.START_OR_CONFIRM);
             }
         }
         return due;
@@ -352,9 +343,8 @@ final class Coordinator {
     /** While no resource is managed, the plan has no fencing, not even one that an operator has requested. */
     private boolean isLeftOutOfPlan(Demand demand) {
         boolean omitted = !demand.byCluster()
-                && planning.current()
-                        .filter(plan -> fencing(plan, demand.target()).isEmpty())
-                        .isPresent();
+                && planning.current().isPresent()
+                && planning.fencing(demand.target()).isEmpty();
         return demand.cuts() && !demand.how().isEmpty() && (known.inMaintenance() || omitted);
     }
 
@@ -362,16 +352,7 @@ final class Coordinator {
         return planning.unchanged(node)
                 && !known.state.fencings().containsKey(node)
                 && known.state.fencing().demand(node).stream().allMatch(Demand::cuts)
-                && fencing(planning.newest().orElseThrow(), node)
-                        .filter(Plan.Step::inFlight)
-                        .isEmpty();
-    }
-
-    private static Optional<Plan.Step> fencing(Plan plan, NodeId node) {
-        return plan.steps().stream()
-                .filter(step -> step.action() instanceof Action.Fence fence
-                        && fence.node().equals(node))
-                .findFirst();
+                && planning.fencing(node).filter(Plan.Step::inFlight).isEmpty();
     }
 
     private void logProblems() {

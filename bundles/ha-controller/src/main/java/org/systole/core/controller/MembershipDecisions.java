@@ -79,22 +79,17 @@ final class MembershipDecisions {
             postpone(node, Kind.NEW_INCARNATION, since + NEW_INCARNATION_MILLIS, "it has left in order to rejoin");
         }
         if (workerDue == Long.MAX_VALUE) {
-            waits.add(
-                    Kind.WORKER_CONNECTING,
-                    node,
-                    NOT_YET + "without startup fencing, a worker must report what it runs",
-                    WaitList.startOrConfirm("NODE"));
+            String reason = NOT_YET + "without startup fencing, a worker must report what it runs";
+            waits.add(Kind.WORKER_CONNECTING, node, reason, WaitList.START_OR_CONFIRM);
         } else {
             postpone(node, Kind.WORKER_CONNECTING, workerDue, "workers may still connect");
         }
         // The record stays as it is, so a new process in the same boot takes over what runs.
         if (known.inMaintenance()) {
-            waits.add(
-                    Kind.MAINTENANCE,
-                    node,
+            String reason =
                     node + " is absent. During maintenance it is not fenced, and resources that it may run are not"
-                            + " started elsewhere; it will be declared lost when maintenance ends: systole maintenance off",
-                    "");
+                            + " started elsewhere; it will be declared lost when maintenance ends: systole maintenance off";
+            waits.add(Kind.MAINTENANCE, node, reason, "");
         }
     }
 

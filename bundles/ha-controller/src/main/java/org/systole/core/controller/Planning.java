@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Problem;
@@ -65,6 +66,7 @@ final class Planning {
     private Plan plan;
     private List<String> blocked = List.of();
     private List<Action.ClusterAction> chores = List.of();
+    private final SortedMap<NodeId, Plan.Step> fencings = new TreeMap<>();
     private long restsUntil = Long.MIN_VALUE;
     private int inVain;
     private long madeAt;
@@ -94,9 +96,9 @@ final class Planning {
         return Optional.ofNullable(plan);
     }
 
-    /** What blocks steps of the newest plan, which may be for a state that has passed. */
-    List<String> blocked() {
-        return blocked;
+    /** Why no plan could be made, and what blocks steps of the newest one, which may be for an earlier state. */
+    Stream<String> blocked() {
+        return Stream.concat(Stream.of(trouble).filter(why -> !why.isEmpty()), blocked.stream());
     }
 
     /** The steps of that plan that are the cluster's own. */
@@ -104,9 +106,9 @@ final class Planning {
         return chores;
     }
 
-    /** Why there is no plan although one is due; empty if all is well. */
-    String trouble() {
-        return trouble;
+    /** The step of the newest plan that fences the node. */
+    Optional<Plan.Step> fencing(NodeId node) {
+        return Optional.ofNullable(fencings.get(node));
     }
 
     /** Asks for a plan if there is none for what is known now, or the newest is old. */
@@ -202,6 +204,12 @@ final class Planning {
                 .filter(Action.ClusterAction.class::isInstance)
                 .map(Action.ClusterAction.class::cast)
                 .toList();
+        fencings.clear();
+        for (Plan.Step step : plan.steps()) {
+            if (step.action() instanceof Action.Fence fence) {
+                fencings.putIfAbsent(fence.node(), step);
+            }
+        }
         boolean busy = plan.steps().stream().filter(Plan.Step::inFlight).count() >= BUSY;
         restsUntil = known.nowMillis + (busy ? Math.min(LONGEST_REST_MILLIS, REST * (known.nowMillis - askedAt)) : 0);
         inVain = plan.steps().isEmpty() && askedAt - madeAt <= 2 * GATHER_MILLIS ? inVain + 1 : 0;

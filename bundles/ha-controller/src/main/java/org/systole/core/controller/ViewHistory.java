@@ -137,11 +137,8 @@ final class ViewHistory {
         // If this node failed before it had recorded the peer's fencing, its log still shows the peer as idle.
         if (!peerIsKnown && known.layout().isLastVoterOfPair(known.self()) && known.state.fencingEnabled()) {
             NodeId peer = known.peer().node();
-            waits.add(
-                    Kind.PEER_UNKNOWN,
-                    peer,
-                    "starts wait until " + peer + " has joined or is down, because it may have continued alone",
-                    WaitList.startOrConfirm(peer));
+            String reason = "starts wait until " + peer + " has joined or is down, because it may have continued alone";
+            waits.add(Kind.PEER_UNKNOWN, peer, reason, WaitList.START_OR_CONFIRM);
         }
     }
 

@@ -21,8 +21,10 @@ import org.systole.core.state.Intent;
  * and has its parts add the waits that apply now. The status shows the same list.
  */
 final class WaitList {
-    /** Stands in a reason for the nodes of the wait. Waits that differ only in their nodes are merged. */
+    /** Stands in a reason or a remedy for the nodes. Waits that differ only in their nodes are merged. */
     static final String NODES = "{nodes}";
+
+    static final String START_OR_CONFIRM = "Start or reconnect it. If it is off, run: systole fence confirm " + NODES;
 
     /** For a wait whose starts the plan or {@code Admission} has already withheld. */
     static final Predicate<Intent> ALREADY_REFUSED = intent -> false;
@@ -33,15 +35,14 @@ final class WaitList {
     private final Knowledge known;
     private final Map<Cause, SortedSet<NodeId>> waits = new LinkedHashMap<>();
 
+    /** Folding the names of hundreds of workers is too slow to repeat after each event. */
+    private Map.Entry<List<String>, String> folded = Map.entry(List.of(), "");
+
     private record Cause(
             Kind kind, String reason, Optional<Instant> deadline, String remedy, Predicate<Intent> starts) {}
 
     WaitList(Knowledge known) {
         this.known = known;
-    }
-
-    static String startOrConfirm(Object node) {
-        return "Start or reconnect it. If it is switched off, run: systole fence confirm " + node;
     }
 
     void clear(Predicate<Action> which) {
@@ -91,10 +92,13 @@ final class WaitList {
                 .toList();
     }
 
-    private static Wait toWait(Cause cause, SortedSet<NodeId> nodes) {
+    private Wait toWait(Cause cause, SortedSet<NodeId> nodes) {
         List<String> names = nodes.stream().map(NodeId::value).toList();
-        String reason =
-                cause.reason().contains(NODES) ? cause.reason().replace(NODES, NodeRanges.fold(names)) : cause.reason();
-        return new Wait(cause.kind(), names, reason, cause.deadline(), cause.remedy());
+        if (cause.reason().contains(NODES) && !folded.getKey().equals(names)) {
+            folded = Map.entry(names, NodeRanges.fold(names));
+        }
+        String remedy = cause.remedy().replace(NODES, names.size() == 1 ? names.get(0) : "NODE");
+        String reason = cause.reason().replace(NODES, folded.getValue());
+        return new Wait(cause.kind(), names, reason, cause.deadline(), remedy);
     }
 }

@@ -149,7 +149,7 @@ class PlanningTest {
 
         assertThat(planning.made(new Event.Planned(effect.request(), Optional.empty(), "it failed")))
                 .isFalse();
-        assertThat(planning.trouble()).isEqualTo("it failed");
+        assertThat(planning.blocked()).containsExactly("it failed");
         planning.ask();
         assertThat(known.takeEffects()).isEmpty();
 
@@ -159,6 +159,6 @@ class PlanningTest {
                 new TreeSet<>(List.of("systole:node", LogLevel.WORD + LogLevel.NEWEST)),
                 101));
         planning.made(ask());
-        assertThat(planning.trouble()).isEmpty();
+        assertThat(planning.blocked()).isEmpty();
     }
 }
