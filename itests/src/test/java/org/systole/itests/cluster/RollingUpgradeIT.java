@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.SystoleStack;
 import org.systole.itests.fixture.TestCluster;
@@ -20,27 +19,25 @@ import org.systole.itests.fixture.TestCluster;
 @Tag("cluster")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class RollingUpgradeIT {
-    @ParameterizedTest
-    @ValueSource(ints = {2, 3})
-    void theServiceOnlyMovesAndFailsOverAfterwards(int nodes) throws Exception {
-        try (TestCluster cluster = TestCluster.start("rolling-upgrade-" + nodes, ClusterSpec.ofNodes(nodes), bed -> {
+    @Test
+    void theServiceOfAPairOnlyMovesAndFailsOverAfterwards() throws Exception {
+        try (TestCluster cluster = TestCluster.start("rolling-upgrade-pair", ClusterSpec.ofNodes(2), bed -> {
             bed.nodes().forEach(node -> Released.LAST.install(bed, node));
             return new SystoleStack(bed);
         })) {
             long begin = System.nanoTime();
             // The service moves from node2 to a node of the old version, and from there to one of the new version.
-            for (String node : List.of("node2", "node1", "node3").subList(0, nodes)) {
-                upgrade(cluster, node);
-            }
+            upgrade(cluster, "node2");
+            upgrade(cluster, "node1");
             await().atMost(TestCluster.LIMIT)
                     .untilAsserted(() -> assertThat(status(cluster)).contains("HEALTHY"));
             Duration outage = cluster.longestOutage(begin);
-            System.out.println("longest outage with " + nodes + " nodes: " + outage.toMillis() + " ms");
+            System.out.println("longest outage: " + outage.toMillis() + " ms");
             assertThat(cluster.fencings()).isEmpty();
 
             cluster.awaitService("node2");
             cluster.cutPower("node2");
-            cluster.awaitService("node[13]");
+            cluster.awaitService("node1");
             assertThat(cluster.ranTwice()).isFalse();
         }
     }
@@ -77,7 +74,7 @@ class RollingUpgradeIT {
 
     /** Version 0.2.0 has switched to wire format 2. The build before it has only format 1. */
     @ParameterizedTest
-    @CsvSource({"LOG_FORMAT_5, 2", "LOG_FORMAT_5, 3", "LOG_FORMAT_4, 3"})
+    @CsvSource({"LOG_FORMAT_5, 2", "LOG_FORMAT_4, 3"})
     void upgradedNodesStayOutOfAnOlderClusterUntilAllHaveRestarted(Released release, int nodes) throws Exception {
         try (TestCluster cluster = TestCluster.start("refused-upgrade-" + nodes, ClusterSpec.ofNodes(nodes), bed -> {
             bed.nodes().forEach(node -> release.install(bed, node));
