@@ -220,11 +220,6 @@ public final class ClusterSnapshot {
         return origin;
     }
 
-    /** Whether some nodes are of an earlier version, which sends no copies of clones; a cluster of ours says so. */
-    public boolean copiesStay() {
-        return Booleans.isTrue(input.cib().childOrEmpty("status").attribute("copies-stay", ""));
-    }
-
     /**
      * Whether nodes are to be fenced and nothing can: no fence device is configured, nor runs though it is no longer.
      * Pacemaker then starts and stops nothing (Clusters from Scratch, Configure Fencing; Pacemaker Explained, Cluster

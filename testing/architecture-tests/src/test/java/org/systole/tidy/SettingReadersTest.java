@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 /** The running node takes its settings from the typed view, and never looks for them in the XML. */
 class SettingReadersTest {
     private static final Pattern NODE_CODE = Pattern.compile(
-            "bundles/(ha-(core|controller|state)/src/main/.*/core/(alert|controller|executor|fencing|node|state|transition)"
+            "bundles/(ha-(core|controller|state)/src/main/.*/core/(alert|controller|executor|fencing|node|replay|state|transition)"
                     + "|(metrics|ha-management|web-console)/src/main)/.*\\.java");
 
     private static final Pattern RAW_LOOKUP = Pattern.compile(
             "children\\(\"(nvpair|cluster_property_set|meta_attributes)\"\\)|childOrEmpty\\(\"crm_config\"\\)");
 
     /** Decision 0032 has the reasons. */
-    private static final List<String> EXCEPTIONS = List.of("LegacyOptions.java", "FactReader.java");
+    private static final List<String> EXCEPTIONS = List.of("LegacyFacts.java", "FactReader.java");
 
     @Test
     void onlyTheViewResolvesSettings() throws IOException {

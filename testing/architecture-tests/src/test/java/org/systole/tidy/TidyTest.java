@@ -207,6 +207,14 @@ class TidyTest {
     }
 
     @Test
+    void onlyTheLogsStateMachineUsesTheRulesOfEarlierReleases() {
+        holds(imports(
+                main().filter(outside("bundles/ha-core/src/main/java/org/systole/core/node/LogMachine.java")),
+                "org\\.systole\\.core\\.replay\\..*",
+                "these rules only replay stored entries; use Applier"));
+    }
+
+    @Test
     void packagesOfTheCoreDependOnEachOtherInOneDirectionOnly() {
         List<Source> core = main().filter(s -> s.packageName().startsWith("org.systole.core."))
                 .toList();

@@ -125,8 +125,7 @@ final class Homecoming {
                     new TreeMap<>(machine.running.get(service).parameters());
             wrong.entrySet()
                     .removeIf(p -> p.getValue().equals(given.parameters().get(p.getKey())));
-            boolean excused = machine.found.contains(service) && !simulation.options.checks(Check.EXACTLY)
-                    || simulation.log.unknown.contains(given.resource());
+            boolean excused = machine.found.contains(service) && !simulation.options.checks(Check.EXACTLY);
             if (!wrong.isEmpty() && !excused) {
                 missing.add("L5 " + given.resource() + " on " + place + " runs with " + wrong + ", not with "
                         + given.parameters());

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.systole.api.model.NodeId;
-import org.systole.api.model.ResourceId;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.model.Leadership;
@@ -23,7 +22,6 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
 import org.systole.core.state.Intent;
 import org.systole.core.state.IntentId;
-import org.systole.core.state.LogLevel;
 import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.StateCodec;
 
@@ -66,7 +64,6 @@ public final class SimulatedLog {
     private final SortedMap<NodeId, Replica> replicas = new TreeMap<>();
     private ClusterState committed = ClusterState.empty();
     private final SortedSet<IntentId> copies = new TreeSet<>();
-    final SortedSet<ResourceId> unknown = new TreeSet<>();
     private long term;
     private Optional<NodeId> leader = Optional.empty();
 
@@ -95,19 +92,6 @@ public final class SimulatedLog {
     /** The leader has overwritten what was proposed and not committed. */
     public void dropUncommitted() {
         limbo.clear();
-    }
-
-    /**
-     * With what it runs nobody knows that was on its way when all nodes first knew the level of the log: see LogLevel.
-     */
-    private void noteUnknown(ClusterState next) {
-        if (committed.level() < LogLevel.DEFINITIONS && next.level() >= LogLevel.DEFINITIONS) {
-            next.nodes().values().forEach(n -> n.resources().forEach((id, record) -> {
-                if (record.known().brought()) {
-                    unknown.add(id);
-                }
-            }));
-        }
     }
 
     /** One node's part of the log; gone when its process ends. */
@@ -306,7 +290,6 @@ public final class SimulatedLog {
         if (applied.verdict().accepted()) {
             listeners.forEach(listener -> listener.accepted(committed, decoded, applied.state()));
         }
-        noteUnknown(applied.state());
         committed = applied.state();
         if (decoded instanceof Entry.Intents intents) {
             intents.intents().forEach(this::noteCopy);

@@ -215,7 +215,8 @@ final class GuardedRaft extends OneAtATimeRaft {
         if (impl instanceof GuardedLeader leading) {
             leading.announceCommit();
         }
-        if (store.snapshotIsDue() && System.nanoTime() - snapshotRefused > SNAPSHOT_AGAIN_NANOS) {
+        if ((store.snapshotIsDue() || machine.wantsSnapshot())
+                && System.nanoTime() - snapshotRefused > SNAPSHOT_AGAIN_NANOS) {
             takeSnapshot();
         }
     }

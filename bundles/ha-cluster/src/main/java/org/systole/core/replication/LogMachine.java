@@ -84,6 +84,10 @@ final class LogMachine {
         return user.allowsTakeover();
     }
 
+    boolean wantsSnapshot() {
+        return user.wantsSnapshot();
+    }
+
     synchronized byte[] apply(Position at, byte[] body) {
         if (at.index() != position.index() + 1 || at.term() < position.term()) {
             throw new IllegalStateException("entry " + at + " cannot follow " + position);

@@ -79,6 +79,11 @@ public interface ReplicatedLog extends AutoCloseable {
             return false;
         }
 
+        /** Whether a snapshot is due although the log is short. Called between two applies. */
+        default boolean wantsSnapshot() {
+            return false;
+        }
+
         /** The whole state, for a snapshot; called between two applies. */
         byte[] snapshot();
 

@@ -180,9 +180,6 @@ public final class FailoverReadiness {
         if (!state.fencingEnabled() || (state.node(lost).harmless() && layout.isMajority(rest.nodes()::contains))) {
             return new Coverage(Optional.empty(), true, detection + "not fenced");
         }
-        if (state.fencing().held(lost, state, at).isPresent()) {
-            return Coverage.none(breaker("the next failed node"));
-        }
         Coverage coverage = fencing.of(lost, rest.view(), rest.coordinator());
         String condition = atWorkerLimit && state.isWorker(lost)
                 ? ", but after the recent losses perhaps only if its device reports it as off (worker-fencing-limit)"
@@ -231,11 +228,11 @@ public final class FailoverReadiness {
                                 node.online() && node.certainlyOffMillis().isPresent());
     }
 
-    private static Problem breaker(String target) {
+    private static Problem breaker() {
         return ProblemCode.CIRCUIT_BREAKER.of(
                 "",
-                "because of the fencings of the last ten minutes, the circuit breaker would delay the fencing of "
-                        + target);
+                "because of the fencings of the last ten minutes, the circuit breaker would delay the fencing of a"
+                        + " node whose stop fails");
     }
 
     /** Whether each node could be fenced, regardless of maintenance mode and of a majority. */
@@ -293,7 +290,7 @@ public final class FailoverReadiness {
                                 .brake()
                                 .holdsRunning(node.node(), state, at)
                                 .isPresent()) {
-                    all.add(breaker("a node whose stop fails"));
+                    all.add(breaker());
                 }
             }
         }

@@ -271,16 +271,11 @@ final class Requests {
             return;
         }
         boolean merged = known.state.fencing().demand(v.node()).isPresent();
-        String brake = known.state
-                .fencing()
-                .held(v.node(), known.state, known.at())
-                .map(b -> "; but " + b)
-                .orElse("");
         put(
                 ticket,
                 new Entry.FenceRequest(v.node(), v.how(), v.origin(), v.reason(), known.at(), v.delay()),
                 v.node() + (merged ? " already has a fencing request; the requests were merged" : " will be fenced")
-                        + " (" + v.how() + ")" + brake);
+                        + " (" + v.how() + ")");
     }
 
     /** The request would only make the member unclean, and no resource is managed there until it is fenced. */

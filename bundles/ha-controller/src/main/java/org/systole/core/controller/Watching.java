@@ -251,7 +251,7 @@ final class Watching {
             return Optional.empty();
         }
         boolean same = line != null
-                && line.hasResult(execution.rc(), execution.ended(), execution.reason(), state().level())
+                && line.hasResult(execution.rc(), execution.ended(), execution.reason())
                 && line.digest().equals(key.digest());
         return same
                 ? Optional.empty()

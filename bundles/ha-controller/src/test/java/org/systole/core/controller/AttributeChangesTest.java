@@ -124,19 +124,6 @@ class AttributeChangesTest {
                         Answer.Refused.class, no -> assertThat(no.code()).isEqualTo(Requests.NOT_NOW)));
     }
 
-    /** A node of an earlier version would skip an entry that it does not know. */
-    @Test
-    void besideAnEarlierVersionEachIsAnEntryOfItsOwn() {
-        Members mixed = members(LogLevel.ATTRIBUTES_TOGETHER - 1);
-        changes = new AttributeChanges(mixed.known);
-        ask(NODE1, "0", 5000);
-        ask(NODE2, "0", 5000);
-        mixed.known.nowMillis += 5000;
-
-        assertThat(written(mixed)).hasSize(2).allSatisfy(s -> assertThat(s.entry())
-                .isInstanceOf(Entry.SetAttribute.class));
-    }
-
     /** Each client has read 0 and expects the amount. */
     private void increment(int amount) {
         Optional<String> expected = Optional.of(String.valueOf(amount));

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LogLevel;
 
 /** Copies of a clone, all of one name, that go from node to node while they run. */
 class CopiesMigrateTest {
@@ -88,21 +86,5 @@ class CopiesMigrateTest {
         drill.goOn();
 
         assertThat(moves(drill)).containsExactly("stop vm on node1");
-    }
-
-    @Test
-    void itStartsAnewElsewhereWhileANodeIsOfAnEarlierVersion() {
-        Drill drill = running(1);
-        drill.members.apply(new Entry.Agents(
-                Members.SELF,
-                Members.life(Members.SELF),
-                new TreeSet<>(List.of("ocf:x:Y", LogLevel.WORD + LogLevel.DEFINITIONS)),
-                100));
-        NodeId from = drill.running.iterator().next();
-        leave(drill, from);
-        drill.goOn();
-
-        assertThat(drill.running).hasSize(1).doesNotContain(from);
-        assertThat(moves(drill)).first().isEqualTo("stop vm on " + from);
     }
 }

@@ -18,6 +18,7 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.View;
+import org.systole.core.replay.Replay;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
@@ -84,7 +85,7 @@ final class Members {
     Applier.Applied apply(Entry entry) {
         ClusterState before = known.state;
         known.position = new Position(1, ++index);
-        Applier.Applied applied = Applier.apply(before, known.position, entry);
+        Applier.Applied applied = Replay.apply(before, known.position, entry);
         known.state = applied.state();
         return applied;
     }

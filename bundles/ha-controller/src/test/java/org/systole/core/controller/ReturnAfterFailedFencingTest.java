@@ -82,12 +82,4 @@ class ReturnAfterFailedFencingTest {
 
         assertThat(afterReturn()).isEqualTo(Life.UNCLEAN);
     }
-
-    @Test
-    void besideAnOlderVersionTheNodeIsFencedAsBefore() {
-        cluster.offers(Members.NODE2, 3).cutOff(NODE1);
-        attemptsEnd(Outcome.FAILED);
-
-        assertThat(afterReturn()).isEqualTo(Life.UNCLEAN);
-    }
 }

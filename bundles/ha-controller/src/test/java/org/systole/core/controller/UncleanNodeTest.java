@@ -10,7 +10,6 @@ import static org.systole.core.controller.Members.NODE2;
 import org.junit.jupiter.api.Test;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.LogLevel;
 
 /** What may start while the fencing of a node does not end, and what the status says about the rest. */
 class UncleanNodeTest {
@@ -38,15 +37,6 @@ class UncleanNodeTest {
     @Test
     void aGroupDoesNotMove() {
         cluster.cutOff(NODE2).attribute(NODE1, "standby", "on").runFor(10);
-
-        assertThat(cluster.running()).isEmpty();
-    }
-
-    @Test
-    void aRestartWaitsBesideAnEarlierVersion() {
-        cluster.offers(NODE1, LogLevel.RESTARTS_IN_PLACE - 1).cutOff(NODE2);
-
-        failIp();
 
         assertThat(cluster.running()).isEmpty();
     }

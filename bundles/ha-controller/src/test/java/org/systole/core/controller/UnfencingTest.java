@@ -3,8 +3,8 @@ package org.systole.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.ResourceId;
@@ -19,6 +19,7 @@ import org.systole.core.state.Fencing;
 import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.SwitchedOn;
 
 /** A driver that takes storage away has to give it back before anything starts. */
 class UnfencingTest {
@@ -197,19 +198,11 @@ class UnfencingTest {
 
     @Test
     void afterAnUpdateOfTheClusterTheDevicesOfThenAreTakenForThoseThatDidIt() {
-        Members members = knowing(devices("a x"), LogLevel.DEFINITIONS);
+        Members members = knowing(devices("a x"), LogLevel.NEWEST);
         assertThat(switchedOn(members)).containsExactly("a");
+        // The first releases did not record the devices.
+        Members.NODES.forEach(n -> members.apply(new Entry.SetAttribute(n, SwitchedOn.DEVICES, Optional.empty(), 100)));
         configure(members, devices("a y"));
-        assertThat(switchedOn(members)).as("nobody remembers").isEmpty();
-        Members.NODES.forEach(n -> members.apply(new Entry.Agents(
-                n,
-                Members.life(n),
-                new TreeSet<>(List.of(
-                        DRIVER,
-                        Capabilities.word(Trait.UNFENCES, "fence_scsi"),
-                        "ocf:x:Y",
-                        LogLevel.WORD + LogLevel.NEWEST)),
-                100)));
         assertThat(switchedOn(members)).isEmpty();
 
         configure(members, devices("a z"));

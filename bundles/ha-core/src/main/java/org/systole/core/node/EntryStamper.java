@@ -154,7 +154,7 @@ final class EntryStamper implements Dispatch.Stamper, NodeServices.Service {
                     .map(at -> Math.max(1, monotonicMillis() - at))
                     .sum();
         }
-        if (entry instanceof Entry.SetAttribute set && Reprobe.isRequest(state, set)) {
+        if (entry instanceof Entry.SetAttribute set && Reprobe.isRequest(set)) {
             return activity.lostAt().stream().map(at -> monotonicMillis() - at).sum();
         }
         if (entry instanceof Entry.Results results && results.node().equals(self)) {

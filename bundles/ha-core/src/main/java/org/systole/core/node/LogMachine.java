@@ -7,13 +7,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
+import org.systole.core.replay.Replay;
 import org.systole.core.replication.ReplicatedLog.StateMachine;
 import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryCodec;
 import org.systole.core.state.EntryStamp;
-import org.systole.core.state.OutageRecorder;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.StateCodec;
 import org.systole.core.state.Verdict;
 import org.systole.core.state.WorkerViewCodec;
@@ -27,6 +28,9 @@ public final class LogMachine implements StateMachine, ViewReceiver {
     private Steps steps = (position, time, before, after) -> {};
     private Feed feed = (position, entry, after) -> {};
     private volatile ClusterState state = ClusterState.empty();
+
+    /** Whether the next start would again apply entries by the rules of a release before 0.3.0. */
+    private volatile boolean hasLegacyEntries;
 
     /** @param listener told each new state with its position; must only queue */
     public LogMachine(BiConsumer<Position, ClusterState> listener) {
@@ -58,11 +62,12 @@ public final class LogMachine implements StateMachine, ViewReceiver {
     public byte[] apply(Position position, byte[] entry) {
         ClusterState before = state;
         long time = state.time();
+        hasLegacyEntries = hasLegacyEntries || LogLevel.isLegacy(before);
         Verdict verdict;
         try {
             Entry decoded = EntryCodec.decode(entry);
             time = decoded.at();
-            Applier.Applied applied = Applier.apply(state, position, decoded);
+            Applier.Applied applied = Replay.apply(state, position, decoded);
             state = withOutages(applied.state(), position, decoded, entry);
             verdict = applied.verdict();
         } catch (RuntimeException e) {
@@ -79,7 +84,7 @@ public final class LogMachine implements StateMachine, ViewReceiver {
     /** No decision depends on the records, so a fault in them must not discard the entry. */
     private ClusterState withOutages(ClusterState next, Position position, Entry entry, byte[] encoded) {
         try {
-            return OutageRecorder.record(state, next, position, entry, EntryStamp.of(encoded, entry));
+            return Replay.recordOutages(state, next, position, entry, EntryStamp.of(encoded, entry));
         } catch (RuntimeException e) {
             log.error(
                     "SY-2110 Cannot update the outage records for entry {}. The cluster is not affected.", position, e);
@@ -109,7 +114,13 @@ public final class LogMachine implements StateMachine, ViewReceiver {
     }
 
     @Override
+    public boolean wantsSnapshot() {
+        return hasLegacyEntries && !LogLevel.isLegacy(state);
+    }
+
+    @Override
     public byte[] snapshot() {
+        hasLegacyEntries = false;
         return StateCodec.encode(state);
     }
 

@@ -15,7 +15,7 @@ public final class AddressStarts {
 
     /** Two nodes that check for an address at the same time would both find it free. */
     static Optional<String> refusal(ClusterState state, Intent intent) {
-        if (!intent.operation().equals("start") || state.level() < LogLevel.EXCLUSIVE_CLAIMS) {
+        if (!intent.operation().equals("start")) {
             return Optional.empty();
         }
         return intent.definition()

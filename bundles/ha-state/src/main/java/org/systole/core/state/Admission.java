@@ -15,51 +15,58 @@ import org.systole.core.model.Incarnation;
  * intent, on every node alike, so that no mistake of a plan, a leader or a network can get past it; the coordinator
  * asks it before, to spare the log.
  */
-public final class Admission {
+public class Admission {
     private static final Pattern ACTIVATION_REFUSED =
             Pattern.compile("(start|promote|migrate_to|migrate_from) of \\S+ on \\S+ refused: ");
 
-    private Admission() {}
+    private static final Admission RULES = new Admission();
 
-    /**
-     * Why the intent must not be carried out if who decided it knew the log only up to some place: what was decided and
-     * done since may be the very same. Empty if nothing was.
-     */
-    static Optional<String> refusalAfter(ClusterState state, Intent intent, long seen) {
-        if (seen > 0 && state.level() >= LogLevel.REPROBE && Reprobe.isAfter(state.node(intent.node()), seen)) {
-            return because(intent, "the node has since reported that it operated resources without quorum");
-        }
-        ResourceRecord here = state.node(intent.node()).resources().get(intent.resource());
-        boolean overtaken = seen > 0 && here != null && here.last().index() > seen;
-        return overtaken && state.level() >= LogLevel.DEFINITIONS
-                ? because(intent, "a later operation has superseded it on that node")
-                : Optional.empty();
-    }
+    protected Admission() {}
 
     /** Why the intent must not be carried out in this state; empty if it may. */
     public static Optional<String> refusal(ClusterState state, Intent intent) {
-        return refusalByActivity(state, intent).or(() -> MissingSecrets.refusal(state, intent)
-                .or(() -> lostInstance(state, intent))
-                .or(() -> Orphans.refusal(state, intent))
-                .flatMap(why -> because(intent, why)));
+        return RULES.refusalByActivity(state, intent).or(() -> refusalSinceLevel7(state, intent));
     }
 
-    private static Optional<String> refusalByActivity(ClusterState state, Intent intent) {
+    /**
+     * The refusal by the rules that all nodes know. A coordinator follows the newer ones at every level.
+     *
+     * @param seen how far the coordinator knew the log when it decided; 0 if unknown
+     */
+    Optional<String> refusalOfCommitted(ClusterState state, Intent intent, long seen) {
+        if (seen > 0 && isReprobedAfter(state, intent, seen)) {
+            return because(intent, "the node has since reported that it operated resources without quorum");
+        }
+        if (seen > 0 && isSupersededAfter(state, intent, seen)) {
+            return because(intent, "a later operation has superseded it on that node");
+        }
+        return refusalByActivity(state, intent)
+                .or(() -> state.level() >= LogLevel.SECRETS_END ? refusalSinceLevel7(state, intent) : Optional.empty());
+    }
+
+    protected boolean isReprobedAfter(ClusterState state, Intent intent, long index) {
+        return Reprobe.isAfter(state.node(intent.node()), index);
+    }
+
+    /** What was decided and done since may be the very same operation. */
+    protected boolean isSupersededAfter(ClusterState state, Intent intent, long index) {
+        ResourceRecord here = state.node(intent.node()).resources().get(intent.resource());
+        return here != null && here.last().index() > index;
+    }
+
+    private static Optional<String> refusalSinceLevel7(ClusterState state, Intent intent) {
+        return MissingSecrets.refusal(state, intent)
+                .or(() -> lostInstance(state, intent))
+                .or(() -> Orphans.refusal(state, intent))
+                .flatMap(why -> because(intent, why));
+    }
+
+    protected Optional<String> refusalByActivity(ClusterState state, Intent intent) {
         return refusalByRecords(state, intent)
                 .or(() -> UnrecordedActivity.refusal(state, intent).flatMap(why -> because(intent, why)));
     }
 
-    /** The same by the rules that all nodes know. A coordinator follows the newer ones at every level. */
-    static Optional<String> refusalAtLevel(ClusterState state, Intent intent) {
-        if (state.level() >= LogLevel.SECRETS_END) {
-            return refusal(state, intent);
-        }
-        return state.level() >= LogLevel.UNRECORDED_ACTIVITY
-                ? refusalByActivity(state, intent)
-                : refusalByRecords(state, intent);
-    }
-
-    private static Optional<String> refusalByRecords(ClusterState state, Intent intent) {
+    protected Optional<String> refusalByRecords(ClusterState state, Intent intent) {
         NodeRecord node = state.node(intent.node());
         if (!node.isLiving(intent.incarnation())) {
             return because(
@@ -71,8 +78,7 @@ public final class Admission {
         if (here != null && here.pending().isPresent()) {
             return because(intent, "its " + here.pending().get().intent().operation() + " there is in progress");
         }
-        boolean gone = here == null && state.facts().of(intent.resource()).isEmpty();
-        if (gone && state.level() >= LogLevel.DEFINITIONS) {
+        if (here == null && isUnconfigured(state, intent)) {
             return because(intent, "it is not configured and has no remaining state there");
         }
         boolean tells = intent.notice().isPresent();
@@ -96,18 +102,26 @@ public final class Admission {
         return refusal.or(() -> refusalToShare(state, intent));
     }
 
+    protected boolean isUnconfigured(ClusterState state, Intent intent) {
+        return state.facts().of(intent.resource()).isEmpty();
+    }
+
     /** What only one resource can have is free only when its holder has stopped. */
-    private static Optional<String> refusalToShare(ClusterState state, Intent intent) {
+    protected Optional<String> refusalToShare(ClusterState state, Intent intent) {
         boolean concerned = intent.isProbe() || intent.operation().equals("start");
-        return concerned && state.level() >= LogLevel.DEFINITIONS
+        return concerned
                 ? Claims.refusal(state, intent)
                         .or(() -> ExclusiveClaims.refusal(state, intent))
-                        .or(() -> AddressStarts.refusal(state, intent))
+                        .or(() -> refusalOfAddress(state, intent))
                         .flatMap(other -> because(intent, other))
                 : Optional.empty();
     }
 
-    private static Optional<String> refusalToActivate(
+    protected Optional<String> refusalOfAddress(ClusterState state, Intent intent) {
+        return AddressStarts.refusal(state, intent);
+    }
+
+    private Optional<String> refusalToActivate(
             ClusterState state, Intent intent, NodeRecord node, ResourceRecord here) {
         if (state.facts().of(intent.resource()).isEmpty()) {
             return because(intent, "the configuration has no such resource");
@@ -135,9 +149,13 @@ public final class Admission {
         }
         Set<NodeId> harmless = new TreeSet<>(Set.of(intent.node()));
         state.fencing().demands().keySet().stream()
-                .filter(unclean -> RestartInPlace.ignores(state, intent.resource(), intent.node(), unclean))
+                .filter(unclean -> restartsDespite(state, intent, unclean))
                 .forEach(harmless::add);
         return elsewhere(state, intent.resource(), harmless).flatMap(other -> because(intent, other));
+    }
+
+    protected boolean restartsDespite(ClusterState state, Intent start, NodeId unclean) {
+        return RestartInPlace.ignores(state, start.resource(), start.node(), unclean);
     }
 
     /** The scheduler does not count a clone's instance on a node that has shut down towards {@code clone-max}. */
@@ -190,13 +208,10 @@ public final class Admission {
     }
 
     /** It runs here, nowhere else, and the other node can take it: from then on it may be active on both. */
-    private static Optional<String> refusalToSend(ClusterState state, Intent intent, ResourceRecord here) {
+    protected Optional<String> refusalToSend(ClusterState state, Intent intent, ResourceRecord here) {
         Optional<ResourceFacts.Fact> fact = state.facts().of(intent.resource());
         if (fact.isEmpty() || fact.get().fencing()) {
             return because(intent, "the configuration has no such resource, or it is a fence device");
-        }
-        if (fact.get().anonymous() && state.level() < LogLevel.COPIES_MIGRATE) {
-            return because(intent, "it is a clone instance, and not all nodes run a version that can migrate those");
         }
         if (here == null || here.known() != Known.STARTED) {
             return because(intent, "it is " + (here == null ? Known.UNHEARD : here.known()) + " there");
@@ -223,7 +238,7 @@ public final class Admission {
         return besides(state, intent);
     }
 
-    private static Optional<String> refusalToReceive(ClusterState state, Intent intent, ResourceRecord here) {
+    private Optional<String> refusalToReceive(ClusterState state, Intent intent, ResourceRecord here) {
         if (here == null || here.known() != Known.ARRIVING || !LiveMigration.isSent(state, intent)) {
             return because(intent, intent.peer() + " has not migrated it there");
         }
@@ -231,12 +246,15 @@ public final class Admission {
     }
 
     /** Why a migration may not go on besides what its two nodes have: copies may run elsewhere, and nothing else. */
-    private static Optional<String> besides(ClusterState state, Intent intent) {
-        boolean copies = !state.facts().exclusive(intent.resource()) && state.level() >= LogLevel.COPIES_MIGRATE;
-        return copies
+    private Optional<String> besides(ClusterState state, Intent intent) {
+        return migratesBesideCopies(state, intent)
                 ? Optional.empty()
                 : elsewhere(state, intent.resource(), Set.of(intent.node(), new NodeId(intent.peer())))
                         .flatMap(other -> because(intent, other));
+    }
+
+    protected boolean migratesBesideCopies(ClusterState state, Intent intent) {
+        return !state.facts().exclusive(intent.resource());
     }
 
     /** Where else the resource is, or may be, active: a sentence for the first such node. */
@@ -272,7 +290,7 @@ public final class Admission {
         return ACTIVATION_REFUSED.matcher(text).lookingAt();
     }
 
-    private static Optional<String> because(Intent intent, String why) {
+    protected static Optional<String> because(Intent intent, String why) {
         return Optional.of(
                 intent.operation() + " of " + intent.resource() + " on " + intent.node() + " refused: " + why);
     }

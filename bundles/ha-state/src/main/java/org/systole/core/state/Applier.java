@@ -7,6 +7,7 @@ import java.util.SortedSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
+import org.systole.cib.change.NodesChange;
 import org.systole.cib.patch.CibPatch;
 import org.systole.cib.patch.CibPatch.Application;
 import org.systole.core.model.Position;
@@ -14,12 +15,15 @@ import org.systole.core.model.Position;
 /**
  * Applies one entry of the log to the state. The same on every node, whatever its clock or its view: only the state,
  * the entry and its position count.
+ *
+ * <p>The protected methods, here and in the classes of rules, are what releases before 0.3.0 did differently. Only the
+ * package {@code replay} overrides them.
  */
-public final class Applier implements Entry.Visitor<Applier.Applied> {
-    private final ClusterState state;
+public class Applier implements Entry.Visitor<Applier.Applied> {
+    protected final ClusterState state;
     private final Position position;
 
-    private Applier(ClusterState state, Position position) {
+    protected Applier(ClusterState state, Position position) {
         this.state = state;
         this.position = position;
     }
@@ -28,14 +32,59 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
     public record Applied(ClusterState state, Verdict verdict) {}
 
     public static Applied apply(ClusterState state, Position position, Entry entry) {
+        return new Applier(state, position).apply(entry);
+    }
+
+    protected Applied apply(Entry entry) {
         boolean early = !(entry instanceof Entry.Seed) && !(entry instanceof Entry.Barrier);
         if (!state.seeded() && early) {
             return new Applied(state, Verdict.refused("the cluster has no configuration yet"));
         }
-        Applied applied = entry.accept(new Applier(state, position));
-        ClusterState next = withGraceDeadline(state, LiveMigration.settled(state, applied.state(), entry.at()));
-        next = SecretLifetimes.withoutOutdatedDeviceReports(state, SecretLifetimes.expire(state, next));
-        return new Applied(PluginEntries.settled(LogLevel.settled(state, next)), applied.verdict());
+        Applied applied = entry.accept(this);
+        ClusterState next = LiveMigration.settled(state, applied.state(), entry.at(), strayDelivery());
+        next = settleSecrets(withGraceDeadline(state, next));
+        return new Applied(settlePlugins(settleLevel(next)), applied.verdict());
+    }
+
+    protected Admission admission() {
+        return new Admission();
+    }
+
+    protected History history(NodeRecord node, long at) {
+        return new History(state, node, at);
+    }
+
+    protected FencingRules fencingRules() {
+        return new FencingRules(state);
+    }
+
+    protected Membership membership() {
+        return new Membership();
+    }
+
+    protected Belonging belonging() {
+        return new Belonging();
+    }
+
+    protected StrayDelivery strayDelivery() {
+        return new StrayDelivery();
+    }
+
+    protected ClusterState settleSecrets(ClusterState next) {
+        return SecretLifetimes.withoutOutdatedDeviceReports(
+                state, SecretLifetimes.expire(state, next, lifetime -> lifetime.expiresAt() <= next.time()));
+    }
+
+    protected ClusterState settleLevel(ClusterState next) {
+        return LogLevel.settled(state, next);
+    }
+
+    protected ClusterState settlePlugins(ClusterState next) {
+        return PluginEntries.settled(next, () -> rolloutTurns(next));
+    }
+
+    protected SortedSet<NodeId> rolloutTurns(ClusterState of) {
+        return PluginEntries.turns(of);
     }
 
     /** A node that has not received a change still follows the previous {@code no-quorum-grace}. */
@@ -54,11 +103,11 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         return after.withGraceEnds(Math.max(after.graceEnds(), after.time() + seconds));
     }
 
-    private Applied changed(ClusterState next, long at) {
+    protected Applied changed(ClusterState next, long at) {
         return new Applied(FencingRules.settled(state, next).counted(0, at), Verdict.DONE);
     }
 
-    private Applied refused(String why) {
+    protected Applied refused(String why) {
         return new Applied(state, Verdict.refused(why));
     }
 
@@ -94,15 +143,16 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         if (entry.term() != position.term() || entry.term() < state.coordinatorTerm()) {
             return refused("barrier of term " + entry.term() + " committed in term " + position.term());
         }
-        ClusterState next = state.withCoordinator(entry.term(), entry.leader());
+        ClusterState next = LogLevel.raised(state, entry.level()).withCoordinator(entry.term(), entry.leader());
         return changed(entry.setsBack() ? TimeSetBack.to(next, entry.at()) : next, entry.at());
     }
 
     @Override
     public Applied joined(Entry.Joined entry) {
-        return stale(entry.term()).orElseGet(() -> Membership.joined(state, entry)
+        return stale(entry.term()).orElseGet(() -> membership()
+                .joined(state, entry)
                 .map(next -> changed(next, entry.at()))
-                .orElseGet(() -> refused(Membership.refusal(state, entry))));
+                .orElseGet(() -> refused(membership().refusal(state, entry))));
     }
 
     @Override
@@ -113,24 +163,16 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             if (!unseen && !entry.incarnation().map(node::isLiving).orElse(false)) {
                 return refused(entry.node() + " is not a member in that incarnation");
             }
-            if (entry.running() && !state.fencingEnabled() && state.level() >= LogLevel.RUNNING_NODES) {
-                return refused(entry.node() + " is still running, and fencing is disabled");
+            Optional<String> refusal = refusalToLose(entry);
+            if (refusal.isPresent()) {
+                return refused(refusal.get());
             }
-            if (WorkerRecords.wouldBeAssumedIdle(state, node) && state.level() >= LogLevel.UNRECORDED_ACTIVITY) {
-                return refused(entry.node() + " has not joined, and may be running resources");
-            }
-            Brake breaker = state.fencing().brake();
-            Optional<String> held =
-                    entry.running() ? breaker.holdsRunning(entry.node(), state, entry.at()) : Optional.empty();
-            if (held.isPresent()) {
-                return refused(held.get());
-            }
-            boolean mayBeActive = !unseen || state.layout().isAwaitedByLastVoter(node.node());
+            boolean mayBeActive = !unseen || isAwaitedByLastVoter(node.node());
             // A worker keeps its resources when it is cut off, so it is never assumed to be down.
             boolean dangerous = (mayBeActive && state.isWorker(entry.node()))
-                    || (state.fencingEnabled() && (mayBeActive || AppliedOption.STARTUP_FENCING.in(state)));
+                    || (state.fencingEnabled() && (mayBeActive || state.startupFencing()));
             NodeRecord after;
-            if (NodesChanges.isIdleWitness(state, node)) {
+            if (isIdleWitness(node)) {
                 after = node.down("", entry.why() + "; it is a witness and ran nothing, so it need not be fenced");
             } else if (dangerous) {
                 after = node.withLife(Life.UNCLEAN, entry.why());
@@ -141,12 +183,33 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             ClusterState next = state.withNode(after);
             if (after.life() == Life.UNCLEAN) {
                 next = FencingRules.demanded(next, demand(entry));
-                if (entry.running() && state.level() >= LogLevel.BREAKER_FOR_RUNNING_NODES) {
-                    next = next.withFencing(next.fencing().with(breaker.cut(entry.node(), entry.at())));
+                if (entry.running()) {
+                    next = next.withFencing(
+                            next.fencing().with(state.fencing().brake().cut(entry.node(), entry.at())));
                 }
             }
             return changed(Membership.withoutExecutor(next, entry.node(), entry.at()), entry.at());
         });
+    }
+
+    protected Optional<String> refusalToLose(Entry.Lost entry) {
+        if (entry.running() && !state.fencingEnabled()) {
+            return Optional.of(entry.node() + " is still running, and fencing is disabled");
+        }
+        if (WorkerRecords.wouldBeAssumedIdle(state, state.node(entry.node()))) {
+            return Optional.of(entry.node() + " has not joined, and may be running resources");
+        }
+        return entry.running()
+                ? state.fencing().brake().holdsRunning(entry.node(), state, entry.at())
+                : Optional.empty();
+    }
+
+    protected boolean isAwaitedByLastVoter(NodeId node) {
+        return state.layout().isAwaitedByLastVoter(node);
+    }
+
+    protected boolean isIdleWitness(NodeRecord node) {
+        return NodesChanges.isIdleWitness(state, node);
     }
 
     private Demand demand(Entry.Lost entry) {
@@ -156,14 +219,12 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
 
     @Override
     public Applied drained(Entry.Drained entry) {
-        if (state.level() >= LogLevel.DRAIN_AFTER_REBOOT
-                && state.fencings().values().stream()
-                        .anyMatch(attempt -> attempt.executor().equals(entry.node()) && attempt.switchesOnAgain())) {
+        if (isRebootingAnother(entry.node())) {
             return refused(entry.node() + " must first finish the reboot of another node");
         }
         return stale(entry.term()).orElseGet(() -> {
             NodeRecord node = state.node(entry.node());
-            boolean finished = node.idle() || (node.isCalm() && state.level() >= LogLevel.LEFT_RESOURCES);
+            boolean finished = node.idle() || node.isCalm();
             if (!node.isLiving(entry.incarnation()) || !node.draining() || !finished) {
                 return refused(entry.node() + " is not drained: it is " + node.life() + ", draining " + node.draining()
                         + ", idle " + node.idle());
@@ -173,18 +234,29 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         });
     }
 
+    protected boolean isRebootingAnother(NodeId node) {
+        return state.fencings().values().stream()
+                .anyMatch(attempt -> attempt.executor().equals(node) && attempt.switchesOnAgain());
+    }
+
     @Override
     public Applied agents(Entry.Agents entry) {
         NodeRecord node = state.node(entry.node());
         if (!node.incarnation().filter(entry.incarnation()::equals).isPresent()) {
             return refused(entry.node() + " has a different incarnation");
         }
-        NodeRecord asked = History.askedAgain(state, node, entry.offered());
-        SortedSet<String> counting = NodesChanges.counting(state, entry.node(), entry.offered());
+        NodeRecord asked = history(node, entry.at()).askedAgain(entry.offered());
+
         Applied applied = changed(
-                state.withNode(asked.withAgents(counting)).withRoll(state.roll().withReport(entry.node())), entry.at());
+                state.withNode(asked.withAgents(published(entry)))
+                        .withRoll(state.roll().withReport(entry.node())),
+                entry.at());
         String doubt = node.online() ? "" : entry.node() + " is " + node.life();
         return new Applied(applied.state(), new Verdict(true, doubt));
+    }
+
+    protected SortedSet<String> published(Entry.Agents entry) {
+        return NodesChanges.counting(state, entry.node(), entry.offered());
     }
 
     @Override
@@ -194,9 +266,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             List<String> refusals = new ArrayList<>();
             for (int i = 0; i < entry.intents().size(); i++) {
                 Intent intent = entry.intents().get(i);
-                ClusterState before = next;
-                Optional<String> refusal = Admission.refusalAfter(before, intent, entry.seen())
-                        .or(() -> Admission.refusalAtLevel(before, intent));
+                Optional<String> refusal = admission().refusalOfCommitted(next, intent, entry.seen());
                 if (refusal.isPresent()) {
                     refusals.add(refusal.get());
                 } else {
@@ -226,14 +296,14 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         if (!node.incarnation().filter(entry.incarnation()::equals).isPresent() || node.life() == Life.DOWN) {
             return refused(entry.node() + " has a different incarnation");
         }
-        History history = new History(state, node, entry.at());
+        History history = history(node, entry.at());
         entry.results().forEach(history::settle);
         boolean all = entry.results().stream()
                 .allMatch(r -> state.facts().of(r.resource()).isPresent());
         ClusterState after = NewResources.operated(
                 state.withNode(history.node()).withNewResources(history.newResources()),
                 entry.results().stream().map(Entry.Result::resource));
-        ClusterState next = all ? after : Orphans.forgotten(after);
+        ClusterState next = all ? after : forgetOrphans(after);
         return new Applied(
                 next.counted(history.lines(), entry.at()), new Verdict(true, String.join("\n", history.refusals())));
     }
@@ -251,7 +321,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
 
     private Applied fencing(long at, Rule rule) {
         try {
-            return changed(rule.apply(new FencingRules(state)), at);
+            return changed(rule.apply(fencingRules()), at);
         } catch (FencingRules.Refused e) {
             return refused(e.getMessage());
         }
@@ -310,8 +380,7 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
         }
         Element document = ((Application.Applied) patched).document();
         // New date rules must not be evaluated at the time of the entry before, which may be long ago.
-        ClusterState current =
-                state.level() >= LogLevel.RESOLVED_OPTIONS ? state.withTime(Math.max(state.time(), entry.at())) : state;
+        ClusterState current = state.withTime(Math.max(state.time(), entry.at()));
         ClusterState next = Orphans.remembered(current)
                 .withConfiguration(
                         state.clusterId(),
@@ -319,8 +388,15 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
                         CibVersion.of(document),
                         entry.user() + "\t" + entry.client() + "\t" + entry.at() + "\t" + entry.reason());
         next = SecretLifetimes.store(state, SecretLifetimes.endWithOwners(state, next), entry.secrets());
-        return new Applied(
-                Orphans.forgotten(NewResources.configured(state, ShutdownLocks.configured(next))), Verdict.DONE);
+        return new Applied(forgetOrphans(markNewResources(ShutdownLocks.configured(next))), Verdict.DONE);
+    }
+
+    protected ClusterState markNewResources(ClusterState next) {
+        return NewResources.configured(state, next);
+    }
+
+    protected ClusterState forgetOrphans(ClusterState next) {
+        return Orphans.forgotten(next);
     }
 
     @Override
@@ -329,12 +405,12 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
             return refused("there is no node " + entry.node() + "; nodes are "
                     + state.nodes().keySet());
         }
-        if (Reprobe.isRequest(state, entry)) {
+        if (Reprobe.isRequest(entry)) {
             return changed(Reprobe.apply(state, entry, position.index()), entry.at());
         }
         NodeRecord node = state.node(entry.node()).withAttribute(entry.name(), entry.valueIn(state));
-        boolean settles = entry.name().equals(SwitchedOn.DEVICES) && state.level() >= LogLevel.SWITCHED_ON_BY;
-        ClusterState next = settles ? new FencingRules(state).switchedOn(node) : state;
+        ClusterState next =
+                entry.name().equals(SwitchedOn.DEVICES) ? fencingRules().switchedOn(node) : state;
         return changed(next.withNode(node), entry.at());
     }
 
@@ -370,12 +446,13 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
 
     @Override
     public Applied plugins(Entry.Plugins entry) {
-        return PluginEntries.apply(state, entry.change());
+        return PluginEntries.apply(state, entry.change(), rolloutTurns(state));
     }
 
     @Override
     public Applied addNode(Entry.AddNode entry) {
-        return Belonging.added(state, entry)
+        return belonging()
+                .added(state, entry)
                 .map(next -> changed(next, entry.at()))
                 .orElseGet(() -> refused(entry.node() + " is already a node of this cluster"));
     }
@@ -383,13 +460,18 @@ public final class Applier implements Entry.Visitor<Applier.Applied> {
     @Override
     public Applied removeNode(Entry.RemoveNode entry) {
         Optional<String> refusal = Belonging.mustStay(state, entry.node());
-        return refusal.map(this::refused).orElseGet(() -> changed(Belonging.removed(state, entry), entry.at()));
+        return refusal.map(this::refused).orElseGet(() -> changed(belonging().removed(state, entry), entry.at()));
     }
 
     @Override
     public Applied changeNodes(Entry.ChangeNodes entry) {
-        Optional<String> refusal = NodesChanges.refusal(state, entry.change());
-        return refusal.map(this::refused).orElseGet(() -> changed(NodesChanges.made(state, entry), entry.at()));
+        return refusalToChange(entry.change())
+                .map(this::refused)
+                .orElseGet(() -> changed(NodesChanges.made(state, entry), entry.at()));
+    }
+
+    protected Optional<String> refusalToChange(NodesChange change) {
+        return NodesChanges.refusal(state, change);
     }
 
     /** Never refused: the log counts by it already. */

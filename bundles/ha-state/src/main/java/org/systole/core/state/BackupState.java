@@ -28,7 +28,6 @@ public final class BackupState {
                 new ClusterPlugins(state.plugins().installed(), Optional.empty(), List.of(), new TreeMap<>());
         return Element.of(ELEMENT, "witnesses", EntryCodec.names(state.layout().witnesses()))
                 .with("workers", EntryCodec.names(state.roll().workers()))
-                .with("level", String.valueOf(state.level()))
                 .withChildren(Stream.of(state.secrets().write(), state.users().write(), PluginCodec.write(installed))
                         .flatMap(part -> part)
                         .toList());
@@ -42,12 +41,8 @@ public final class BackupState {
         Element saved = cib.childOrEmpty(ELEMENT);
         SortedSet<NodeId> witnesses = new TreeSet<>(EntryCodec.nodes(saved.attribute("witnesses", "")));
         witnesses.retainAll(state.nodes().keySet());
-        // Otherwise a worker that stays down would keep the newer rules out of force.
-        int level = saved.attribute("level", "").isEmpty() ? 0 : (int) EntryCodec.number(saved, "level");
-        ClusterState registered =
+        ClusterState withWorkers =
                 WorkerRecords.registered(state, EntryCodec.nodes(saved.attribute("workers", "")), true);
-        ClusterState withWorkers = registered.mapNodes(
-                node -> registered.isWorker(node.node()) ? node.withLevel(Math.max(node.level(), level)) : node);
         // The backup may be older than a change that moved a resource out of a worker's scope.
         Roll roll = withWorkers.roll().withUnreported(withWorkers.roll().workers());
         for (NodeId witness : witnesses) {

@@ -7,13 +7,13 @@ import org.systole.cib.Element;
 import org.systole.cib.load.TwoNodeDefault;
 
 /** The rules of which machines are nodes of the cluster, in its state and in its configuration alike. */
-public final class Belonging {
+public class Belonging {
     private static final String NODES = "nodes";
 
-    private Belonging() {}
+    protected Belonging() {}
 
     /** The state with the node, which is down until it comes; empty if it was a node before. */
-    static Optional<ClusterState> added(ClusterState state, Entry.AddNode entry) {
+    Optional<ClusterState> added(ClusterState state, Entry.AddNode entry) {
         NodeRecord before = state.nodes().get(entry.node());
         if (before != null && (!before.isAwaited() || state.isWorker(entry.node()))) {
             return Optional.empty();
@@ -23,19 +23,14 @@ public final class Belonging {
         return Optional.of(
                 before != null
                         ? next
-                        : configured(
-                                next,
-                                nodes -> listed(nodes, entry, state.level()),
-                                entry.user(),
-                                entry.client(),
-                                entry.at()));
+                        : configured(next, nodes -> listed(nodes, entry), entry.user(), entry.client(), entry.at()));
     }
 
     /** The scheduler would take a second entry of that name for a node that was never seen, and fence it. */
-    private static Element listed(Element nodes, Entry.AddNode entry, int level) {
+    protected Element listed(Element nodes, Entry.AddNode entry) {
         Predicate<Element> isEntry =
                 node -> node.attribute("uname", "").equals(entry.node().value());
-        if (level < LogLevel.EXISTING_NODE_ENTRIES || nodes.children("node").noneMatch(isEntry)) {
+        if (nodes.children("node").noneMatch(isEntry)) {
             return nodes.and(element(nodes, entry));
         }
         return nodes.mapChildren(node -> {
@@ -55,7 +50,7 @@ public final class Belonging {
         return node.replacing((set.id().isEmpty() ? set.with("id", "nodes-" + node.id()) : without).and(on));
     }
 
-    private static Element element(Element nodes, Entry.AddNode entry) {
+    protected static Element element(Element nodes, Entry.AddNode entry) {
         String name = entry.node().value();
         long highest = nodes.children("node")
                 .map(Element::id)
@@ -114,7 +109,7 @@ public final class Belonging {
                 .withFencing(state.fencing().withoutDemands(d -> d.target().equals(node)));
     }
 
-    static ClusterState removed(ClusterState state, Entry.RemoveNode entry) {
+    ClusterState removed(ClusterState state, Entry.RemoveNode entry) {
         NodeId node = entry.node();
         return configured(
                 without(state, node),
@@ -130,16 +125,18 @@ public final class Belonging {
         Element of(Element nodes);
     }
 
-    private static ClusterState configured(ClusterState state, Edit edit, String user, String client, long at) {
+    private ClusterState configured(ClusterState state, Edit edit, String user, String client, long at) {
         Element nodes = edit.of(state.configuration().childOrEmpty(NODES));
         Element cib = Element.of("cib").and(state.configuration().replacing(nodes));
-        Element completed = state.level() >= LogLevel.TWO_NODE_DEFAULTS
-                ? TwoNodeDefault.apply(cib, state.fullMembers().size())
-                : cib;
         return state.withConfiguration(
                 state.clusterId(),
-                completed.childOrEmpty("configuration"),
+                withDefaults(cib, state).childOrEmpty("configuration"),
                 state.version().nextConfiguration(),
                 user + "\t" + client + "\t" + at + "\t");
+    }
+
+    /** A cluster that is left with two nodes gets two-node mode. */
+    protected Element withDefaults(Element cib, ClusterState state) {
+        return TwoNodeDefault.apply(cib, state.fullMembers().size());
     }
 }

@@ -25,7 +25,7 @@ import org.systole.api.model.NodeId;
  * Then fencing waits until the ten minutes are over, or an operator releases the brake. A site of which all nodes are
  * to end has nothing to lose: what some of them ran before they were lost must be known to have stopped.
  *
- * <p>From {@link LogLevel#BREAKER_FOR_RUNNING_NODES} on, the limits apply before a running member is declared lost,
+ * <p>The limits apply before a running member is declared lost,
  * and only those decisions count towards the second one. Fencing an absent node costs the cluster nothing.
  *
  * @param cuts confirmed fencings of late, oldest first
@@ -57,7 +57,7 @@ public record Brake(List<Cut> cuts, Release released) {
         return new Brake(List.of(), Release.NEVER);
     }
 
-    Brake cut(NodeId node, long at) {
+    public Brake cut(NodeId node, long at) {
         List<Cut> all = new ArrayList<>(since(at));
         all.add(new Cut(node, at));
         return new Brake(all, released);
@@ -67,30 +67,18 @@ public record Brake(List<Cut> cuts, Release released) {
         return new Brake(List.of(), new Release(who, reason, at));
     }
 
-    private List<Cut> since(long now) {
+    /** The cuts that still count. */
+    public List<Cut> since(long now) {
         return cuts.stream().filter(c -> c.at() > now - SECONDS).toList();
-    }
-
-    /**
-     * Why the target must not be fenced now.
-     *
-     * @param underWay nodes that are being fenced: they count as if they were
-     * @param now cluster time in seconds
-     * @return a sentence; empty if it may be
-     */
-    public Optional<String> holds(NodeId target, ClusterState state, Collection<NodeId> underWay, long now) {
-        SortedSet<NodeId> pending = new TreeSet<>(underWay);
-        pending.remove(target);
-        Stream<NodeId> fenced =
-                since(now).stream().map(Cut::node).filter(n -> !state.node(n).online());
-        return holds(target, state, Stream.concat(fenced, pending.stream()).toList(), pending.size(), now);
     }
 
     /** Why a running member must not be declared lost in order to fence it; empty if it may be. */
     public Optional<String> holdsRunning(NodeId target, ClusterState state, long now) {
-        if (state.level() < LogLevel.BREAKER_FOR_RUNNING_NODES) {
-            return Optional.empty();
-        }
+        return holdsByNumber(target, state, now).or(() -> holdsVoter(target, state, down(state, now), now));
+    }
+
+    /** The nodes that were fenced recently and have not rejoined, or that are being fenced. */
+    private List<NodeId> down(ClusterState state, long now) {
         Stream<NodeId> fenced = state.fencingHistory().stream()
                 .filter(attempt -> attempt.ended() > Math.max(now - SECONDS, released.at()))
                 .map(Fencing::target)
@@ -98,15 +86,13 @@ public record Brake(List<Cut> cuts, Release released) {
         Stream<NodeId> unclean = state.nodes().values().stream()
                 .filter(node -> node.life() == Life.UNCLEAN)
                 .map(NodeRecord::node);
-        List<NodeId> down = Stream.concat(fenced, unclean).toList();
-        return holds(target, state, down, 0, now).or(() -> holdsVoter(target, state, down, now));
+        return Stream.concat(fenced, unclean).toList();
     }
 
     /** Not all nodes vote, and one that is only switched off does not come back. */
     private Optional<String> holdsVoter(NodeId target, ClusterState state, List<NodeId> down, long now) {
         ClusterLayout layout = state.layout();
-        if (state.level() < LogLevel.BREAKER_COUNTS_VOTES
-                || !layout.isVoter(target)
+        if (!layout.isVoter(target)
                 || layout.isTwoNodeMode()
                 || isEnding(state.nodes().values())) {
             return Optional.empty();
@@ -133,8 +119,8 @@ public record Brake(List<Cut> cuts, Release released) {
                 : Optional.empty();
     }
 
-    private Optional<String> holds(
-            NodeId target, ClusterState state, Collection<NodeId> fenced, int pending, long now) {
+    /** The part of {@link #holdsRunning} that counts nodes, whether they vote or not. */
+    public Optional<String> holdsByNumber(NodeId target, ClusterState state, long now) {
         if (isEnding(state.nodes().values())) {
             return Optional.empty();
         }
@@ -144,7 +130,7 @@ public record Brake(List<Cut> cuts, Release released) {
                 .filter(cut -> state.isWorker(cut.node()) == worker)
                 .toList();
         int limit = state.layout().fencingLimit(target);
-        SortedSet<NodeId> down = new TreeSet<>(fenced);
+        SortedSet<NodeId> down = new TreeSet<>(down(state, now));
         down.removeIf(node -> state.isWorker(node) != worker);
 
         down.remove(target);
@@ -152,7 +138,7 @@ public record Brake(List<Cut> cuts, Release released) {
             return Optional.of(
                     sentence(target, down + " were fenced, or are being fenced, and have not rejoined", limit, now));
         }
-        if (late.size() + pending >= 2 * limit) {
+        if (late.size() >= 2 * limit) {
             return Optional.of(sentence(
                     target,
                     late.size() + " fencings were confirmed ("
@@ -165,8 +151,9 @@ public record Brake(List<Cut> cuts, Release released) {
         return Optional.empty();
     }
 
-    private static boolean isEnding(Collection<NodeRecord> nodes) {
-        return nodes.stream().allMatch(n -> n.level() >= LogLevel.ENDING_SITES && (!n.online() || n.draining()))
+    /** Whether all nodes that are online are shutting down. */
+    public static boolean isEnding(Collection<NodeRecord> nodes) {
+        return nodes.stream().allMatch(n -> !n.online() || n.draining())
                 && nodes.stream().anyMatch(NodeRecord::online);
     }
 

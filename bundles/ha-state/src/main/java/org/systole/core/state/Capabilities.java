@@ -186,11 +186,10 @@ public record Capabilities(
     }
 
     /** What counts of these words if the node is to vote only. */
-    static SortedSet<String> ofWitness(SortedSet<String> words, boolean withRestartDue) {
+    static SortedSet<String> ofWitness(SortedSet<String> words) {
         SortedSet<String> left = new TreeSet<>(words);
         left.removeIf(word -> !word.equals(SPOKEN)
-                && !(withRestartDue && word.startsWith(RESTART_DUE))
-                && List.of(ZONE, PACE, LogLevel.WORD).stream().noneMatch(word::startsWith));
+                && List.of(RESTART_DUE, ZONE, PACE, LogLevel.WORD).stream().noneMatch(word::startsWith));
         left.add(WITNESS);
         return left;
     }

@@ -117,9 +117,7 @@ public final class CibRendering {
                     EntryCodec.names(state.roll().workers()));
         }
         status = state.removed().writeTo(MissingSecrets.withAdopted(state, withMissingSecrets(status)));
-        boolean copiesStay = state.level() < LogLevel.COPIES_MIGRATE; // some nodes would refuse to send one
-        return cib.withChildren(
-                List.of(state.configuration(), copiesStay ? status.with("copies-stay", "true") : status));
+        return cib.withChildren(List.of(state.configuration(), status));
     }
 
     @SuppressWarnings("ReferenceEquality") // only saves work

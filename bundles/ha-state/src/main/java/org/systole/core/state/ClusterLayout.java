@@ -70,9 +70,8 @@ public final class ClusterLayout {
      * later entry than its join, so both nodes of a pair know by then that neither may take over.
      */
     public List<NodeId> establishedMembers() {
-        boolean ignoresAdded = state.nodes().size() > 2 && state.level() >= LogLevel.GROWING_PAIRS;
         return state.fullMembers().stream()
-                .filter(node -> !ignoresAdded || !state.node(node).isAwaited() || isVoter(node))
+                .filter(node -> state.nodes().size() <= 2 || !state.node(node).isAwaited() || isVoter(node))
                 .toList();
     }
 
@@ -133,9 +132,8 @@ public final class ClusterLayout {
         if (voters().size() != 2 || joined.size() != 3) {
             return Optional.empty();
         }
-        // A node that has published its level has received the Raft log.
         return joined.stream()
-                .filter(node -> node.life() == Life.DOWN && node.level() >= LogLevel.TWO_NODES)
+                .filter(node -> node.life() == Life.DOWN)
                 .map(NodeRecord::node)
                 .filter(node -> !isVoter(node))
                 .findFirst();
@@ -161,7 +159,6 @@ public final class ClusterLayout {
 
     private boolean hasDynamicVoters() {
         return state.nodes().size() - state.roll().workers().size() > FEWEST_DYNAMIC_VOTERS
-                && state.level() >= LogLevel.DYNAMIC_VOTERS
                 && (state.options().autoTieBreaker() || state.options().lastManStanding());
     }
 
@@ -236,11 +233,7 @@ public final class ClusterLayout {
 
     /** Whether one node of a pair may continue alone after it has switched the other off. */
     public boolean isTwoNodeMode() {
-        return state.options().twoNode() && supportsTwoNodeMode();
-    }
-
-    private boolean supportsTwoNodeMode() {
-        return isPair() && state.level() >= LogLevel.TWO_NODES;
+        return state.options().twoNode() && isPair();
     }
 
     /** Whether the mode is active, and the node is one of the two. */
@@ -274,12 +267,12 @@ public final class ClusterLayout {
      * let continue. The option does not matter: the peer does not know if it was removed meanwhile.
      */
     public boolean isLastVoterOfPair(NodeId node) {
-        return isSoleVoter(node) && supportsTwoNodeMode();
+        return isSoleVoter(node) && isPair();
     }
 
     /** Whether the node's peer is the last voter. If the node is unseen, it is fenced even without startup fencing. */
     public boolean isAwaitedByLastVoter(NodeId node) {
-        return supportsTwoNodeMode() && isSoleVoter(peerOf(node).node());
+        return isPair() && isSoleVoter(peerOf(node).node());
     }
 
     // ---------------------------------------------------------------- fencing
@@ -317,7 +310,7 @@ public final class ClusterLayout {
     }
 
     /** How many workers, if the target is one, or else how many full members may be down by fencing. */
-    int fencingLimit(NodeId target) {
+    public int fencingLimit(NodeId target) {
         if (state.isWorker(target)) {
             return state.options().workerFencingLimit();
         }

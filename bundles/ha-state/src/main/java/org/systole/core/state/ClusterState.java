@@ -168,9 +168,7 @@ public record ClusterState(
 
     /** An unclean node does too, because the plug-in may be what prevents its recovery. */
     public boolean followsRollouts(NodeId node, Incarnation incarnation) {
-        return level() >= LogLevel.PLUGIN_SETTINGS
-                ? node(node).mayFence(incarnation)
-                : node(node).isLiving(incarnation);
+        return node(node).mayFence(incarnation);
     }
 
     /** Attempts under way, by target. */
@@ -270,9 +268,18 @@ public record ClusterState(
         return least;
     }
 
-    /** Whether entries are applied with fencing; differs from {@link #options} only beside older nodes. */
     public boolean fencingEnabled() {
-        return AppliedOption.FENCING_ENABLED.in(this);
+        return isEnabled("stonith-enabled", true);
+    }
+
+    /** Whether a node that has not been seen since the cluster started is fenced, if fencing is enabled. */
+    boolean startupFencing() {
+        return isEnabled("startup-fencing", true);
+    }
+
+    /** A boolean cluster option that affects how entries are applied. */
+    boolean isEnabled(String option, boolean byDefault) {
+        return facts.isEnabled(option, byDefault, evaluationTime());
     }
 
     /** A boolean as stored entries are applied: with surrounding white space, it is false. */
@@ -299,13 +306,13 @@ public record ClusterState(
                 own.life() == Life.UNCLEAN ? other.node(node).withLife(own.life(), own.why()) : other.node(node));
     }
 
-    ClusterState withNode(NodeRecord record) {
+    public ClusterState withNode(NodeRecord record) {
         TreeMap<NodeId, NodeRecord> all = new TreeMap<>(nodes);
         all.put(record.node(), record);
         return withNodes(all);
     }
 
-    ClusterState mapNodes(UnaryOperator<NodeRecord> function) {
+    public ClusterState mapNodes(UnaryOperator<NodeRecord> function) {
         TreeMap<NodeId, NodeRecord> all = new TreeMap<>();
         nodes.forEach((name, record) -> all.put(name, function.apply(record)));
         return withNodes(all);
@@ -321,7 +328,7 @@ public record ClusterState(
         return withNodes(all);
     }
 
-    ClusterState withRoll(Roll now) {
+    public ClusterState withRoll(Roll now) {
         return changed(next -> next.roll = now);
     }
 
@@ -338,9 +345,14 @@ public record ClusterState(
             next.configuration = now;
             next.version = at;
             next.lastChange = change;
-            next.facts = ResourceFacts.of(now);
+            next.facts = facts.next(now);
             next.removed = Orphans.removed(this, next.facts);
         });
+    }
+
+    /** The same configuration, read in another way. */
+    public ClusterState withFacts(ResourceFacts now) {
+        return changed(next -> next.facts = now);
     }
 
     /** The state with another {@code <configuration>}, for a forecast. */
@@ -348,7 +360,7 @@ public record ClusterState(
         return withConfiguration(clusterId(), other, version(), "");
     }
 
-    ClusterState withTickets(Element now) {
+    public ClusterState withTickets(Element now) {
         return changed(next -> next.tickets = now);
     }
 
@@ -360,11 +372,11 @@ public record ClusterState(
         return changed(next -> next.users = now);
     }
 
-    ClusterState withPlugins(ClusterPlugins now) {
+    public ClusterState withPlugins(ClusterPlugins now) {
         return changed(next -> next.plugins = now);
     }
 
-    ClusterState withNewResources(NewResources now) {
+    public ClusterState withNewResources(NewResources now) {
         return now == newResources ? this : changed(next -> next.newResources = now);
     }
 
@@ -372,12 +384,12 @@ public record ClusterState(
         return now.equals(removed) ? this : changed(next -> next.removed = now);
     }
 
-    ClusterState withFencing(FencingRecords now) {
+    public ClusterState withFencing(FencingRecords now) {
         return changed(next -> next.fencing = now);
     }
 
     @SuppressWarnings("ReferenceEquality") // most entries leave the history as it is
-    ClusterState withOutages(OutageHistory now) {
+    public ClusterState withOutages(OutageHistory now) {
         return now == outages ? this : changed(next -> next.outages = now);
     }
 
@@ -386,7 +398,7 @@ public record ClusterState(
     }
 
     /** The same at another time. */
-    ClusterState withTime(long now) {
+    public ClusterState withTime(long now) {
         return changed(next -> next.time = now);
     }
 

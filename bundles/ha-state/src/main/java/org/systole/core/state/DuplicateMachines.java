@@ -19,7 +19,6 @@ import org.systole.core.model.ProblemCode;
 public final class DuplicateMachines {
     private static final int MAX_PER_NAME = 16;
     private static final int SHOWN_LENGTH = 8;
-    private static final String EARLIER_VERSION = "this needs version 0.3.0 on all nodes";
 
     /**
      * A machine that must not join under a name.
@@ -95,9 +94,6 @@ public final class DuplicateMachines {
 
     static Optional<String> refusal(ClusterState state, AddDuplicate change) {
         NodeId node = change.node();
-        if (state.level() < LogLevel.DUPLICATE_MACHINES) {
-            return Optional.of(EARLIER_VERSION);
-        }
         boolean applies = state.nodes().containsKey(node)
                 && !change.machine().equals(recorded(state, node))
                 && !isListed(state, node, change.machine())
@@ -114,9 +110,6 @@ public final class DuplicateMachines {
 
     static Optional<String> refusal(ClusterState state, Identify change) {
         NodeId node = change.node();
-        if (state.level() < LogLevel.DUPLICATE_MACHINES) {
-            return Optional.of(EARLIER_VERSION);
-        }
         if (of(state, node).isEmpty()) {
             return Optional.of("no two machines have used the name " + node);
         }

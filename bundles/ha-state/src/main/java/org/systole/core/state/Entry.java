@@ -105,8 +105,14 @@ public sealed interface Entry {
      * A leader's proof that it leads: nothing is decided in a term before its barrier is applied.
      *
      * @param setsBack whether cluster time is set back to {@code at}, because a wrong clock had driven the log ahead
+     * @param level the {@link LogLevel} to which all nodes are raised, also the absent ones; 0 for none. Release 0.3.0
+     *     ignores it, so no such node may be in the view
      */
-    record Barrier(long term, NodeId leader, long at, boolean setsBack) implements Entry {
+    record Barrier(long term, NodeId leader, long at, boolean setsBack, int level) implements Entry {
+        public Barrier(long term, NodeId leader, long at, boolean setsBack) {
+            this(term, leader, at, setsBack, 0);
+        }
+
         public Barrier(long term, NodeId leader, long at) {
             this(term, leader, at, false);
         }
@@ -150,7 +156,7 @@ public sealed interface Entry {
         }
     }
 
-    /** Identifies what a resource uses exclusively on a node; from {@link LogLevel#EXCLUSIVE_CLAIMS} on. */
+    /** Identifies what a resource uses exclusively on a node. */
     record Claim(NodeId node, Incarnation incarnation, ResourceId resource, IntentId intent, String identity, long at)
             implements Entry {
         @Override
@@ -301,7 +307,6 @@ public sealed interface Entry {
         /** The attribute's value after this entry is applied to the state. */
         Optional<String> valueIn(ClusterState state) {
             return increment
-                    .filter(i -> state.level() >= LogLevel.INCREMENTS)
                     .map(i -> i.applyTo(
                             Optional.ofNullable(state.node(node).attributes().get(name))))
                     .or(() -> value);
@@ -396,7 +401,7 @@ public sealed interface Entry {
         }
     }
 
-    /** Changes what the site knows of a ticket; from {@link LogLevel#TICKETS} on. */
+    /** Changes what the site knows of a ticket. */
     record Ticket(TicketChange change, long at) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -405,7 +410,7 @@ public sealed interface Entry {
     }
 
     /**
-     * Keeps a value that the configuration only refers to, or forgets it; from {@link LogLevel#SECRETS} on. Its text
+     * Keeps a value that the configuration only refers to, or forgets it. Its text
      * form does not tell the value.
      */
     record Secret(ResourceId resource, String name, Optional<String> value, long at) implements Entry {
@@ -420,7 +425,7 @@ public sealed interface Entry {
         }
     }
 
-    /** Says what is known of a user of the cluster, or forgets him; from {@link LogLevel#USERS} on. */
+    /** Says what is known of a user of the cluster, or forgets him. */
     record User(String name, Optional<ClusterUsers.User> user, long at) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -428,7 +433,7 @@ public sealed interface Entry {
         }
     }
 
-    /** From {@link LogLevel#LOGIN_UPDATES} on. */
+    /** Records a logout, or a stronger password hash. */
     record Login(LoginUpdate update, long at) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -436,7 +441,7 @@ public sealed interface Entry {
         }
     }
 
-    /** Changes the state of plug-ins; from {@link LogLevel#PLUGINS} on. */
+    /** Changes the state of plug-ins. */
     record Plugins(PluginChange change, long at) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -445,7 +450,7 @@ public sealed interface Entry {
     }
 
     /**
-     * Lets a machine become a node; from {@link LogLevel#VOTERS} on. It is down until it comes.
+     * Lets a machine become a node. It is down until it comes.
      *
      * @param addresses where it is reached, one for each network in the order of {@code ha.cf}
      * @param standby whether it runs nothing at first
@@ -462,7 +467,7 @@ public sealed interface Entry {
         }
     }
 
-    /** A node that is certainly down belongs to the cluster no more; from {@link LogLevel#VOTERS} on. */
+    /** A node that is certainly down belongs to the cluster no more. */
     record RemoveNode(NodeId node, String user, String client, long at) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -471,7 +476,7 @@ public sealed interface Entry {
     }
 
     /**
-     * Whose votes count as soon as this stands in a log, committed or not; from {@link LogLevel#VOTERS} on. It follows
+     * Whose votes count as soon as this stands in a log, committed or not. It follows
      * {@link AddNode} and {@link RemoveNode}, one node at a time.
      */
     record Voters(long term, SortedSet<NodeId> voters, long at) implements Entry {
@@ -481,7 +486,7 @@ public sealed interface Entry {
         }
     }
 
-    /** Changes the nodes as a whole; from {@link LogLevel#NODES_CHANGE} on. */
+    /** Changes the nodes as a whole. */
     record ChangeNodes(NodesChange change, String user, String client, long at) implements Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {

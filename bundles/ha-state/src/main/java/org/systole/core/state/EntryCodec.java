@@ -75,6 +75,7 @@ public final class EntryCodec {
         @Override
         public Element barrier(Entry.Barrier e) {
             Element element = of("barrier", "term", e.term(), "leader", e.leader(), "at", e.at());
+            element = e.level() > 0 ? element.with("level", String.valueOf(e.level())) : element;
             return e.setsBack() ? element.with("sets-back", "true") : element;
         }
 
@@ -349,6 +350,15 @@ public final class EntryCodec {
                 restart(e));
     }
 
+    private static Entry readBarrier(Element e, long at) {
+        return new Entry.Barrier(
+                number(e, "term"),
+                node(e, "leader"),
+                at,
+                Boolean.parseBoolean(e.attribute("sets-back", "false")),
+                Integer.parseInt(e.attribute("level", "0")));
+    }
+
     private static Entry readLost(Element e, long at) {
         return new Entry.Lost(
                 number(e, "term"),
@@ -364,8 +374,7 @@ public final class EntryCodec {
         return switch (e.name()) {
             case "seed" -> new Entry.Seed(
                     need(e, "id"), withoutLocations(only(e)), nodes(need(e, "voters")), at, Seeding.level(e));
-            case "barrier" -> new Entry.Barrier(
-                    number(e, "term"), node(e, "leader"), at, Boolean.parseBoolean(e.attribute("sets-back", "false")));
+            case "barrier" -> readBarrier(e, at);
             case "joined" -> new Entry.Joined(number(e, "term"), node(e, "node"), life(e), at);
             case "lost" -> readLost(e, at);
             case "claim" -> ClaimCodec.read(e, at);

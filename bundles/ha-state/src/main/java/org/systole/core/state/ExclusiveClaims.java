@@ -71,8 +71,7 @@ public final class ExclusiveClaims {
     static Applier.Applied apply(ClusterState state, Entry.Claim entry) {
         NodeRecord node = state.node(entry.node());
         ResourceRecord record = node.resources().get(entry.resource());
-        if (state.level() < LogLevel.EXCLUSIVE_CLAIMS
-                || !node.isLiving(entry.incarnation())
+        if (!node.isLiving(entry.incarnation())
                 || record == null
                 || record.certainlyInactive()
                 || !currentIntent(record).equals(entry.intent())) {
@@ -86,14 +85,5 @@ public final class ExclusiveClaims {
                 conflict(state, entry.node(), entry.resource(), entry.identity())
                         .map(Verdict::refused)
                         .orElse(Verdict.DONE));
-    }
-
-    /** Removes all claims, because the snapshots of an earlier version lack them. */
-    static ClusterState cleared(ClusterState state) {
-        return state.mapNodes(node -> {
-            TreeMap<ResourceId, ResourceRecord> records = new TreeMap<>(node.resources());
-            records.replaceAll((id, record) -> record.withClaim(Optional.empty()));
-            return node.withResources(records);
-        });
     }
 }

@@ -52,7 +52,7 @@ public record FencingRecords(
     }
 
     /** The same without demands for nodes of which this is true. */
-    FencingRecords withoutDemands(Predicate<Demand> settled) {
+    public FencingRecords withoutDemands(Predicate<Demand> settled) {
         if (demands.values().stream().noneMatch(settled)) {
             return this;
         }
@@ -76,7 +76,7 @@ public record FencingRecords(
     }
 
     /** The same with this attempt in the history. */
-    FencingRecords ended(Fencing attempt, int level) {
+    FencingRecords ended(Fencing attempt) {
         TreeMap<NodeId, Fencing> under = new TreeMap<>(pending);
         under.remove(attempt.target());
         List<Fencing> all = new ArrayList<>(history);
@@ -85,11 +85,7 @@ public record FencingRecords(
         if (attempt.failed()) {
             asked.computeIfPresent(attempt.target(), (node, demand) -> demand.tried());
         }
-        boolean fenced = attempt.outcome() == Fencing.Outcome.CONFIRMED
-                && attempt.cuts()
-                && level < LogLevel.BREAKER_FOR_RUNNING_NODES;
-        return new FencingRecords(
-                asked, under, all, fenced ? brake.cut(attempt.target(), attempt.ended()) : brake, reports);
+        return new FencingRecords(asked, under, all, brake, reports);
     }
 
     /**
@@ -97,7 +93,7 @@ public record FencingRecords(
      *
      * @param needed attempts that are kept all the same
      */
-    FencingRecords cleanedUp(Optional<NodeId> node, List<Fencing> needed) {
+    public FencingRecords cleanedUp(Optional<NodeId> node, List<Fencing> needed) {
         Predicate<NodeId> meant = n -> node.isEmpty() || n.equals(node.get());
         List<Fencing> kept = history.stream()
                 .filter(f -> !meant.test(f.target()) || needed.contains(f))
@@ -115,23 +111,11 @@ public record FencingRecords(
         return new FencingRecords(demands, pending, all, brake, reports);
     }
 
-    FencingRecords with(Brake now) {
+    public FencingRecords with(Brake now) {
         return new FencingRecords(demands, pending, history, now, reports);
     }
 
     FencingRecords with(DeviceReports now) {
         return new FencingRecords(demands, pending, history, brake, now);
-    }
-
-    /** Why the brake keeps a node from being fenced now; empty if it does not. */
-    public Optional<String> held(NodeId target, ClusterState state, long now) {
-        if (state.level() >= LogLevel.BREAKER_FOR_RUNNING_NODES) {
-            return Optional.empty();
-        }
-        List<NodeId> underWay = pending.values().stream()
-                .filter(Fencing::cuts)
-                .map(Fencing::target)
-                .toList();
-        return brake.holds(target, state, underWay, now);
     }
 }

@@ -1,6 +1,5 @@
 package org.systole.core.state;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
@@ -9,20 +8,20 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 
 /**
- * What entries about fencing do to the state. A refusal is an exception that never leaves this package: the entry
+ * What entries about fencing do to the state. A refusal is an exception that never leaves the state machine: the entry
  * changes nothing and its proposer is told why.
  */
-final class FencingRules {
+public class FencingRules {
     private final ClusterState state;
     private final FencingRecords fencing;
 
-    FencingRules(ClusterState state) {
+    protected FencingRules(ClusterState state) {
         this.state = state;
         this.fencing = state.fencing();
     }
 
     /** The entry changes nothing. */
-    static final class Refused extends Exception {
+    public static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
         Refused(String why) {
@@ -30,7 +29,7 @@ final class FencingRules {
         }
     }
 
-    private static void refuseIf(boolean condition, String why) throws Refused {
+    protected static void refuseIf(boolean condition, String why) throws Refused {
         if (condition) {
             throw new Refused(why);
         }
@@ -63,10 +62,7 @@ final class FencingRules {
 
     /** A node that has only just become down was fenced or confirmed, which fulfils the request. */
     private static boolean isStillToBeSwitchedOff(ClusterState before, ClusterState state, NodeId node) {
-        return state.beingSwitchedOff(node)
-                && before.node(node).life() == Life.DOWN
-                && state.level() >= LogLevel.OFF_WHILE_DOWN
-                && state.fencingEnabled();
+        return state.beingSwitchedOff(node) && before.node(node).life() == Life.DOWN && state.fencingEnabled();
     }
 
     /** The node is certainly off, so no request to fence it remains. */
@@ -76,7 +72,7 @@ final class FencingRules {
                         .withoutDemands(d -> d.cuts() && d.target().equals(node.node())));
     }
 
-    ClusterState intent(Position position, FencingOrder order) throws Refused {
+    protected ClusterState intent(Position position, FencingOrder order) throws Refused {
         NodeRecord target = state.node(order.target());
         boolean on = order.how().equals(FencingOrder.ON);
         boolean sameLife = target.incarnation().equals(order.incarnation());
@@ -88,8 +84,6 @@ final class FencingRules {
             refuseIf(
                     !needsFencing(state, target) || !sameLife,
                     order.target() + " need not be fenced: it is " + target.life());
-            Optional<String> held = fencing.held(order.target(), state, order.at());
-            refuseIf(held.isPresent(), held.orElse(""));
             Optional<String> ambiguous = DuplicateMachines.fencingObstacle(state, order.target());
             refuseIf(ambiguous.isPresent(), ambiguous.orElse(""));
         }
@@ -97,13 +91,11 @@ final class FencingRules {
         refuseIf(
                 !state.node(order.executor()).mayFence(order.executorLife()),
                 order.executor() + " cannot operate the device: it is not a member in that incarnation");
-        ClusterState next = on && state.level() >= LogLevel.SWITCHED_ON_BY
-                ? state.withNode(SwitchedOn.begun(state, target, order.devices()))
-                : state;
+        ClusterState next = on ? state.withNode(SwitchedOn.begun(state, target, order.devices())) : state;
         return next.withFencing(fencing.begun(Fencing.pending(new IntentId(position.index(), 0), order)));
     }
 
-    ClusterState result(Entry.FenceResult entry) throws Refused {
+    protected ClusterState result(Entry.FenceResult entry) throws Refused {
         if (entry.outcome() == Fencing.Outcome.PENDING
                 && state.level() >= LogLevel.FENCING_NOTES
                 && fencing.history().stream().anyMatch(ended -> ended.id().equals(entry.attempt()))) {
@@ -139,7 +131,7 @@ final class FencingRules {
         return node.life() == Life.UNCLEAN || state.beingSwitchedOff(node.node());
     }
 
-    ClusterState request(Entry.FenceRequest entry) throws Refused {
+    protected ClusterState request(Entry.FenceRequest entry) throws Refused {
         refuseIf(
                 !state.nodes().containsKey(entry.node()),
                 entry.node() + " is not a node of this cluster; nodes are "
@@ -154,14 +146,11 @@ final class FencingRules {
             return demanded(state, demand);
         }
         // The machine of a node that is down may be booting, or hanging in its shutdown.
-        boolean switchesOff = state.level() >= LogLevel.OFF_WHILE_DOWN
-                && entry.how().equals(FencingOrder.OFF)
+        boolean switchesOff = entry.how().equals(FencingOrder.OFF)
                 && !state.roll().witnesses().contains(entry.node());
         refuseIf(node.isDownAndIdle() && !switchesOff, entry.node() + " need not be fenced: it is " + node.life());
         refuseIf(
-                state.level() >= LogLevel.UNFENCED_WITNESSES
-                        && node.online()
-                        && NodesChanges.isIdleWitness(state, node),
+                isNeverFenced(node),
                 entry.node() + " is a witness, which is never fenced; to stop it, run: systole drain " + entry.node());
         refuseIf(!state.fencingEnabled(), "fencing is disabled (stonith-enabled=false); set it to true first");
         Optional<String> ambiguous = DuplicateMachines.fencingObstacle(state, entry.node());
@@ -171,6 +160,10 @@ final class FencingRules {
                         ? node
                         : node.withLife(Life.UNCLEAN, "is to be fenced: " + entry.reason()));
         return demanded(next, demand);
+    }
+
+    protected boolean isNeverFenced(NodeRecord node) {
+        return node.online() && NodesChanges.isIdleWitness(state, node);
     }
 
     /** It is written down which devices a node was switched on by: no more is asked of them for the cluster. */
@@ -205,9 +198,8 @@ final class FencingRules {
         return state.withFencing(fencing.with(fencing.brake().released(entry.who(), entry.reason(), entry.at())));
     }
 
-    ClusterState forgotten(Entry.ForgetFencings entry) {
-        List<Fencing> needed = state.level() >= LogLevel.FABRIC_FENCING ? InterruptedUnfencings.of(state) : List.of();
-        return state.withFencing(fencing.cleanedUp(entry.node(), needed));
+    protected ClusterState forgotten(Entry.ForgetFencings entry) {
+        return state.withFencing(fencing.cleanedUp(entry.node(), InterruptedUnfencings.of(state)));
     }
 
     ClusterState proved(Entry.DevicesProved entry) throws Refused {

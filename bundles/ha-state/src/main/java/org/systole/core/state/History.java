@@ -11,7 +11,7 @@ import org.systole.cib.view.Score;
 import org.systole.core.state.OperationRecord.Ended;
 
 /** Writes results into a node's operation history: what is known afterwards, and what counts as a failure. */
-final class History {
+public class History {
     private static final int RC_OK = 0;
     private static final int RC_NOT_INSTALLED = 5;
     private static final int RC_NOT_RUNNING = 7;
@@ -25,7 +25,7 @@ final class History {
     private long lines;
     private NewResources newResources;
 
-    History(ClusterState state, NodeRecord node, long at) {
+    protected History(ClusterState state, NodeRecord node, long at) {
         this.state = state;
         this.node = node;
         this.at = at;
@@ -52,18 +52,16 @@ final class History {
      * A node to which an agent came. What it said for want of that agent is forgotten, so that it is asked again:
      * "not installed" would keep the resource away from it for good.
      */
-    static NodeRecord askedAgain(ClusterState state, NodeRecord node, Set<String> offered) {
+    NodeRecord askedAgain(Set<String> offered) {
         TreeMap<ResourceId, ResourceRecord> all = new TreeMap<>(node.resources());
         all.values()
-                .removeIf(record -> offers(state, offered, record)
-                        && !offers(state, node.agents(), record)
-                        && record.saidOnlyNotInstalled());
+                .removeIf(record ->
+                        offers(offered, record) && !offers(node.agents(), record) && record.saidOnlyNotInstalled());
         return node.withResources(all);
     }
 
-    private static boolean offers(ClusterState state, Set<String> agents, ResourceRecord record) {
-        return agents.contains(record.agent())
-                || (AgentTemplate.covers(agents, record.agent()) && state.level() >= LogLevel.TEMPLATES);
+    protected boolean offers(Set<String> agents, ResourceRecord record) {
+        return agents.contains(record.agent()) || AgentTemplate.covers(agents, record.agent());
     }
 
     void settle(Entry.Result result) {
@@ -94,7 +92,7 @@ final class History {
     private void settleNotRun(Entry.Result result, ResourceRecord record) {
         Intent intent = record.pending().orElseThrow().intent();
         boolean unheard = intent.isProbe() && record.known() == Known.UNHEARD;
-        if (unheard && offers(state, node.agents(), record)) {
+        if (unheard && offers(node.agents(), record)) {
             node = node.without(result.resource());
         } else if (unheard) {
             newResources = newResources.withProbe(result.resource(), node.node(), Optional.empty());
@@ -152,15 +150,18 @@ final class History {
         }
         if (failed) {
             after = withFailure(after, result, line);
-        } else if (Set.of("start", "migrate_from").contains(intent.operation())
-                && state.level() >= LogLevel.RECOVERED_FAILURES) {
-            // Once a demotion has replaced the line of this start, the scheduler would recover the resource again.
-            after = after.withoutLine(failureId(result));
+        } else if (Set.of("start", "migrate_from").contains(intent.operation())) {
+            after = recovered(after, result);
         }
         put(result.resource(), after);
         if (failed && !intent.isProbe()) {
             count(result);
         }
+    }
+
+    /** Once a demotion has replaced the line of a start, the scheduler would recover from an earlier failure again. */
+    protected ResourceRecord recovered(ResourceRecord record, Entry.Result start) {
+        return record.withoutLine(failureId(start));
     }
 
     /** The scheduler sees "not running", so it stops nothing; {@link Admission} refuses the start. */
@@ -269,18 +270,18 @@ final class History {
 
     /** A recurring monitor counts only if no later operation was decided since it was begun. */
     private void settleRecurring(Entry.Result result, ResourceRecord record) {
-        boolean expected = record.known() == Known.ARRIVING && state.level() >= LogLevel.STOPPED_MONITORS;
-        boolean overtaken =
-                !record.last().equals(result.intent()) || record.pending().isPresent() || expected;
-        if (overtaken || result.notRun()) {
+        if (!record.last().equals(result.intent())
+                || record.pending().isPresent()
+                || isArriving(record)
+                || result.notRun()) {
             refuse(result, "a later operation superseded it");
             return;
         }
-        if (state.level() >= LogLevel.UNIQUE_MONITOR_RESULTS && isRecorded(result, record)) {
+        if (isRecorded(result, record)) {
             refuse(result, "it is already recorded");
             return;
         }
-        boolean stopped = record.certainlyInactive() && state.level() >= LogLevel.STOPPED_MONITORS;
+        boolean stopped = isStopped(record);
         if (stopped && result.rc() != RC_NOT_RUNNING) {
             settleFound(result, record);
             return;
@@ -320,6 +321,15 @@ final class History {
         }
     }
 
+    protected boolean isArriving(ResourceRecord record) {
+        return record.known() == Known.ARRIVING;
+    }
+
+    /** Whether the monitor is expected to find nothing. */
+    protected boolean isStopped(ResourceRecord record) {
+        return record.certainlyInactive();
+    }
+
     /**
      * A node submits only changed results, but repeats each until it has applied the entry itself. A failure that an
      * operator reports has no digest, and is submitted once.
@@ -329,7 +339,11 @@ final class History {
         return line != null
                 && !result.digest().isEmpty()
                 && line.digest().equals(result.digest())
-                && line.hasResult(result.rc(), ended(result), result.reason(), state.level());
+                && repeats(line, result, result.reason());
+    }
+
+    protected boolean repeats(OperationRecord line, Entry.Result result, String reason) {
+        return line.hasResult(result.rc(), ended(result), reason);
     }
 
     private static String recurringId(Entry.Result result) {
@@ -360,7 +374,7 @@ final class History {
     private void count(Entry.Result result) {
         String suffix = result.resource() + "#" + result.operation() + "_" + result.intervalMillis();
         boolean fatal = result.operation().equals("stop")
-                || result.operation().equals("start") && AppliedOption.START_FAILURE_IS_FATAL.in(state);
+                || result.operation().equals("start") && state.isEnabled("start-failure-is-fatal", true);
         String before = node.attributes().getOrDefault("fail-count-" + suffix, "0");
         String now = fatal || before.equals("INFINITY") ? "INFINITY" : incremented(before);
         node = node.withAttribute("fail-count-" + suffix, Optional.of(now))
@@ -368,10 +382,8 @@ final class History {
     }
 
     /** An operator can set the attribute to any text. */
-    private String incremented(String count) {
-        return state.level() >= LogLevel.LENIENT_FAIL_COUNTS
-                ? Score.text(Score.add(Math.max(0, Score.of(count, 0)), 1))
-                : String.valueOf(Long.parseLong(count) + 1);
+    protected String incremented(String count) {
+        return Score.text(Score.add(Math.max(0, Score.of(count, 0)), 1));
     }
 
     /** The node with the resource's history and failures forgotten; what is under way there stays. */

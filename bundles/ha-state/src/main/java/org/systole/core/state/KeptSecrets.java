@@ -67,7 +67,7 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
      * @param ended whether it or its owner was deleted, so that only running instances and a rollback may use it
      */
     public record Lifetime(long expiresAt, boolean ended) {
-        static final Lifetime REFERENCED = new Lifetime(Long.MAX_VALUE, false);
+        public static final Lifetime REFERENCED = new Lifetime(Long.MAX_VALUE, false);
         static final Lifetime DELETED = new Lifetime(0, true);
     }
 

@@ -60,10 +60,10 @@ final class LiveMigration {
      * The state after an entry without migrations of which one side is void. Only what a changed node has to do with
      * is looked at, as this is asked for every entry.
      */
-    static ClusterState settled(ClusterState before, ClusterState after, long at) {
+    static ClusterState settled(ClusterState before, ClusterState after, long at, StrayDelivery strays) {
         ClusterState next = after;
         for (ResourceId resource : moving(before, after)) {
-            next = StrayDelivery.recorded(before, next, resource, at);
+            next = strays.recorded(before, next, resource, at);
             for (NodeRecord node : List.copyOf(next.nodes().values())) {
                 next = withoutVainSending(next, node, resource);
             }

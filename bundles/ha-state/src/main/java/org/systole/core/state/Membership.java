@@ -8,21 +8,21 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
 
 /** The rules of who becomes a member, in which life, and what that voids. */
-final class Membership {
-    private Membership() {}
+public class Membership {
+    protected Membership() {}
 
     /** The state with the node as a member in that life; empty if it cannot be one. */
-    static Optional<ClusterState> joined(ClusterState state, Entry.Joined entry) {
+    Optional<ClusterState> joined(ClusterState state, Entry.Joined entry) {
         if (!refusal(state, entry).isEmpty()) {
             return Optional.empty();
         }
         NodeRecord before = state.node(entry.node());
-        if (Return.isOpen(state, entry.node(), entry.incarnation())) {
+        if (before.incarnation().equals(Optional.of(entry.incarnation())) && mayReturn(state, entry.node())) {
             return Optional.of(state.withNode(before.withLife(Life.ONLINE, "")));
         }
         boolean sameBoot =
                 before.incarnation().map(entry.incarnation()::sameBoot).orElse(false);
-        boolean doubted = before.life() == Life.UNCLEAN && !Return.isOpen(state, entry.node());
+        boolean doubted = before.life() == Life.UNCLEAN && !mayReturn(state, entry.node());
         Life as = sameBoot && doubted ? Life.UNCLEAN : Life.ONLINE;
         NodeRecord after = before.joined(entry.incarnation(), as, !sameBoot);
         after = after.withResources(sameBoot ? perhapsStillActive(state, before) : perhapsBrought(before));
@@ -35,11 +35,15 @@ final class Membership {
         return Optional.of(attemptGoesOn ? next : withoutTarget(next, entry.node(), entry.at()));
     }
 
+    protected boolean mayReturn(ClusterState state, NodeId node) {
+        return Return.isOpen(state, node);
+    }
+
     /**
      * When the last voter of a pair starts, its peer must join or be fenced before any resource starts. The peer may be
      * active although this log has it down: on an operator's confirmation, or because this log is from a backup.
      */
-    private static ClusterState awaitingPeer(ClusterState state, NodeRecord beforeStart) {
+    protected ClusterState awaitingPeer(ClusterState state, NodeRecord beforeStart) {
         ClusterLayout layout = state.layout();
         if (!layout.isLastVoterOfPair(beforeStart.node()) || !state.fencingEnabled()) {
             return state;
@@ -48,14 +52,16 @@ final class Membership {
         if (state.roll().witnesses().contains(peer.node()) && state.level() >= LogLevel.UNAWAITED_WITNESSES) {
             return state;
         }
-        boolean cleanRestart = beforeStart.cause() == StateCause.DRAINED;
-        StateCause cause = StateCause.OTHER;
-        if (cleanRestart && peer.drained() && state.level() >= LogLevel.WAIT_AFTER_CLEAN_STOP) {
-            cause = StateCause.DRAINED;
-        } else if (cleanRestart && state.level() >= LogLevel.CLEAN_RESTARTS) {
-            cause = StateCause.PEER_RESTARTED;
+        return peer.life() == Life.DOWN
+                ? state.withNode(peer.withLife(Life.UNSEEN, causeOfWait(beforeStart, peer).text))
+                : state;
+    }
+
+    protected StateCause causeOfWait(NodeRecord beforeStart, NodeRecord peer) {
+        if (beforeStart.cause() != StateCause.DRAINED) {
+            return StateCause.OTHER;
         }
-        return peer.life() == Life.DOWN ? state.withNode(peer.withLife(Life.UNSEEN, cause.text)) : state;
+        return peer.drained() ? StateCause.DRAINED : StateCause.PEER_RESTARTED;
     }
 
     /**
@@ -94,15 +100,14 @@ final class Membership {
     }
 
     /** Why the node cannot become a member in that life; empty if it can. */
-    static String refusal(ClusterState state, Entry.Joined entry) {
+    String refusal(ClusterState state, Entry.Joined entry) {
         NodeRecord node = state.nodes().get(entry.node());
         if (node == null) {
             return entry.node() + " is not a node of this cluster; nodes are "
                     + state.nodes().keySet();
         }
-        Optional<String> duplicate = DuplicateMachines.refusal(
-                state, entry.node(), entry.incarnation().uuid());
-        if (duplicate.isPresent() && state.level() >= LogLevel.DUPLICATE_MACHINES) {
+        Optional<String> duplicate = refusalOfDuplicate(state, entry);
+        if (duplicate.isPresent()) {
             return duplicate.get();
         }
         if (node.incarnation().isEmpty()) {
@@ -118,11 +123,16 @@ final class Membership {
             return entry.node() + " was declared down during its current boot; reboot the machine before it can join";
         }
         boolean older = known.uuid().equals(now.uuid()) && now.counter() <= known.counter();
-        if (older && !Return.isOpen(state, entry.node(), now)) {
+        if (older && !(known.equals(now) && mayReturn(state, entry.node()))) {
             return entry.node() + " is already known in incarnation " + known.counter() + "; incarnation "
                     + now.counter() + " is obsolete";
         }
         return "";
+    }
+
+    protected Optional<String> refusalOfDuplicate(ClusterState state, Entry.Joined entry) {
+        return DuplicateMachines.refusal(
+                state, entry.node(), entry.incarnation().uuid());
     }
 
     /** Drops the attempts that the node was carrying out in another life: nobody will say what came of them. */
@@ -146,6 +156,6 @@ final class Membership {
 
     /** The state with this attempt moved to the history. */
     static ClusterState ended(ClusterState state, Fencing attempt) {
-        return state.withFencing(state.fencing().ended(attempt, state.level()));
+        return state.withFencing(state.fencing().ended(attempt));
     }
 }

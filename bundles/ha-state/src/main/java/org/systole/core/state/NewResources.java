@@ -25,7 +25,7 @@ import org.systole.core.model.ProblemCode;
  *     A numbered clone instance has an entry of its own.
  */
 public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> failures) {
-    static final NewResources NONE = new NewResources(Collections.emptySortedMap());
+    public static final NewResources NONE = new NewResources(Collections.emptySortedMap());
 
     public boolean contains(ResourceId resource) {
         return !failures.isEmpty() && (failures.containsKey(resource) || failures.containsKey(primitive(resource)));
@@ -91,10 +91,9 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
 
     /** A resource that is added, or changed while it is stopped, is new and gets probed. */
     static ClusterState configured(ClusterState before, ClusterState after) {
-        if (after.level() < LogLevel.NEW_RESOURCES
-                || before.configuration()
-                        .child("resources")
-                        .equals(after.configuration().child("resources"))) {
+        if (before.configuration()
+                .child("resources")
+                .equals(after.configuration().child("resources"))) {
             return after;
         }
         SortedMap<ResourceId, SortedMap<NodeId, String>> all = new TreeMap<>(after.newResources().failures);

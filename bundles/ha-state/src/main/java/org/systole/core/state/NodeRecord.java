@@ -267,7 +267,7 @@ public record NodeRecord(
         return withResources(ResourceRecords.of(resources).without(resource));
     }
 
-    NodeRecord withResources(SortedMap<ResourceId, ResourceRecord> all) {
+    public NodeRecord withResources(SortedMap<ResourceId, ResourceRecord> all) {
         return withRecords(all, attributes, failures);
     }
 
@@ -289,7 +289,7 @@ public record NodeRecord(
         return withPublished(Capabilities.of(offered), LogLevel.said(offered));
     }
 
-    NodeRecord withLevel(int known) {
+    public NodeRecord withLevel(int known) {
         return withPublished(capabilities, known);
     }
 

@@ -63,19 +63,14 @@ public final class NodesChanges {
                 .findFirst());
     }
 
-    /** What counts of what a node says it offers; a node of an earlier version knows nothing of who only votes. */
+    /** What counts of what a node says it offers. */
     public static SortedSet<String> counting(ClusterState state, NodeId node, SortedSet<String> offered) {
-        return state.level() >= LogLevel.NODES_CHANGE
-                        && state.roll().witnesses().contains(node)
-                ? Capabilities.ofWitness(offered, state.level() >= LogLevel.UNFENCED_WITNESSES)
-                : offered;
+        return state.roll().witnesses().contains(node) ? Capabilities.ofWitness(offered) : offered;
     }
 
     /** Whether the node needs no fencing. A member publishes its role only some time after it has joined. */
     static boolean isIdleWitness(ClusterState state, NodeRecord node) {
-        boolean designated = state.level() >= LogLevel.UNFENCED_WITNESSES
-                && node.online()
-                && state.roll().witnesses().contains(node.node());
+        boolean designated = node.online() && state.roll().witnesses().contains(node.node());
         return node.harmless() || (designated && node.idle());
     }
 

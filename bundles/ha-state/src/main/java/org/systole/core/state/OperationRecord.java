@@ -121,12 +121,10 @@ public record OperationRecord(
      * Whether a monitor with this result would add nothing. A degraded resource can get a new warning, or lose one of
      * several. Only letters are compared, so that a changing figure does not cause an entry for every run.
      */
-    public boolean hasResult(int otherRc, Ended otherStatus, String otherReason, int level) {
+    public boolean hasResult(int otherRc, Ended otherStatus, String otherReason) {
         return rc == otherRc
                 && status == otherStatus
-                && (level < LogLevel.CHANGED_WARNINGS
-                        || meaning() == rc
-                        || letters(reason).equals(letters(otherReason)));
+                && (meaning() == rc || letters(reason).equals(letters(otherReason)));
     }
 
     private static String letters(String text) {

@@ -15,7 +15,7 @@ import org.systole.cib.view.RemovedResources;
  * are stopped as they were started, and then forgotten; whoever creates one again under the same name begins with
  * nothing.
  */
-final class Orphans {
+public final class Orphans {
     private Orphans() {}
 
     /**
@@ -49,7 +49,7 @@ final class Orphans {
     }
 
     /** The state in which everything was started with what is configured, whatever a node derived from its log. */
-    static ClusterState agreed(ClusterState state) {
+    public static ClusterState agreed(ClusterState state) {
         return written(state, r -> r.mayRun() || r.pending().isPresent(), ResourceRecord::agreed);
     }
 
@@ -78,9 +78,6 @@ final class Orphans {
 
     /** The state without what is neither configured nor left anywhere. */
     static ClusterState forgotten(ClusterState state) {
-        if (state.level() < LogLevel.DEFINITIONS) {
-            return state;
-        }
         boolean none = state.nodes().values().stream()
                 .noneMatch(n -> n.resources(Unusual.UNCONFIGURED, state.facts()).entrySet().stream()
                         .anyMatch(r -> isGone(state, r.getKey(), r.getValue())));

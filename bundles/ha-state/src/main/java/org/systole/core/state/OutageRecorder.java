@@ -51,11 +51,7 @@ public final class OutageRecorder {
     /** Takes the states before and after {@link Applier} has applied the entry. */
     public static ClusterState record(
             ClusterState before, ClusterState after, Position position, Entry entry, EntryStamp stamp) {
-        // The snapshots of an earlier version have no records, so all nodes begin without any when the level rises.
-        return after.withOutages(
-                after.level() < LogLevel.OUTAGES
-                        ? OutageHistory.NONE
-                        : new OutageRecorder(before, after, entry, stamp).next(position.term()));
+        return after.withOutages(new OutageRecorder(before, after, entry, stamp).next(position.term()));
     }
 
     private OutageHistory next(long term) {

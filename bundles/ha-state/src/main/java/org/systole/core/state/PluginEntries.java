@@ -4,6 +4,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.core.plugin.ClusterPlugins;
@@ -18,14 +19,11 @@ final class PluginEntries {
     private PluginEntries() {}
 
     /** The version of the CIB stays the same, because the CIB does not show plug-ins. */
-    static Applier.Applied apply(ClusterState state, PluginChange change) {
-        if (state.level() < LogLevel.PLUGINS) {
-            return refused(state, "a node runs an earlier version that does not support cluster-wide plug-ins");
-        }
+    static Applier.Applied apply(ClusterState state, PluginChange change, SortedSet<NodeId> turns) {
         if (change instanceof PluginChange.Publish publish) {
             return publish(state, publish);
         }
-        RolloutRules rules = rules(state);
+        RolloutRules rules = new RolloutRules(state.plugins(), turns);
         if (change instanceof PluginChange.Start start) {
             return rules.refusal(start)
                     .map(reason -> refused(state, reason))
@@ -47,15 +45,12 @@ final class PluginEntries {
     }
 
     /** Runs after every entry. */
-    static ClusterState settled(ClusterState state) {
+    static ClusterState settled(ClusterState state, Supplier<SortedSet<NodeId>> turns) {
         ClusterPlugins plugins = state.plugins();
         if (plugins.rollout().isPresent()) {
-            plugins = rules(state).afterMembershipChange();
+            plugins = new RolloutRules(plugins, turns.get()).afterMembershipChange();
         }
-        if (!plugins.inventories().isEmpty() && state.level() < LogLevel.PLUGINS) {
-            // A node of an earlier version has joined. Its snapshots lack this state, so no node may keep it.
-            plugins = plugins.inUse() ? plugins : ClusterPlugins.NONE;
-        } else if (!state.nodes().keySet().containsAll(plugins.inventories().keySet())) {
+        if (!state.nodes().keySet().containsAll(plugins.inventories().keySet())) {
             SortedMap<NodeId, ClusterPlugins.Inventory> remaining = new TreeMap<>(plugins.inventories());
             remaining.keySet().retainAll(state.nodes().keySet());
             plugins = plugins.withInventories(remaining);
@@ -63,19 +58,20 @@ final class PluginEntries {
         return plugins.equals(state.plugins()) ? state : state.withPlugins(plugins);
     }
 
-    private static RolloutRules rules(ClusterState state) {
+    /** The nodes that take a turn in a rollout. */
+    static SortedSet<NodeId> turns(ClusterState state) {
         SortedSet<NodeId> nodes = state.nodes().values().stream()
                 .filter(NodeRecord::online)
                 .map(NodeRecord::node)
                 .collect(Collectors.toCollection(TreeSet::new));
         nodes.stream().filter(state::isWorker).skip(CANARY_WORKERS).toList().forEach(node -> nodes.remove(node));
-        if (nodes.isEmpty() && state.level() >= LogLevel.PLUGIN_SETTINGS) {
+        if (nodes.isEmpty()) {
             // A faulty plug-in can leave all nodes unclean. The others catch up after the coordinator's turn.
             state.coordinator()
                     .filter(node -> state.node(node).life() == Life.UNCLEAN)
                     .ifPresent(node -> nodes.add(node));
         }
-        return new RolloutRules(state.plugins(), nodes);
+        return nodes;
     }
 
     private static Applier.Applied accepted(ClusterState state, ClusterPlugins next) {

@@ -13,7 +13,7 @@ import org.systole.core.model.Incarnation;
 public record Reprobe(NodeId node, Incarnation incarnation, long index) {
     private static final String REQUEST = "#reprobe";
 
-    /** The log index at which the latest request took effect. Earlier versions only store {@link #REQUEST}. */
+    /** The log index at which the latest request took effect.  */
     private static final String APPLIED = "#reprobed";
 
     public Entry entry(long at) {
@@ -29,8 +29,8 @@ public record Reprobe(NodeId node, Incarnation incarnation, long index) {
         return index < number(node.attributes().getOrDefault(APPLIED, ""));
     }
 
-    public static boolean isRequest(ClusterState state, Entry.SetAttribute entry) {
-        return entry.name().equals(REQUEST) && state.level() >= LogLevel.REPROBE;
+    public static boolean isRequest(Entry.SetAttribute entry) {
+        return entry.name().equals(REQUEST);
     }
 
     static ClusterState apply(ClusterState state, Entry.SetAttribute entry, long entryIndex) {

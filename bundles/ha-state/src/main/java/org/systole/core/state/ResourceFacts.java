@@ -28,7 +28,7 @@ import org.systole.cib.view.TimedConfiguration;
  * The few facts of the configured resources that safety depends on: which exist, and which may be active in several
  * places.
  */
-public final class ResourceFacts {
+public class ResourceFacts {
     /** Entries are applied with the definitions of resources at this time; an intent carries one that differs. */
     static final EvaluationTime EPOCH = new EvaluationTime(Instant.EPOCH, RuleZone.UTC);
 
@@ -42,12 +42,10 @@ public final class ResourceFacts {
 
     private volatile SortedMap<String, Element> groups;
 
-    private final boolean resolved;
     private final int level;
 
     private ResourceFacts(Map<String, Fact> facts, Element configuration, TimedConfiguration timed, int level) {
         this.level = level;
-        this.resolved = level >= LogLevel.RESOLVED_CLONES;
         this.facts = Collections.unmodifiableMap(facts);
         this.agents =
                 facts.values().stream().map(Fact::agent).distinct().collect(Collectors.toCollection(TreeSet::new));
@@ -63,48 +61,54 @@ public final class ResourceFacts {
      */
     public record Fact(String agent, boolean anonymous, boolean fencing, int promotedMax) {}
 
-    public static ResourceFacts of(Element configuration) {
-        return new ResourceFacts(
-                new FactReader(configuration).read(),
-                configuration,
-                new TimedConfiguration(configuration),
-                LogLevel.FIRST);
+    /** Takes the options of clones as they are written, without rules, defaults and templates. */
+    protected ResourceFacts(Element configuration, int level) {
+        this(new FactReader(configuration).read(), configuration, new TimedConfiguration(configuration), level);
     }
 
-    /** The facts with which entries of this {@link LogLevel} are applied. */
-    ResourceFacts at(int level) {
-        if (level == this.level) {
-            return this;
-        }
-        if (resolved == (level >= LogLevel.RESOLVED_CLONES)) {
-            return new ResourceFacts(facts, configuration, timed, level);
-        }
-        if (resolved) {
-            return of(configuration).at(level);
-        }
-        Map<String, Fact> all = new LinkedHashMap<>(facts);
+    public static ResourceFacts of(Element configuration) {
+        return of(configuration, LogLevel.FIRST);
+    }
+
+    protected static ResourceFacts of(Element configuration, int level) {
+        ResourceFacts written = new ResourceFacts(configuration, level);
         if (configuration.childOrEmpty("resources").children().stream()
                 .map(Element::name)
-                .anyMatch(List.of("clone", "master")::contains)) {
-            timed.view(EPOCH).resources().stream()
-                    .filter(CloneSet.class::isInstance)
-                    .map(CloneSet.class::cast)
-                    .forEach(clone -> clone.primitives()
-                            .forEach(member ->
-                                    all.computeIfPresent(member.id().value(), (id, fact) -> inClone(fact, clone))));
+                .noneMatch(List.of("clone", "master")::contains)) {
+            return written;
         }
-        return new ResourceFacts(all, configuration, timed, level);
+        Map<String, Fact> all = new LinkedHashMap<>(written.facts);
+        written.timed.view(EPOCH).resources().stream()
+                .filter(CloneSet.class::isInstance)
+                .map(CloneSet.class::cast)
+                .forEach(clone -> clone.primitives()
+                        .forEach(member ->
+                                all.computeIfPresent(member.id().value(), (id, fact) -> written.inClone(fact, clone))));
+        return new ResourceFacts(all, configuration, written.timed, level);
     }
 
-    int level() {
+    /** The facts of the configuration that replaces this one. */
+    protected ResourceFacts next(Element changed) {
+        return of(changed, level);
+    }
+
+    /** The same facts for a state of this {@link LogLevel}, which they store so that it is computed once. */
+    protected ResourceFacts at(int next) {
+        return next == level ? this : new ResourceFacts(facts, configuration, timed, next);
+    }
+
+    /** The value of a boolean cluster option. */
+    protected boolean isEnabled(String option, boolean byDefault, EvaluationTime time) {
+        return timed.options(time).truth(option, byDefault);
+    }
+
+    protected int level() {
         return level;
     }
 
     /** The discovery scope; empty for all nodes. */
     public Optional<Set<NodeId>> scope(ResourceId resource) {
-        return level < LogLevel.WORKERS_AND_SCOPES
-                ? Optional.empty()
-                : primitive(resource).flatMap(primitive -> view.scopes().of(primitive.id()));
+        return primitive(resource).flatMap(primitive -> view.scopes().of(primitive.id()));
     }
 
     /** Where date rules choose between several limits, the largest applies. */
@@ -185,7 +189,7 @@ public final class ResourceFacts {
 
     /** Whether the resource must be active in at most one place; true for what the configuration does not know. */
     public boolean exclusive(ResourceId resource) {
-        boolean numbered = resolved && !facts.containsKey(resource.value()); // a date rule can make a clone unique
+        boolean numbered = !facts.containsKey(resource.value()); // a date rule can make a clone unique
         return of(resource)
                 .map(f -> (numbered || !f.anonymous()) && !f.fencing())
                 .orElse(true);

@@ -79,7 +79,7 @@ public record ResourceRecord(
      */
     public record Claim(String identity, String digest) {}
 
-    ResourceRecord withClaim(Optional<Claim> next) {
+    public ResourceRecord withClaim(Optional<Claim> next) {
         return new ResourceRecord(agent, known, last, pending, history, definition, lockedSince, next);
     }
 

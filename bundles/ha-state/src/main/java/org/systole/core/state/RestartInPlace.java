@@ -17,9 +17,7 @@ public final class RestartInPlace {
     /** Whether the resource may start on the node although the other one is unclean. */
     public static boolean ignores(ClusterState state, ResourceId resource, NodeId node, NodeId unclean) {
         NodeRecord other = state.node(unclean);
-        if (state.level() < LogLevel.RESTARTS_IN_PLACE
-                || other.life() != Life.UNCLEAN
-                || UnrecordedActivity.isPossible(state, unclean)) {
+        if (other.life() != Life.UNCLEAN || UnrecordedActivity.isPossible(state, unclean)) {
             return false;
         }
         ResourceRecord there = other.resources().get(resource);

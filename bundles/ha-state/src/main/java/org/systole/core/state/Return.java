@@ -17,8 +17,7 @@ public final class Return {
 
     /** Whether the node could be taken back now. */
     public static boolean isOpen(ClusterState state, NodeId node) {
-        return state.level() >= LogLevel.RETURNS
-                && state.node(node).life() == Life.UNCLEAN
+        return state.node(node).life() == Life.UNCLEAN
                 && !state.fencings().containsKey(node)
                 && state.fencing()
                         .demand(node)
@@ -39,8 +38,7 @@ public final class Return {
         List<Fencing> attempts = state.fencing().history().stream()
                 .filter(attempt -> attempt.target().equals(demand.target()) && attempt.failed())
                 .toList();
-        return state.level() >= LogLevel.RETURNS_AFTER_FAILED_FENCING
-                && attempts.size() >= demand.tries()
+        return attempts.size() >= demand.tries()
                 && attempts.subList(attempts.size() - demand.tries(), attempts.size()).stream()
                         .allMatch(attempt -> attempt.outcome() == Fencing.Outcome.FAILED);
     }

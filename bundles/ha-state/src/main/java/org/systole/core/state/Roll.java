@@ -55,7 +55,7 @@ public record Roll(
         return !voters.isEmpty();
     }
 
-    Roll withVoters(SortedSet<NodeId> now) {
+    public Roll withVoters(SortedSet<NodeId> now) {
         return new Roll(now, addresses, witnesses, pace, workers, unreported, duplicates);
     }
 
@@ -92,7 +92,7 @@ public record Roll(
         return new Roll(voters, addresses, all, pace, workers, unreported, duplicates);
     }
 
-    Roll withUnreported(SortedSet<NodeId> now) {
+    public Roll withUnreported(SortedSet<NodeId> now) {
         return new Roll(voters, addresses, witnesses, pace, workers, now, duplicates);
     }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
@@ -22,7 +23,7 @@ import org.systole.core.state.KeptSecrets.Lifetime;
  * its secret after the reference is gone, because it is stopped with the parameters that it was started with. A
  * rollback needs it too, so it is retained for a week.
  */
-final class SecretLifetimes {
+public final class SecretLifetimes {
     static final Duration RETENTION = Duration.ofDays(7);
 
     private SecretLifetimes() {}
@@ -160,18 +161,13 @@ final class SecretLifetimes {
 
     /** The state after an entry, without the secrets that are no longer needed. */
     @SuppressWarnings("ReferenceEquality") // only saves work: an equal configuration gives the same lifetimes
-    static ClusterState expire(ClusterState before, ClusterState after) {
+    public static ClusterState expire(ClusterState before, ClusterState after, Predicate<Lifetime> isOver) {
         if (after.secrets().lifetimes().isEmpty()) {
             return after;
         }
         KeptSecrets secrets = before.configuration() == after.configuration() ? after.secrets() : reclassified(after);
-        // A node of an earlier version would keep them forever.
-        boolean retains = after.level() >= LogLevel.SECRETS_WITH_CHANGES;
         for (var entry : secrets.lifetimes().entrySet()) {
-            boolean expired = retains
-                    ? entry.getValue().expiresAt() <= after.time()
-                    : !entry.getValue().equals(Lifetime.REFERENCED);
-            if (expired && !isInUse(after, entry.getKey())) {
+            if (isOver.test(entry.getValue()) && !isInUse(after, entry.getKey())) {
                 secrets = secrets.with(entry.getKey(), Optional.empty(), Optional.empty());
             }
         }
@@ -191,7 +187,7 @@ final class SecretLifetimes {
 
     /** Forgets the checks of each fence device whose secrets have changed. Its digest covers only the references. */
     static ClusterState withoutOutdatedDeviceReports(ClusterState before, ClusterState after) {
-        if (before.secrets().all().equals(after.secrets().all()) || after.level() < LogLevel.SECRETS_WITH_CHANGES) {
+        if (before.secrets().all().equals(after.secrets().all())) {
             return after;
         }
         DeviceReports reports = after.fencing().reports();

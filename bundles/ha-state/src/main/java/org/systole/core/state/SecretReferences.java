@@ -44,7 +44,7 @@ public final class SecretReferences {
     /** The secrets that come with a change to this configuration, and those of the objects that it renames. */
     public static KeptSecrets withRenamed(ClusterState state, Element configuration, KeptSecrets given) {
         KeptSecrets stored = state.secrets();
-        if (stored.all().isEmpty() || state.level() < LogLevel.SECRETS_WITH_CHANGES) {
+        if (stored.all().isEmpty()) {
             return given;
         }
         Map<String, String> renames = Renames.between(state.configuration(), configuration);

@@ -96,7 +96,7 @@ public final class SentCopies {
                         p.attribute("name", "").equals(MAINTENANCE) && ClusterState.isTrue(p.attribute("value", "")));
         return configured
                 || ClusterState.isTrue(node.attributes().getOrDefault(MAINTENANCE, ""))
-                || AppliedOption.MAINTENANCE_MODE.in(state)
+                || state.isEnabled("maintenance-mode", false)
                 || state.facts()
                         .primitive(resource)
                         .filter(p -> !p.managed() || p.maintenance())

@@ -10,14 +10,13 @@ import org.systole.api.model.ResourceId;
  * shutdown-lock): which are locked to it, and what is kept of it meanwhile. The policy decides what a lock means, and
  * {@code controller.Cleanups} when it is over.
  */
-final class ShutdownLocks {
+public final class ShutdownLocks {
     private ShutdownLocks() {}
 
     /** What is known of a resource that was just stopped: locked to the node if that was because the node leaves. */
     static ResourceRecord stopped(ClusterState state, NodeRecord node, Intent stop, ResourceRecord after) {
         String since = node.attributes().getOrDefault(NodeRecord.SHUTDOWN, "");
         boolean locks = node.draining()
-                && state.level() >= LogLevel.SHUTDOWN_LOCKS
                 && isWanted(state)
                 && state.facts().single(stop.resource())
                 && since.matches("\\d{1,15}")
@@ -87,11 +86,11 @@ final class ShutdownLocks {
     }
 
     private static boolean isWanted(ClusterState state) {
-        return AppliedOption.SHUTDOWN_LOCK.in(state);
+        return state.isEnabled("shutdown-lock", false);
     }
 
-    /** The state without any: nodes of the first level of the log do not keep them. */
-    static ClusterState none(ClusterState state) {
+    /** The state without any lock. */
+    public static ClusterState none(ClusterState state) {
         return state.mapNodes(node -> {
             TreeMap<ResourceId, ResourceRecord> all = new TreeMap<>(node.resources());
             if (node.life() == Life.DOWN) {

@@ -34,14 +34,14 @@ import org.systole.cib.view.Definition;
  *
  * <p>That N's program ends with N's life is what {@code executor.LeftoverPrograms} sees to.
  */
-final class StrayDelivery {
+public class StrayDelivery {
     private static final String INCOMPLETE =
             "a live migration to this node was interrupted, so the resource may be incomplete";
 
-    private StrayDelivery() {}
+    protected StrayDelivery() {}
 
     /** The state after an entry, with the targets of what was being sent before it recorded as the table says. */
-    static ClusterState recorded(ClusterState before, ClusterState after, ResourceId resource, long at) {
+    ClusterState recorded(ClusterState before, ClusterState after, ResourceId resource, long at) {
         ClusterState next = after;
         for (NodeRecord sender : before.nodes().values()) {
             Optional<ResourceRecord.Pending> sending = sending(sender, resource);
@@ -58,10 +58,10 @@ final class StrayDelivery {
     }
 
     /** Marks the target's record if the transfer did not succeed. */
-    private static ClusterState markedIfIncomplete(ClusterState state, NodeId sender, ResourceRecord.Pending transfer) {
+    protected ClusterState markedIfIncomplete(ClusterState state, NodeId sender, ResourceRecord.Pending transfer) {
         ResourceId resource = transfer.intent().resource();
         ResourceRecord here = state.node(sender).resources().get(resource);
-        if (state.level() < LogLevel.INCOMPLETE_MIGRATIONS || (here != null && here.known() == Known.SENT)) {
+        if (here != null && here.known() == Known.SENT) {
             return state;
         }
         NodeRecord target = state.node(new NodeId(transfer.intent().peer()));

@@ -19,9 +19,6 @@ public final class WorkerRecords {
     private WorkerRecords() {}
 
     static Optional<String> refusal(ClusterState state, AddWorkers change) {
-        if (state.level() < LogLevel.WORKERS_AND_SCOPES) {
-            return Optional.of("workers need version 0.2.0 on all nodes; update them, and start each at least once");
-        }
         if (state.layout().isPair()) {
             return Optional.of(
                     "two voters cannot lose one of them once there are workers; add a third voter first: systole invite");
@@ -64,7 +61,7 @@ public final class WorkerRecords {
         ClusterState next = state.withRoll(state.roll().withWorkers(added));
         for (NodeId name : added) {
             NodeRecord record = mayBeActive ? NodeRecord.unseen(name) : NodeRecord.awaited(name, "");
-            next = next.withNode(record.withLevel(Math.max(state.level(), LogLevel.WORKERS_AND_SCOPES)));
+            next = next.withNode(record.withLevel(state.level()));
         }
         return next;
     }
@@ -73,7 +70,7 @@ public final class WorkerRecords {
     public static boolean wouldBeAssumedIdle(ClusterState state, NodeRecord node) {
         return node.life() == Life.UNSEEN
                 && state.isWorker(node.node())
-                && !(state.fencingEnabled() && AppliedOption.STARTUP_FENCING.in(state));
+                && !(state.fencingEnabled() && state.startupFencing());
     }
 
     /** After {@code systole give-up}, the log may lack operations that workers have executed. */
@@ -82,9 +79,7 @@ public final class WorkerRecords {
             return state;
         }
         ClusterState next = state.mapNodes(node -> state.isWorker(node.node()) ? unprobed(state, node) : node);
-        return state.level() < LogLevel.UNRECORDED_ACTIVITY
-                ? next
-                : next.withRoll(next.roll().withUnreported(next.roll().workers()));
+        return next.withRoll(next.roll().withUnreported(next.roll().workers()));
     }
 
     private static NodeRecord unprobed(ClusterState state, NodeRecord worker) {

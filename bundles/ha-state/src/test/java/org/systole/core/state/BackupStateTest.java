@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.model.Position;
+import org.systole.core.replay.Replay;
 
 class BackupStateTest {
     private static final NodeId VOTER = new NodeId("voter");
@@ -19,18 +20,21 @@ class BackupStateTest {
     @Test
     void aWorkerThatStaysAbsentDoesNotLowerTheLevelOfARestoredCluster() {
         Element backup = BackupState.of(WorkerRecords.registered(upToDateVoter(), List.of(WORKER), false));
-        ClusterState unseen = ClusterState.empty().withNode(NodeRecord.unseen(VOTER));
+        Element older = backup.with("level", "5"); // as version 0.2.0 wrote it
 
-        ClusterState restored = BackupState.restore(unseen, Element.of("cib").and(backup));
+        Entry seed = new Entry.Seed("id", StateBuilder.cib().and(older), List.of(VOTER), 100);
+        ClusterState restored =
+                Replay.apply(ClusterState.empty(), new Position(1, 1), seed).state();
 
-        assertThat(restored.withNode(upToDateVoter().node(VOTER)).level()).isEqualTo(LogLevel.NEWEST);
+        assertThat(restored.isWorker(WORKER)).isTrue();
+        assertThat(restored.level()).isEqualTo(LogLevel.NEWEST);
     }
 
     private static NodeRecord restoredWitness(int level) {
         NodeId witness = new NodeId("witness");
         Element cib = StateBuilder.cib().and(Element.of(BackupState.ELEMENT, "witnesses", "witness"));
         Entry seed = new Entry.Seed("id", cib, List.of(VOTER, witness), 100, level);
-        return Applier.apply(ClusterState.empty(), new Position(1, 1), seed)
+        return Replay.apply(ClusterState.empty(), new Position(1, 1), seed)
                 .state()
                 .node(witness);
     }

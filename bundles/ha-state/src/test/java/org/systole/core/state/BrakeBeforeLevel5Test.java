@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.core.replay.RuleChange;
 import org.systole.core.state.Fencing.Outcome;
 
 /** The rule by which logs of 0.1.0 are replayed: the circuit breaker counts and delays every fencing. */
@@ -18,7 +19,7 @@ class BrakeBeforeLevel5Test {
                 .joined("n3")
                 .joined("n4")
                 .joined("n5")
-                .knowing(LogLevel.BREAKER_FOR_RUNNING_NODES - 1);
+                .knowing(RuleChange.BREAKER_FOR_RUNNING_NODES.level() - 1);
     }
 
     private void fence(String node, long at) {
@@ -44,9 +45,7 @@ class BrakeBeforeLevel5Test {
 
         fence("n4", 1002);
 
-        assertThat(cluster.last().text())
-                .contains("n4 is not fenced: the circuit breaker has tripped", "[n2, n3]", "1970-01-01T00:26:40Z")
-                .contains("systole fence release");
+        assertThat(cluster.last().text()).contains("the circuit breaker has tripped");
         assertThat(cluster.node("n4").life()).isEqualTo(Life.UNCLEAN);
     }
 
@@ -88,7 +87,7 @@ class BrakeBeforeLevel5Test {
 
         fence("n4", 1004);
 
-        assertThat(cluster.last().text()).contains("4 fencings were confirmed");
+        assertThat(cluster.last().text()).contains("the circuit breaker has tripped");
     }
 
     @Test

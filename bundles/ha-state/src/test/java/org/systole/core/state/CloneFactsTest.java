@@ -11,6 +11,7 @@ import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.view.CloneSet;
 import org.systole.core.model.Position;
+import org.systole.core.replay.Replay;
 import org.systole.policy.state.ClusterReports;
 
 /** The state machine and the status must read a clone as the scheduler does. */
@@ -25,7 +26,7 @@ class CloneFactsTest {
                         + set("d", defaults)
                         + "</rsc_defaults></configuration></cib>");
         NodeId node = new NodeId("node1");
-        ClusterState seeded = Applier.apply(
+        ClusterState seeded = Replay.apply(
                         ClusterState.empty(), new Position(1, 1), new Entry.Seed("id", cib, List.of(node), 1))
                 .state();
         return seeded.withNode(seeded.node(node).withLevel(level));
@@ -73,7 +74,12 @@ class CloneFactsTest {
         ClusterState upgraded = state(LogLevel.NEWEST, "ocf", "clone-node-max=2", "");
 
         assertThat(upgraded.facts().exclusive(WEB)).isTrue();
-        assertThat(upgraded.mapNodes(node -> node.withLevel(4)).facts().exclusive(WEB))
+        ClusterState earlier = upgraded.mapNodes(node -> node.withLevel(4));
+        Entry barrier = new Entry.Barrier(1, new NodeId("node1"), 1);
+        assertThat(Replay.apply(earlier, new Position(1, 2), barrier)
+                        .state()
+                        .facts()
+                        .exclusive(WEB))
                 .isFalse();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.replay.RuleChange;
 
 class ExclusiveClaimsTest {
     private final StateBuilder cluster = StateBuilder.cluster("n1", "n2", "n3")
@@ -132,7 +133,7 @@ class ExclusiveClaimsTest {
         runWebOnN1();
         assertThat(StateCodec.decode(StateCodec.encode(cluster.state())).nodes())
                 .isEqualTo(cluster.state().nodes());
-        cluster.knowing(LogLevel.EXCLUSIVE_CLAIMS - 1);
+        cluster.knowing(RuleChange.EXCLUSIVE_CLAIMS.level() - 1);
         assertThat(isHeld()).isFalse();
     }
 }

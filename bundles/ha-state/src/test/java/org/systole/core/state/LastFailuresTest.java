@@ -16,6 +16,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport;
+import org.systole.core.replay.RuleChange;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
@@ -203,7 +204,7 @@ class LastFailuresTest {
 
     @Test
     void aFailedStartStaysInTheHistoryBesideAnEarlierRelease() {
-        cluster = running("restart", "0", LogLevel.RECOVERED_FAILURES - 1);
+        cluster = running("restart", "0", RuleChange.RECOVERED_FAILURES.level() - 1);
         run("stop", "web", 0);
         run("start", "web", 1);
         restart("web");

@@ -13,6 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange;
+import org.systole.core.replay.RuleChange;
 
 /** From n1 to n2, with n3 looking on; nothing may start while it is not certain where it is. */
 class LiveMigrationTest {
@@ -134,10 +135,10 @@ class LiveMigrationTest {
 
     @Test
     void copiesOfACloneAreSentBesideOthersOnceAllNodesKnowHow() {
-        cluster.knowing(LogLevel.COPIES_MIGRATE - 1);
+        cluster.knowing(RuleChange.COPIES_MIGRATE.level() - 1);
         cluster.absent("every", "n1", "n2", "n3").started("every", "n1").started("every", "n3");
         assertThat(cluster.migrate("migrate_to", "every", "n1", "n2").last().text())
-                .contains("not all nodes run a version");
+                .contains("feature level is too low");
         cluster.knowing(LogLevel.NEWEST);
 
         assertThat(cluster.migrate("migrate_to", "every", "n1", "n3").last().text())

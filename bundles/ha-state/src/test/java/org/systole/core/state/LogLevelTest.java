@@ -12,10 +12,12 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.model.Position;
+import org.systole.core.replay.Replay;
+import org.systole.core.replay.RuleChange;
 
 /** Nodes whose state began with the snapshot of an earlier version apply the log as all others do. */
 class LogLevelTest {
-    private static final String LEVEL_2 = LogLevel.WORD + LogLevel.DEFINITIONS;
+    private static final String LEVEL_2 = LogLevel.WORD + RuleChange.DEFINITIONS.level();
 
     private final StateBuilder cluster = StateBuilder.ofEarlierVersion("n1", "n2", "n3")
             .joined("n1")
@@ -41,8 +43,7 @@ class LogLevelTest {
     }
 
     private static ClusterState after(ClusterState state, Entry entry) {
-        return Applier.apply(state, new Position(StateBuilder.TERM, 1000), entry)
-                .state();
+        return Replay.apply(state, new Position(StateBuilder.TERM, 1000), entry).state();
     }
 
     private Entry configured(String option) {
@@ -65,7 +66,7 @@ class LogLevelTest {
 
         cluster.apply(says("n3", "systole:node", LEVEL_2));
 
-        assertThat(cluster.state().level()).isEqualTo(LogLevel.DEFINITIONS);
+        assertThat(cluster.state().level()).isEqualTo(RuleChange.DEFINITIONS.level());
     }
 
     @Test
@@ -75,7 +76,7 @@ class LogLevelTest {
 
         assertThat(after(ofFirstLevel(cluster.state()), last).level())
                 .isEqualTo(after(cluster.state(), last).level())
-                .isEqualTo(LogLevel.DEFINITIONS);
+                .isEqualTo(RuleChange.DEFINITIONS.level());
     }
 
     @Test
@@ -100,7 +101,7 @@ class LogLevelTest {
 
         cluster.lost("n3");
 
-        assertThat(cluster.state().level()).isEqualTo(LogLevel.DEFINITIONS);
+        assertThat(cluster.state().level()).isEqualTo(RuleChange.DEFINITIONS.level());
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
+import org.systole.core.replay.RuleChange;
 
 class NewResourcesTest {
     private static final ResourceId ID = new ResourceId("new");
@@ -102,7 +103,7 @@ class NewResourcesTest {
 
     @Test
     void besideAnEarlierVersionTheProbeFailsAsThatExpects() {
-        cluster.knowing(LogLevel.NEW_RESOURCES - 1);
+        cluster.knowing(RuleChange.NEW_RESOURCES.level() - 1);
         failProbe();
 
         assertThat(cluster.known("new", "n1").failed()).isTrue();

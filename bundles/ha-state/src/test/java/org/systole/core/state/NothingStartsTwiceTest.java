@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
+import org.systole.core.replay.RuleChange;
 
 class NothingStartsTwiceTest {
     private static StateBuilder threeNodes() {
@@ -256,7 +257,7 @@ class NothingStartsTwiceTest {
     @Test
     void beforeLevel6OnlyAnIdleNodeLeavesCleanly() {
         StateBuilder cluster = threeNodes()
-                .knowing(LogLevel.LEFT_RESOURCES - 1)
+                .knowing(RuleChange.LEFT_RESOURCES.level() - 1)
                 .absent("web", "n1", "n2", "n3")
                 .started("web", "n2");
         Incarnation life = cluster.node("n2").incarnation().orElseThrow();

@@ -25,6 +25,7 @@ import org.systole.cib.view.RuleZone;
 import org.systole.cib.view.TargetRole;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
+import org.systole.core.replay.Replay;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.SnapshotInput;
 import org.systole.policy.state.ClusterReports;
@@ -40,7 +41,7 @@ class OneReaderTest {
     private long index;
 
     private ClusterState apply(ClusterState state, Entry entry) {
-        return Applier.apply(state, new Position(1, ++index), entry).state();
+        return Replay.apply(state, new Position(1, ++index), entry).state();
     }
 
     private ClusterState started(Element cib) {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
@@ -18,6 +19,7 @@ import org.systole.core.plugin.PluginFile;
 import org.systole.core.plugin.PluginJar;
 import org.systole.core.plugin.Rollout;
 import org.systole.core.plugin.RolloutRules;
+import org.systole.core.replay.RuleChange;
 
 /** Also covers {@link RolloutRules} and {@link PluginCodec}: each entry and each state is encoded and read back. */
 class PluginEntriesTest {
@@ -234,7 +236,7 @@ class PluginEntriesTest {
         cluster.lost("n2");
 
         assertThat(plugins().inventories()).containsOnlyKeys(new NodeId("n2"));
-        assertThat(PluginEntries.settled(cluster.state().without(new NodeId("n2")))
+        assertThat(PluginEntries.settled(cluster.state().without(new NodeId("n2")), TreeSet::new)
                         .plugins()
                         .inventories())
                 .isEmpty();
@@ -243,7 +245,7 @@ class PluginEntriesTest {
     @Test
     void besideAnEarlierVersionNothingIsKeptOrAccepted() {
         publish("n1", 1);
-        cluster.knowing(LogLevel.PLUGINS - 1);
+        cluster.knowing(RuleChange.PLUGINS.level() - 1);
         start(V1);
 
         assertThat(cluster.last().accepted()).isFalse();

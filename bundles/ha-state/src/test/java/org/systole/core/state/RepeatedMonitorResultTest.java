@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.replay.RuleChange;
 
 /** A node submits a monitor result until its own state shows it, so the log can hold one result several times. */
 class RepeatedMonitorResultTest {
@@ -63,7 +64,7 @@ class RepeatedMonitorResultTest {
 
     @Test
     void besideAnEarlierReleaseEveryEntryCountsAsItDoesThere() {
-        cluster.knowing(LogLevel.UNIQUE_MONITOR_RESULTS - 1);
+        cluster.knowing(RuleChange.UNIQUE_MONITOR_RESULTS.level() - 1);
 
         submit(DIGEST, 1, 1);
 

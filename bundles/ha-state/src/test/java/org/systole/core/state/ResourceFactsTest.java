@@ -61,7 +61,9 @@ class ResourceFactsTest {
         String three = "<rsc_defaults><meta_attributes id='r'><nvpair id='z' name='promoted-max' value='3'/>"
                 + "</meta_attributes></rsc_defaults>";
 
-        assertThat(facts(clone("a", two), three).promotedMax(new ResourceId("a-p")))
+        assertThat(facts(clone("a", two.replace("master", "promoted")), three).promotedMax(new ResourceId("a-p")))
+                .isEqualTo(2);
+        assertThat(facts(clone("a", two), "").promotedMax(new ResourceId("a-p")))
                 .isEqualTo(2);
         assertThat(facts(clone("a", ""), three).promotedMax(new ResourceId("a-p")))
                 .isEqualTo(3);

@@ -270,14 +270,15 @@ class SecretLifetimesTest {
     void noStartIsAdmittedWithoutTheSecret() {
         cluster.apply(change(KeptSecrets.NONE, "resources", app("lrm://"))).absent("app", "n1");
         Intent start = withDefinition("start", 0);
-        assertThat(Admission.refusalAtLevel(cluster.state(), start).orElseThrow())
+        assertThat(new Admission().refusalOfCommitted(cluster.state(), start, 0).orElseThrow())
                 .contains("secret password");
         assertThat(CibRendering.cib(cluster.state(), true)
                         .childOrEmpty("status")
                         .attribute(MissingSecrets.STATUS_ATTRIBUTE))
                 .contains("app");
         cluster.apply(new Entry.Secret(APP, "password", Optional.of("set"), 100));
-        assertThat(Admission.refusalAtLevel(cluster.state(), start)).isEmpty();
+        assertThat(new Admission().refusalOfCommitted(cluster.state(), start, 0))
+                .isEmpty();
     }
 
     @Test

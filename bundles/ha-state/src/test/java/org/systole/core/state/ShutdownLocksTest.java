@@ -15,6 +15,8 @@ import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
+import org.systole.core.replay.Replay;
+import org.systole.core.replay.RuleChange;
 
 /** What is kept of a node that was shut down while {@code shutdown-lock} is on. */
 class ShutdownLocksTest {
@@ -108,7 +110,7 @@ class ShutdownLocksTest {
 
     @Test
     void nothingIsLockedWhileANodeDoesNotKnowLocks() {
-        level(LogLevel.SHUTDOWN_LOCKS - 1);
+        level(RuleChange.SHUTDOWN_LOCKS_AND_TICKETS.level() - 1);
         locks(true);
         leaves();
 
@@ -188,7 +190,7 @@ class ShutdownLocksTest {
                 says("n2", life("n2", 1, 1), 2));
         update.stream().skip(1).forEach(cluster::apply);
         for (Entry entry : update) {
-            other = Applier.apply(other, new Position(TERM, 1000), entry).state();
+            other = Replay.apply(other, new Position(TERM, 1000), entry).state();
         }
 
         assertThat(cluster.state().level()).isEqualTo(2);

@@ -9,6 +9,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
+import org.systole.core.replay.Replay;
 
 /** Drives a state through entries, as the log would, and reads like a story. */
 final class StateBuilder {
@@ -86,12 +87,12 @@ final class StateBuilder {
 
     StateBuilder apply(long term, Entry entry) {
         Applier.Applied applied =
-                Applier.apply(state, new Position(term, ++index), EntryCodec.decode(EntryCodec.encode(entry)));
+                Replay.apply(state, new Position(term, ++index), EntryCodec.decode(EntryCodec.encode(entry)));
         byte[] stamped = EntryStamp.withTime(
                 EntryStamp.withSilence(EntryCodec.encode(entry), silentMillis), millis, monotonicMillis);
         silentMillis = 0;
         state = recording
-                ? OutageRecorder.record(
+                ? Replay.recordOutages(
                         state, applied.state(), new Position(term, index), entry, EntryStamp.of(stamped, entry))
                 : applied.state();
         last = applied.verdict();

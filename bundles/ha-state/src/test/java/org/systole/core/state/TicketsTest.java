@@ -12,6 +12,8 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Position;
+import org.systole.core.replay.Replay;
+import org.systole.core.replay.RuleChange;
 
 class TicketsTest {
     private final StateBuilder cluster = cluster("n1", "n2").joined("n1").joined("n2");
@@ -29,7 +31,7 @@ class TicketsTest {
     private static ClusterState after(ClusterState state, Entry entry) {
         Entry read = EntryCodec.decode(EntryCodec.encode(entry));
         assertThat(read).isEqualTo(entry);
-        return Applier.apply(state, new Position(StateBuilder.TERM, 1000), read).state();
+        return Replay.apply(state, new Position(StateBuilder.TERM, 1000), read).state();
     }
 
     private ClusterState granted() {
@@ -60,7 +62,9 @@ class TicketsTest {
     /** Its snapshots do not have them, so all nodes forget them alike. */
     @Test
     void aNodeOfAnEarlierVersionEndsThem() {
-        assertThat(says(granted(), "n2", LogLevel.DEFINITIONS).tickets().children())
+        assertThat(says(granted(), "n2", RuleChange.DEFINITIONS.level())
+                        .tickets()
+                        .children())
                 .isEmpty();
     }
 }

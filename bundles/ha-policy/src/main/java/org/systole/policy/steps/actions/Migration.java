@@ -55,7 +55,7 @@ public record Migration(NodeStatus source, boolean leaving, boolean begun, boole
                 .resource(work.instance.top())
                 .map(r -> r.primitives().count() == 1)
                 .orElse(false);
-        return !snapshot.copiesStay() && (single || work.instance.primitive().unique());
+        return single || work.instance.primitive().unique();
     }
 
     private static boolean able(ResourceActions work, ClusterSnapshot snapshot) {
