@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jgroups.Message;
@@ -18,7 +18,6 @@ import org.jgroups.stack.Protocol;
 import org.jgroups.util.MessageBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.systole.core.state.LogLevel;
 import org.systole.core.transport.protocol.MemberAddress;
 
 /**
@@ -43,7 +42,7 @@ final class Border extends Protocol {
 
     private final Supplier<Passport> own;
     private volatile LogComparison logs = (sender, shown) -> LogComparison.Result.COMPATIBLE;
-    private volatile Consumer<String> olderPeers = node -> {};
+    private volatile ObjIntConsumer<String> versions = (node, level) -> {};
     private final Set<Address> strangers = ConcurrentHashMap.newKeySet();
 
     private final Map<Address, Passport> lastShown = new ConcurrentHashMap<>();
@@ -57,8 +56,9 @@ final class Border extends Protocol {
         logs = comparison;
     }
 
-    void onOlderPeer(Consumer<String> listener) {
-        olderPeers = listener;
+    /** The listener gets the name and the feature level of each node of this cluster that shows its passport. */
+    void onVersion(ObjIntConsumer<String> listener) {
+        versions = listener;
     }
 
     @Override
@@ -121,9 +121,7 @@ final class Border extends Protocol {
         Passport shown = Passport.parse(header.reason());
         remember(message.getSrc(), shown);
         if (!shown.isForeignTo(own.get())) {
-            if (shown.knows() < LogLevel.OLDEST_PEER) {
-                olderPeers.accept(MemberAddress.nameOf(message.getSrc()));
-            }
+            versions.accept(MemberAddress.nameOf(message.getSrc()), shown.knows());
             return hasDiverged(message, shown);
         }
         if (strangers.size() >= MOST_STRANGERS) {

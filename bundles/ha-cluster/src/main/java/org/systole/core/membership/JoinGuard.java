@@ -95,7 +95,7 @@ public final class JoinGuard extends Protocol {
 
     /** Makes the channel listen for this long when it connects, and fail if it hears an older peer. */
     public void listenFirst(OlderPeers peers, Duration time) {
-        border.onOlderPeer(peers::heard);
+        border.onVersion(peers::shown);
         listening = Optional.of(new Listening(peers, time));
     }
 

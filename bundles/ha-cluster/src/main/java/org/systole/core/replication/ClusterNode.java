@@ -304,6 +304,7 @@ public final class ClusterNode implements AutoCloseable {
     /** Takes in each state as it is applied, also during the replay at a start; never waits. */
     public void applied(ClusterState state) {
         service = service.after(state, settings.self(), incarnation);
+        olderPeers.applied(state);
     }
 
     /** Never waits for the disk. */

@@ -14,9 +14,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
 import org.systole.core.membership.OlderPeers;
 import org.systole.core.membership.Passport;
+import org.systole.core.model.Position;
 import org.systole.core.replication.storage.LogStore;
+import org.systole.core.state.Applier;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 
 /** A node with the right key and a name of the list, whose log is another cluster's or whose version is too old. */
 @Timeout(120)
@@ -66,6 +73,28 @@ class StrangersTest {
             await().atMost(Duration.ofSeconds(30)).until(() -> upgraded.stream().allMatch(ClusterNode::hasJoined));
             cluster.write("after");
             assertThat(upgraded).allMatch(node -> node.olderPeers().refusal().isEmpty());
+        }
+    }
+
+    @Test
+    void aNodeWhoseLogIsBelowLevel6StaysOutUntilVersion030HasStopped() {
+        Entry seed = new Entry.Seed("ours", Element.of("cib"), List.of(new NodeId("n1")), 1, LogLevel.FIRST);
+        ClusterState legacy =
+                Applier.apply(ClusterState.empty(), new Position(1, 1), seed).state();
+        try (TestCluster cluster = new TestCluster(base, 3, LogStore.Limits.NORMAL)) {
+            cluster.startWith(new Passport("ours", 7, 7));
+            cluster.start(3).node.show(() -> new Passport("ours", 6, 1));
+            cluster.startWith(Passport.of(legacy));
+            ClusterNode upgraded = cluster.start(1).node;
+            upgraded.applied(legacy);
+
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(upgraded.olderPeers().refusal())
+                            .hasValueSatisfying(text -> assertThat(text).startsWith("n3 runs 0.3.0")));
+            assertThat(upgraded.hasJoined()).isFalse();
+
+            cluster.stop(3);
+            await().atMost(Duration.ofSeconds(30)).until(upgraded::hasJoined);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
+import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Wait;
@@ -23,6 +24,7 @@ import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.UnrecordedActivity;
 import org.systole.core.transition.Walk;
@@ -151,8 +153,10 @@ final class Coordinator {
         if (!known.leadership.self() || !known.inMajority()) {
             return;
         }
-        if (!known.coordinating()) {
+        if (!known.hasProvedTerm()) {
             known.submitOnce(this, "term", barrier(known.at(), false));
+        } else if (LogLevel.isLegacy(known.state)) {
+            raiseLevel();
         } else if (!known.state.seeded()) {
             seed();
         } else {
@@ -168,6 +172,39 @@ final class Coordinator {
                 fencing.decide(dueFencings(), waits);
             }
         }
+    }
+
+    /**
+     * Decisions assume the rules of 0.3.0 or later. Below that level, nodes are only admitted, so that they publish
+     * their own. A 0.3.0 node would not raise the level of absent nodes, so none may be a member when that happens.
+     */
+    private void raiseLevel() {
+        List<NodeId> older = new ArrayList<>();
+        known.view.members().forEach((node, incarnation) -> {
+            NodeRecord record = known.state.nodes().get(node);
+            boolean member = record != null
+                    && (record.incarnation().equals(Optional.of(incarnation))
+                            || membership.admit(record, incarnation, () -> isRefused(record, incarnation)));
+            if (member && record.level() < LogLevel.NEWEST && !node.equals(known.self())) {
+                older.add(node);
+            }
+        });
+        if (older.isEmpty()) {
+            Entry raise = new Entry.Barrier(known.leadership.term(), known.self(), known.at(), false, LogLevel.NEWEST);
+            known.submitOnce(this, "level", raise);
+        }
+        older.forEach(node -> waits.add(
+                Kind.FEATURE_LEVEL,
+                node,
+                "nothing is decided until " + WaitList.NODES + " has joined with this version, because some node has"
+                        + " never run 0.3.0",
+                "Upgrade all running nodes."));
+    }
+
+    private boolean isRefused(NodeRecord record, Incarnation incarnation) {
+        return fencing.isSwitchingOff(record.node())
+                || observed.outsiders().refuses(record.node(), incarnation)
+                || fabricFenced.blocks(record, incarnation);
     }
 
     private Entry barrier(long at, boolean setsTimeBack) {
@@ -208,12 +245,7 @@ final class Coordinator {
     private void reconcile() {
         known.view.members().forEach((node, incarnation) -> {
             NodeRecord record = known.state.node(node);
-            membership.present(
-                    record,
-                    incarnation,
-                    () -> fencing.isSwitchingOff(node)
-                            || observed.outsiders().refuses(node, incarnation)
-                            || fabricFenced.blocks(record, incarnation));
+            membership.present(record, incarnation, () -> isRefused(record, incarnation));
             if (record.isLiving(incarnation) && shutdowns.isFinished(record)) {
                 membership.propose(node, new Entry.Drained(known.leadership.term(), node, incarnation, known.at()));
             }

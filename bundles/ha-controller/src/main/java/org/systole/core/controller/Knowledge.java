@@ -19,6 +19,7 @@ import org.systole.core.model.Votes;
 import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.Roll;
 
@@ -157,8 +158,13 @@ final class Knowledge {
         return state.options().maintenance();
     }
 
-    /** Whether this node is the coordinator: it leads, and its barrier of this term is applied. */
+    /** Whether this node is the coordinator. It is none while the state has a level that only replay supports. */
     boolean coordinating() {
+        return hasProvedTerm() && !LogLevel.isLegacy(state);
+    }
+
+    /** Whether this node leads, and its barrier of this term has been applied. */
+    boolean hasProvedTerm() {
         return leadership.self()
                 && state.coordinatorTerm() == leadership.term()
                 && state.coordinator().filter(self()::equals).isPresent();

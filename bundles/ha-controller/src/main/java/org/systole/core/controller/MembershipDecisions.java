@@ -41,15 +41,26 @@ final class MembershipDecisions {
     void present(NodeRecord record, Incarnation incarnation, BooleanSupplier isRefused) {
         NodeId node = record.node();
         absentSince.remove(node);
-        boolean possibleCopy = mayBeCopy(record, incarnation);
-        boolean admitted = isJoinable(record, incarnation) && !possibleCopy && !isRefused.getAsBoolean();
-        if (admitted || Return.isOpen(known.state, node, incarnation)) {
+        if (admit(record, incarnation, isRefused)) {
+            return;
+        }
+        if (Return.isOpen(known.state, node, incarnation)) {
             propose(node, new Entry.Joined(known.leadership.term(), node, incarnation, known.at()));
         } else if (record.online() && isAnotherMachine(record, incarnation)) {
             declareLost(record, "is absent, and another machine has started under its name", false);
-        } else if (record.online() && possibleCopy) {
+        } else if (record.online() && mayBeCopy(record, incarnation)) {
             declareLost(record, "has started in a new boot, and cannot prove that it is the same machine", false);
         }
+    }
+
+    /** Proposes that a new incarnation joins if it may, and returns whether it may. */
+    boolean admit(NodeRecord record, Incarnation incarnation, BooleanSupplier isRefused) {
+        boolean admitted =
+                isJoinable(record, incarnation) && !mayBeCopy(record, incarnation) && !isRefused.getAsBoolean();
+        if (admitted) {
+            propose(record.node(), new Entry.Joined(known.leadership.term(), record.node(), incarnation, known.at()));
+        }
+        return admitted;
     }
 
     /** Declares a node that is not in the view lost, unless that waits. */

@@ -35,6 +35,7 @@ public record Wait(Kind kind, List<String> nodes, String reason, Optional<Instan
         UNFENCING(Action.START, null),
         OPERATION_REFUSED(Action.START, null),
         BLOCKED_STEP(Action.START, ProblemCode.RECOVERY_BLOCKED),
+        FEATURE_LEVEL(Action.START, ProblemCode.RECOVERY_BLOCKED),
         STARTUP(Action.LOSS, null),
         VIEWS_DIFFER(Action.LOSS, null),
         NEW_INCARNATION(Action.LOSS, null),
