@@ -29,8 +29,7 @@ final class WaitList {
     /** For a wait whose starts the plan or {@code Admission} has already withheld. */
     static final Predicate<Intent> ALREADY_REFUSED = intent -> false;
 
-    private static final Predicate<Intent> ALL_STARTS =
-            intent -> intent.destination().isPresent();
+    static final Predicate<Intent> ALL_STARTS = intent -> intent.destination().isPresent();
 
     private final Knowledge known;
     private final Map<Cause, SortedSet<NodeId>> waits = new LinkedHashMap<>();

@@ -347,7 +347,7 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
         return snapshot.leadership()
                 .leader()
                 .filter(leader -> !leader.equals(snapshot.self()))
-                .map(reports.all(snapshot.view().members())::get)
+                .map(leader -> reports.all(snapshot.view().members()).get(leader))
                 .map(Report::waits)
                 .orElse(snapshot.waits());
     }
