@@ -132,11 +132,13 @@ final class MembershipDecisions {
         if (present == null || record.incarnation().isEmpty()) {
             return false;
         }
-        Incarnation recorded = record.incarnation().get();
-        return (isAtLeast(present, recorded) && Return.isOpen(known.state, record.node()))
-                || (isJoinable(record, present)
-                        && !mayBeCopy(record, present)
-                        && !recorded.boot().equals(present.boot()));
+        boolean needsNoFencing = Return.isOpen(known.state, record.node())
+                || !record.incarnation().get().boot().equals(present.boot());
+        return Return.isOpen(known.state, record.node(), present) || (needsNoFencing && mayJoin(record, present));
+    }
+
+    private boolean mayJoin(NodeRecord record, Incarnation incarnation) {
+        return isJoinable(record, incarnation) && !mayBeCopy(record, incarnation);
     }
 
     /** Views change often during a cold start: a node that was in one before it could join has not failed. */
