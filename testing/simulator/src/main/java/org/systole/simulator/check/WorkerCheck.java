@@ -55,7 +55,7 @@ public final class WorkerCheck implements Check {
     public void beforeStep(Step step) {
         hasBegun = true;
         confirmedByHand |= step.text().matches(".*(confirm|stonith_admin -C).*");
-        if (step.startsWith("reset")) {
+        if (step.startsWith("reset|reset-diskless")) {
             ranServices.clear();
             cluster.machines().stream()
                     .filter(machine -> machine.services.keySet().stream().anyMatch(this::isExclusive))
