@@ -45,16 +45,20 @@ class MixedVersionsIT {
     }
 
     @Test
-    void aNodeThatHasNeverJoinedDoesNotDelayTheUpgradeAndNeedsItToo() throws IOException {
+    void whileANodeHasNeverJoinedAllOthersAreUpgradedTogether() throws IOException {
         prepare();
         NEW.forEach(cluster::startSoftware);
         awaitOnline(NEW);
-        for (String node : NEW) {
-            cluster.stopSoftware(node);
-            Released.replace(cluster.bed(), node);
-            cluster.startSoftware(node);
-            awaitOnline(NEW);
-        }
+        cluster.stopSoftware("node2");
+        Released.replace(cluster.bed(), "node2");
+        cluster.startSoftware("node2");
+        await().atMost(TestCluster.LONG_LIMIT)
+                .untilAsserted(() -> assertThat(console("node2")).contains("node3 runs 0.3.0, but"));
+
+        cluster.stopSoftware("node3");
+        Released.replace(cluster.bed(), "node3");
+        cluster.startSoftware("node3");
+        awaitOnline(NEW);
 
         await().atMost(TestCluster.LIMIT)
                 .untilAsserted(

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,9 +60,17 @@ class ReleasedDirectoryIT {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "LOG_FORMAT_3")
     void aDirectoryThatWasLeftIsOpenedWhole(Released release) throws Exception {
         StoredDirectories.restore(release, bed);
+        Path snapshot = bed.inside(NODE, "/var/lib/systole/var/raft/snapshot");
+        byte[] released = Files.readAllBytes(snapshot);
+
         bed.startNode(NODE);
 
         node.awaitRunning("a", "b", "cp");
+        if (release.logFormat() < 6) {
+            assertThat(Arrays.equals(Files.readAllBytes(snapshot), released))
+                    .as("the old entries would be replayed again")
+                    .isFalse();
+        }
         assertThat(node.require("cibadmin", "-Q", "-o", "configuration"))
                 .isEqualToIgnoringWhitespace(
                         Files.readString(ReleasedFiles.committed(release).configuration()));

@@ -97,7 +97,7 @@ public sealed interface Verb {
      *
      * @param delayMillis how long to wait for the same attribute of other nodes, so that all are written at once
      * @param increment if present, it is applied without delay to the value that the log has then; {@code value} is
-     *     the result that the sender expects, and is used only while an earlier version is in the cluster
+     *     the result that the sender expects, which only the replay of the first releases uses
      */
     record SetTransientAttribute(
             NodeId node,
@@ -307,7 +307,7 @@ public sealed interface Verb {
      * Lets a machine become a node.
      *
      * @param addresses where it is reached, one for each network in the order of {@code ha.cf}
-     * @param witness whether it only votes; version 0.2.0 ignores this
+     * @param witness whether it only votes
      */
     record AddNode(NodeId node, List<String> addresses, boolean witness, String user, String client) implements Verb {
         public AddNode {

@@ -43,7 +43,7 @@ public final class OutageHistory {
         return NONE.with(all, Optional.of(OutageContext.INITIAL));
     }
 
-    /** Whether outages are being recorded. They are not while a node runs an earlier version. */
+    /** Whether outages are being recorded. They are not before the first entry of a cluster at level 6. */
     public boolean isRecording() {
         return context.isPresent();
     }

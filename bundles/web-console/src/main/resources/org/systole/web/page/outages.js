@@ -105,7 +105,7 @@ function row(service, from, now) {
 }
 
 function content({ recording, now_ms: now, services }) {
-  if (!recording) return [el("p", {}, "Outages are recorded once every node has joined with version 0.3.0 or later.")];
+  if (!recording) return [el("p", {}, "Outages are recorded once the cluster has a coordinator.")];
   if (!services.length) return [el("p", {}, "No service has run yet.")];
   const from = services.reduce((first, service) => Math.min(first, service.from_ms), now);
   const shown = services.toSorted((a, b) => (a.availability ?? 1) - (b.availability ?? 1)).slice(0, MAX_SERVICES);

@@ -50,8 +50,8 @@ public final class AvailabilityCommand {
         if (!history.isRecording()) {
             throw new Refusal(
                     ExitCode.NOT_YET,
-                    "No outages are recorded here. Recording begins in a running cluster once every node has joined"
-                            + " with version 0.3.0 or later; systole status lists the nodes.");
+                    "No outages are recorded here. Recording begins when a running cluster has a coordinator;"
+                            + " check: systole status");
         }
         Optional<String> named = session.words().operands().stream().skip(1).findFirst();
         List<ServiceOutages> services = named.isPresent()
