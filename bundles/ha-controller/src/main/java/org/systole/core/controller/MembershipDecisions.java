@@ -55,8 +55,7 @@ final class MembershipDecisions {
 
     /** Proposes that a new incarnation joins if it may, and returns whether it may. */
     boolean admit(NodeRecord record, Incarnation incarnation, BooleanSupplier isRefused) {
-        boolean admitted =
-                isJoinable(record, incarnation) && !mayBeCopy(record, incarnation) && !isRefused.getAsBoolean();
+        boolean admitted = mayJoin(record, incarnation) && !isRefused.getAsBoolean();
         if (admitted) {
             propose(record.node(), new Entry.Joined(known.leadership.term(), record.node(), incarnation, known.at()));
         }
