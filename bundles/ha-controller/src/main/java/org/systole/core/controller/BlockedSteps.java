@@ -47,6 +47,7 @@ final class BlockedSteps {
     private record Refusal(boolean toActivate, long reportAtMillis) {}
 
     private ClusterState examinedState;
+    private ClusterState examinedBasis;
     private View examinedView;
     private final List<Problem> ofState = new ArrayList<>();
     private final Set<String> afterAbsent = new TreeSet<>();
@@ -68,10 +69,13 @@ final class BlockedSteps {
 
     @SuppressWarnings("ReferenceEquality") // an unchanged state or view is the same object
     void addStartWaits(WaitList waits) {
-        if (examinedState != known.state || examinedView != known.view) {
+        if (examinedState != known.state) {
             examinedState = known.state;
-            examinedView = known.view;
             examineRecords();
+        }
+        if (examinedBasis != planning.basis() || examinedView != known.view) {
+            examinedBasis = planning.basis();
+            examinedView = known.view;
             examineOrders();
         }
         if (!afterAbsent.isEmpty()) {
@@ -135,25 +139,25 @@ final class BlockedSteps {
      * node counts as online for up to {@code initdead}, with the records that it had before the outage.
      */
     private void examineOrders() {
-        // The records of a node that is back in a new incarnation are outdated until it has joined.
-        Map<Boolean, List<NodeRecord>> byPresence = known.state.nodes().values().stream()
+        // The records of a node that is back in a new incarnation are outdated in every plan from before its join.
+        Map<Boolean, List<NodeRecord>> byPresence = examinedBasis.nodes().values().stream()
                 .filter(NodeRecord::online)
                 .collect(Collectors.partitioningBy(node -> node.incarnation()
                         .equals(Optional.ofNullable(known.view.members().get(node.node())))));
         absent = byPresence.get(false);
         afterAbsent.clear();
-        if (absent.isEmpty() || known.state.view().orders().isEmpty()) {
+        if (absent.isEmpty() || examinedBasis.view().orders().isEmpty()) {
             return;
         }
         Set<String> unconfirmed =
                 absent.stream().flatMap(BlockedSteps::done).collect(Collectors.toCollection(TreeSet::new));
         byPresence.get(true).stream().flatMap(BlockedSteps::done).forEach(unconfirmed::remove);
-        for (Order order : known.state.view().orders()) {
+        for (Order order : examinedBasis.view().orders()) {
             if (order.kind() == Order.Kind.MANDATORY
                     && order.first().stream()
-                            .flatMap(first -> actions(known.state, order.firstAction(), first))
+                            .flatMap(first -> actions(examinedBasis, order.firstAction(), first))
                             .anyMatch(unconfirmed::contains)) {
-                actions(known.state, order.thenAction(), order.then()).forEach(afterAbsent::add);
+                actions(examinedBasis, order.thenAction(), order.then()).forEach(afterAbsent::add);
             }
         }
     }

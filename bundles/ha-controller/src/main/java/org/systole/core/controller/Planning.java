@@ -137,6 +137,11 @@ final class Planning {
         }
     }
 
+    /** The state on which the newest plan relies. */
+    ClusterState basis() {
+        return base == null ? known.state : base;
+    }
+
     /** Only while operations end and nothing else happens: a failure, which is counted in an attribute, ends it. */
     private boolean rests() {
         return known.nowMillis < restsUntil
