@@ -16,8 +16,9 @@ import org.systole.cib.view.Definition;
  */
 public record ActiveResource(ResourceId id, Definition definition, long order, long stopMillis, boolean managed) {
     public byte[] encode() {
-        Element element = EntryCodec.of("active", "id", id, "order", order, "stop", stopMillis, "managed", managed);
-        return Xml.compact(EntryCodec.with(element, Optional.of(definition))).getBytes(StandardCharsets.UTF_8);
+        Element element = StoredXml.of("active", "id", id, "order", order, "stop", stopMillis, "managed", managed);
+        return Xml.compact(StoredXml.withDefinition(element, Optional.of(definition)))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Throws {@link IllegalArgumentException} if {@link #encode} did not write the bytes. */
@@ -25,12 +26,12 @@ public record ActiveResource(ResourceId id, Definition definition, long order, l
         try {
             Element element = Xml.parseStored("record", new String(bytes, StandardCharsets.UTF_8));
             return new ActiveResource(
-                    new ResourceId(EntryCodec.need(element, "id")),
-                    EntryCodec.definition(element)
+                    new ResourceId(StoredXml.need(element, "id")),
+                    StoredXml.definition(element)
                             .orElseThrow(() -> new IllegalArgumentException("it has no definition")),
-                    EntryCodec.number(element, "order"),
-                    EntryCodec.number(element, "stop"),
-                    Boolean.parseBoolean(EntryCodec.need(element, "managed")));
+                    StoredXml.number(element, "order"),
+                    StoredXml.number(element, "stop"),
+                    Boolean.parseBoolean(StoredXml.need(element, "managed")));
         } catch (Xml.Malformed e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

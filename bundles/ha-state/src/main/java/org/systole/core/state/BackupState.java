@@ -26,8 +26,8 @@ public final class BackupState {
     public static Element of(ClusterState state) {
         ClusterPlugins installed =
                 new ClusterPlugins(state.plugins().installed(), Optional.empty(), List.of(), new TreeMap<>());
-        return Element.of(ELEMENT, "witnesses", EntryCodec.names(state.layout().witnesses()))
-                .with("workers", EntryCodec.names(state.roll().workers()))
+        return Element.of(ELEMENT, "witnesses", StoredXml.names(state.layout().witnesses()))
+                .with("workers", StoredXml.names(state.roll().workers()))
                 .withChildren(Stream.of(state.secrets().write(), state.users().write(), PluginCodec.write(installed))
                         .flatMap(part -> part)
                         .toList());
@@ -39,10 +39,10 @@ public final class BackupState {
             return state;
         }
         Element saved = cib.childOrEmpty(ELEMENT);
-        SortedSet<NodeId> witnesses = new TreeSet<>(EntryCodec.nodes(saved.attribute("witnesses", "")));
+        SortedSet<NodeId> witnesses = new TreeSet<>(StoredXml.nodes(saved.attribute("witnesses", "")));
         witnesses.retainAll(state.nodes().keySet());
         ClusterState withWorkers =
-                WorkerRecords.registered(state, EntryCodec.nodes(saved.attribute("workers", "")), true);
+                WorkerRecords.registered(state, StoredXml.nodes(saved.attribute("workers", "")), true);
         // The backup may be older than a change that moved a resource out of a worker's scope.
         Roll roll = withWorkers.roll().withUnreported(withWorkers.roll().workers());
         for (NodeId witness : witnesses) {

@@ -1,6 +1,6 @@
 package org.systole.core.state;
 
-import static org.systole.core.state.EntryCodec.of;
+import static org.systole.core.state.StoredXml.of;
 
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -114,7 +114,7 @@ public final class CibRendering {
         if (!state.roll().workers().isEmpty()) {
             status = status.with(
                     WorkerDeclarations.STATUS_ATTRIBUTE,
-                    EntryCodec.names(state.roll().workers()));
+                    StoredXml.names(state.roll().workers()));
         }
         status = state.removed().writeTo(MissingSecrets.withAdopted(state, withMissingSecrets(status)));
         return cib.withChildren(List.of(state.configuration(), status));

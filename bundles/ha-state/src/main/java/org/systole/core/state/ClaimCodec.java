@@ -1,6 +1,6 @@
 package org.systole.core.state;
 
-import static org.systole.core.state.EntryCodec.need;
+import static org.systole.core.state.StoredXml.need;
 
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;

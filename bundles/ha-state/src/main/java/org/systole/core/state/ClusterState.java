@@ -346,7 +346,7 @@ public record ClusterState(
             next.version = at;
             next.lastChange = change;
             next.facts = facts.next(now);
-            next.removed = Orphans.removed(this, next.facts);
+            next.removed = DeletedResources.after(this, next.facts);
         });
     }
 

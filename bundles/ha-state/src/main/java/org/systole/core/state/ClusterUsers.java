@@ -70,11 +70,11 @@ public record ClusterUsers(SortedMap<String, User> all) {
 
     static Optional<User> user(Element e) {
         SortedMap<String, Long> logouts = new TreeMap<>();
-        e.children("logout").forEach(logout -> logouts.put(logout.id(), EntryCodec.number(logout, "until")));
+        e.children("logout").forEach(logout -> logouts.put(logout.id(), StoredXml.number(logout, "until")));
         return e.attribute("role")
                 .map(word -> new User(
                         Role.of(word).orElseThrow(() -> new IllegalArgumentException("unknown role " + word)),
-                        EntryCodec.need(e, "digest"),
+                        StoredXml.need(e, "digest"),
                         logouts));
     }
 
@@ -84,7 +84,7 @@ public record ClusterUsers(SortedMap<String, User> all) {
 
     static ClusterUsers read(Stream<Element> written) {
         TreeMap<String, User> all = new TreeMap<>();
-        written.forEach(e -> user(e).ifPresent(u -> all.put(EntryCodec.need(e, "name"), u)));
+        written.forEach(e -> user(e).ifPresent(u -> all.put(StoredXml.need(e, "name"), u)));
         return new ClusterUsers(all);
     }
 }

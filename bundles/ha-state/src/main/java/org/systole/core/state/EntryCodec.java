@@ -1,8 +1,18 @@
 package org.systole.core.state;
 
+import static org.systole.core.state.StoredXml.definition;
+import static org.systole.core.state.StoredXml.names;
+import static org.systole.core.state.StoredXml.need;
+import static org.systole.core.state.StoredXml.node;
+import static org.systole.core.state.StoredXml.nodes;
+import static org.systole.core.state.StoredXml.number;
+import static org.systole.core.state.StoredXml.of;
+import static org.systole.core.state.StoredXml.text;
+import static org.systole.core.state.StoredXml.withDefinition;
+import static org.systole.core.state.StoredXml.words;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +25,6 @@ import org.systole.cib.Xml;
 import org.systole.cib.change.Increment;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
-import org.systole.cib.view.Definition;
 import org.systole.core.model.Incarnation;
 import org.systole.core.plugin.PluginCodec;
 
@@ -50,19 +59,6 @@ public final class EntryCodec {
         } catch (Xml.Malformed | RuntimeException e) {
             throw new IllegalArgumentException("unreadable Raft log entry: " + e.getMessage(), e);
         }
-    }
-
-    /** Attributes as text; numbers, names and lives by their string form. */
-    static Element of(String name, Object... attributes) {
-        return Element.of(name, Arrays.stream(attributes).map(String::valueOf).toArray(String[]::new));
-    }
-
-    static String names(Collection<NodeId> nodes) {
-        return String.join(" ", nodes.stream().map(NodeId::value).toList());
-    }
-
-    static String text(Optional<?> value) {
-        return value.map(Object::toString).orElse("");
     }
 
     private static final class Writer implements Entry.Visitor<Element> {
@@ -254,25 +250,7 @@ public final class EntryCodec {
         element = i.meta().isEmpty()
                 ? element
                 : element.and(Element.of("meta", i.meta(), List.of(), Element.Location.NONE));
-        return with(element, i.definition());
-    }
-
-    /** Written only where there is one. */
-    static Element with(Element element, Optional<Definition> definition) {
-        return definition
-                .map(d -> element.and(of("definition", "agent", d.agent())
-                        .withChildren(d.parameters().entrySet().stream()
-                                .map(p -> of("parameter", "name", p.getKey(), "value", p.getValue()))
-                                .toList())))
-                .orElse(element);
-    }
-
-    static Optional<Definition> definition(Element e) {
-        return e.child("definition").map(d -> {
-            TreeMap<String, String> parameters = new TreeMap<>();
-            d.children("parameter").forEach(p -> parameters.put(need(p, "name"), need(p, "value")));
-            return new Definition(need(d, "agent"), parameters);
-        });
+        return withDefinition(element, i.definition());
     }
 
     private static Element write(Notice notice) {
@@ -462,27 +440,6 @@ public final class EntryCodec {
             throw new IllegalArgumentException("<" + e.name() + "> must contain exactly one element");
         }
         return e.children().get(0);
-    }
-
-    static List<String> words(String text) {
-        return text.isBlank() ? List.of() : List.of(text.strip().split(" +"));
-    }
-
-    static List<NodeId> nodes(String text) {
-        return words(text).stream().map(NodeId::new).toList();
-    }
-
-    static String need(Element e, String attribute) {
-        return e.attribute(attribute)
-                .orElseThrow(() -> new IllegalArgumentException("<" + e.name() + "> lacks " + attribute));
-    }
-
-    static long number(Element e, String attribute) {
-        return Long.parseLong(need(e, attribute));
-    }
-
-    static NodeId node(Element e, String attribute) {
-        return new NodeId(need(e, attribute));
     }
 
     private static Optional<NodeId> maybeNode(Element e, String attribute) {

@@ -1,12 +1,12 @@
 package org.systole.core.state;
 
 import static org.systole.core.state.EntryCodec.maybeLife;
-import static org.systole.core.state.EntryCodec.need;
-import static org.systole.core.state.EntryCodec.node;
-import static org.systole.core.state.EntryCodec.number;
-import static org.systole.core.state.EntryCodec.of;
-import static org.systole.core.state.EntryCodec.text;
-import static org.systole.core.state.EntryCodec.words;
+import static org.systole.core.state.StoredXml.need;
+import static org.systole.core.state.StoredXml.node;
+import static org.systole.core.state.StoredXml.number;
+import static org.systole.core.state.StoredXml.of;
+import static org.systole.core.state.StoredXml.text;
+import static org.systole.core.state.StoredXml.words;
 
 import java.util.List;
 import java.util.TreeMap;

@@ -385,20 +385,4 @@ public class History {
     protected String incremented(String count) {
         return Score.text(Score.add(Math.max(0, Score.of(count, 0)), 1));
     }
-
-    /** The node with the resource's history and failures forgotten; what is under way there stays. */
-    static NodeRecord forgotten(NodeRecord node, ResourceId resource) {
-        ResourceRecord record = node.resources().get(resource);
-        NodeRecord next = node;
-        if (record != null && record.pending().isEmpty()) {
-            next = record.certainlyInactive() ? node.without(resource) : node.with(resource, record.doubted());
-        }
-        TreeMap<String, String> attributes = new TreeMap<>(next.attributes());
-        attributes
-                .keySet()
-                .removeIf(a ->
-                        a.startsWith("fail-count-" + resource + "#") || a.startsWith("last-failure-" + resource + "#"));
-        return next.withAttributes(attributes)
-                .withFailures(node.failures().without((id, failure) -> id.equals(resource)));
-    }
 }

@@ -18,10 +18,10 @@ public sealed interface LoginUpdate {
     Element element();
 
     static LoginUpdate read(Element element) {
-        String user = EntryCodec.need(element, "user");
+        String user = StoredXml.need(element, "user");
         return element.attribute("session").isPresent()
-                ? new Logout(user, EntryCodec.need(element, "session"), EntryCodec.number(element, "until"))
-                : new Rehash(user, EntryCodec.need(element, "old"), EntryCodec.need(element, "new"));
+                ? new Logout(user, StoredXml.need(element, "session"), StoredXml.number(element, "until"))
+                : new Rehash(user, StoredXml.need(element, "old"), StoredXml.need(element, "new"));
     }
 
     /** Replaces a hash with a stronger one of the same password. */

@@ -109,7 +109,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
                 all.put(id, Collections.emptySortedMap());
                 for (ResourceId instance : instances(after, id)) {
                     all.replace(instance, Collections.emptySortedMap());
-                    next = next.mapNodes(node -> History.forgotten(node, instance));
+                    next = next.mapNodes(node -> node.withoutHistoryOf(instance));
                 }
             }
         }
@@ -195,8 +195,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
         snapshot.children("new-resource").forEach(resource -> {
             SortedMap<NodeId, String> nodes = new TreeMap<>();
             resource.children()
-                    .forEach(
-                            failure -> nodes.put(EntryCodec.node(failure, "node"), EntryCodec.need(failure, "reason")));
+                    .forEach(failure -> nodes.put(StoredXml.node(failure, "node"), StoredXml.need(failure, "reason")));
             all.put(new ResourceId(resource.id()), nodes);
         });
         return new NewResources(all);

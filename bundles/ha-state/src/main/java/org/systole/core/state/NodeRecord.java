@@ -267,6 +267,21 @@ public record NodeRecord(
         return withResources(ResourceRecords.of(resources).without(resource));
     }
 
+    /** Forgets the resource's history and failures. An operation in progress stays. */
+    NodeRecord withoutHistoryOf(ResourceId resource) {
+        ResourceRecord record = resources().get(resource);
+        NodeRecord next = this;
+        if (record != null && record.pending().isEmpty()) {
+            next = record.certainlyInactive() ? without(resource) : with(resource, record.doubted());
+        }
+        TreeMap<String, String> attributes = new TreeMap<>(next.attributes());
+        attributes
+                .keySet()
+                .removeIf(a ->
+                        a.startsWith("fail-count-" + resource + "#") || a.startsWith("last-failure-" + resource + "#"));
+        return next.withAttributes(attributes).withFailures(failures().without((id, failure) -> id.equals(resource)));
+    }
+
     public NodeRecord withResources(SortedMap<ResourceId, ResourceRecord> all) {
         return withRecords(all, attributes, failures);
     }

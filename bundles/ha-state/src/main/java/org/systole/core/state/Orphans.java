@@ -1,14 +1,10 @@
 package org.systole.core.state;
 
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Definition;
-import org.systole.cib.view.RemovedResources;
 
 /**
  * The rules about resources that the configuration does not have any more while something of them may still run. They
@@ -84,31 +80,8 @@ public final class Orphans {
         ClusterState next = none ? state : state.mapNodes(node -> forgotten(state, node));
         return next.removed().byId().isEmpty()
                 ? next
-                : next.withRemoved(next.removed().retaining(possiblyActive(next, next.facts())::contains));
-    }
-
-    /** What must be kept of the deleted resources when the state gets the configuration of these facts. */
-    static RemovedResources removed(ClusterState before, ResourceFacts next) {
-        if (before.level() < LogLevel.REMOVED_RESOURCES) {
-            return RemovedResources.NONE;
-        }
-        SortedSet<String> deleted = before.facts().services().stream()
-                .filter(id -> next.of(id).isEmpty())
-                .map(ResourceId::value)
-                .collect(Collectors.toCollection(TreeSet::new));
-        if (deleted.isEmpty() && before.removed().byId().isEmpty()) {
-            return RemovedResources.NONE;
-        }
-        return before.removed().with(deleted, before.view()).retaining(possiblyActive(before, next)::contains);
-    }
-
-    /** The primitives that the facts lack, and that some node may run. */
-    private static SortedSet<String> possiblyActive(ClusterState state, ResourceFacts facts) {
-        return state.nodes().values().stream()
-                .flatMap(node -> node.resources(Unusual.UNCONFIGURED, facts).entrySet().stream())
-                .filter(entry -> !entry.getValue().certainlyInactive())
-                .map(entry -> RemovedResources.primitiveId(entry.getKey().value()))
-                .collect(Collectors.toCollection(TreeSet::new));
+                : next.withRemoved(
+                        next.removed().retaining(DeletedResources.possiblyActive(next, next.facts())::contains));
     }
 
     private static boolean isGone(ClusterState state, ResourceId resource, ResourceRecord record) {
@@ -121,7 +94,7 @@ public final class Orphans {
         NodeRecord next = node;
         for (var entry : node.resources(Unusual.UNCONFIGURED, state.facts()).entrySet()) {
             if (isGone(state, entry.getKey(), entry.getValue())) {
-                next = History.forgotten(next, entry.getKey());
+                next = next.withoutHistoryOf(entry.getKey());
             }
         }
         return next;

@@ -1,7 +1,7 @@
 package org.systole.core.state;
 
-import static org.systole.core.state.EntryCodec.need;
-import static org.systole.core.state.EntryCodec.number;
+import static org.systole.core.state.StoredXml.need;
+import static org.systole.core.state.StoredXml.number;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +25,8 @@ final class OutageCodec {
     static Stream<Element> write(OutageHistory history, OutageHistory base) {
         List<Element> children = new ArrayList<>();
         for (String name : history.changedSince(base)) {
-            children.add(history.service(name)
-                    .map(OutageCodec::write)
-                    .orElseGet(() -> EntryCodec.of("removed", "id", name)));
+            children.add(
+                    history.service(name).map(OutageCodec::write).orElseGet(() -> StoredXml.of("removed", "id", name)));
         }
         if (children.isEmpty() && history.context().equals(base.context())) {
             return Stream.empty();
@@ -49,7 +48,7 @@ final class OutageCodec {
     }
 
     private static Element write(OutageContext context) {
-        return EntryCodec.of(
+        return StoredXml.of(
                         "context",
                         "term",
                         context.term(),
@@ -61,15 +60,15 @@ final class OutageCodec {
                 .with("shutdown", context.shutdown().name())
                 .withChildren(Stream.concat(
                                 context.disturbed().entrySet().stream()
-                                        .map(node -> EntryCodec.of(
+                                        .map(node -> StoredXml.of(
                                                 "disturbed", "node", node.getKey(), "at", node.getValue())),
-                                context.deleted().stream().map(name -> EntryCodec.of("deleted", "id", name)))
+                                context.deleted().stream().map(name -> StoredXml.of("deleted", "id", name)))
                         .toList());
     }
 
     private static OutageContext context(Element e) {
         SortedMap<NodeId, Long> disturbed = new TreeMap<>();
-        e.children("disturbed").forEach(node -> disturbed.put(EntryCodec.node(node, "node"), number(node, "at")));
+        e.children("disturbed").forEach(node -> disturbed.put(StoredXml.node(node, "node"), number(node, "at")));
         return new OutageContext(
                 number(e, "term"),
                 number(e, "clock"),
@@ -84,7 +83,7 @@ final class OutageCodec {
         List<Element> children = new ArrayList<>();
         Dropped dropped = service.dropped();
         if (!dropped.equals(Dropped.NONE)) {
-            Element sum = EntryCodec.of("dropped", "until", dropped.until(), "disabled", dropped.disabledMillis())
+            Element sum = StoredXml.of("dropped", "until", dropped.until(), "disabled", dropped.disabledMillis())
                     .and(write("unplanned", dropped.unplanned()))
                     .and(write("planned", dropped.planned()));
             children.add(dropped.lastRecovery()
@@ -95,7 +94,7 @@ final class OutageCodec {
         service.current()
                 .ifPresent(open -> children.add(write("open", open.outage())
                         .with("status", open.status().name())));
-        return EntryCodec.of("service", "id", service.service(), "since", service.since())
+        return StoredXml.of("service", "id", service.service(), "since", service.since())
                 .withChildren(children);
     }
 
@@ -118,7 +117,7 @@ final class OutageCodec {
     }
 
     private static Element write(String name, OutageTotals totals) {
-        return EntryCodec.of(
+        return StoredXml.of(
                 name, "count", totals.count(), "millis", totals.millis(), "longest", totals.longestMillis());
     }
 
@@ -127,7 +126,7 @@ final class OutageCodec {
     }
 
     private static Element write(String name, OutageRecord record) {
-        Element element = EntryCodec.of(
+        Element element = StoredXml.of(
                         name, "cause", record.cause(), "began", record.began(), "outcome", record.outcome())
                 .with("ended", String.valueOf(record.ended()))
                 .with("node", record.node())

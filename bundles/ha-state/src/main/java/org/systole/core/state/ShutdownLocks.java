@@ -67,7 +67,7 @@ public final class ShutdownLocks {
         if (!named && before != null && StrayDelivery.isIncomplete(before)) {
             return node; // another probe would report it as running
         }
-        NodeRecord forgotten = History.forgotten(node, resource);
+        NodeRecord forgotten = node.withoutHistoryOf(resource);
         boolean stays = !named && before != null && before.lockedSince() > 0;
         return stays ? forgotten.with(resource, node.online() ? asked(before) : before) : forgotten;
     }

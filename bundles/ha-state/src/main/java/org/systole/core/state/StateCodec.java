@@ -1,12 +1,12 @@
 package org.systole.core.state;
 
 import static org.systole.core.state.EntryCodec.maybeLife;
-import static org.systole.core.state.EntryCodec.need;
-import static org.systole.core.state.EntryCodec.node;
-import static org.systole.core.state.EntryCodec.number;
-import static org.systole.core.state.EntryCodec.of;
-import static org.systole.core.state.EntryCodec.text;
-import static org.systole.core.state.EntryCodec.words;
+import static org.systole.core.state.StoredXml.need;
+import static org.systole.core.state.StoredXml.node;
+import static org.systole.core.state.StoredXml.number;
+import static org.systole.core.state.StoredXml.of;
+import static org.systole.core.state.StoredXml.text;
+import static org.systole.core.state.StoredXml.words;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -111,12 +111,12 @@ public final class StateCodec {
     /** Nothing while there is none. */
     static Stream<Element> write(Roll roll) {
         Stream<Element> voters =
-                roll.called() ? Stream.of(of("voters", "nodes", EntryCodec.names(roll.voters()))) : Stream.empty();
+                roll.called() ? Stream.of(of("voters", "nodes", StoredXml.names(roll.voters()))) : Stream.empty();
         Stream<Element> addresses = roll.addresses().entrySet().stream()
                 .map(a -> of("reached", "node", a.getKey(), "at", String.join(" ", a.getValue())));
         Stream<Element> witnesses = roll.witnesses().isEmpty()
                 ? Stream.empty()
-                : Stream.of(of("witnesses", "nodes", EntryCodec.names(roll.witnesses())));
+                : Stream.of(of("witnesses", "nodes", StoredXml.names(roll.witnesses())));
         Stream<Element> pace = roll.pace().stream().map(NodesChange::element);
         Stream<Element> workers = roll.workers().stream().map(worker -> of("worker", "name", worker));
         Stream<Element> unreported = roll.unreported().stream().map(worker -> of("unreported", "name", worker));
@@ -137,11 +137,11 @@ public final class StateCodec {
 
     static Roll roll(Element e) {
         TreeSet<NodeId> voters = new TreeSet<>();
-        e.children("voters").forEach(v -> voters.addAll(EntryCodec.nodes(need(v, "nodes"))));
+        e.children("voters").forEach(v -> voters.addAll(StoredXml.nodes(need(v, "nodes"))));
         TreeMap<NodeId, List<String>> addresses = new TreeMap<>();
         e.children("reached").forEach(r -> addresses.put(node(r, "node"), words(need(r, "at"))));
         TreeSet<NodeId> witnesses = new TreeSet<>();
-        e.children("witnesses").forEach(w -> witnesses.addAll(EntryCodec.nodes(need(w, "nodes"))));
+        e.children("witnesses").forEach(w -> witnesses.addAll(StoredXml.nodes(need(w, "nodes"))));
         TreeMap<NodeId, List<DuplicateMachines.Duplicate>> duplicates = new TreeMap<>();
         e.children("duplicate").forEach(d -> duplicates
                 .computeIfAbsent(node(d, "name"), name -> new ArrayList<>())
@@ -220,7 +220,7 @@ public final class StateCodec {
             element = element.with("claim", r.claim().get().identity())
                     .with("claim-digest", r.claim().get().digest());
         }
-        return EntryCodec.with(
+        return StoredXml.withDefinition(
                 element.withChildren(Stream.concat(pending, history).toList()), r.definition());
     }
 
@@ -228,7 +228,7 @@ public final class StateCodec {
         Element intent = EntryCodec.write(p.intent()).with("id", p.id().toString());
         return p.definition().equals(p.intent().definition())
                 ? intent
-                : intent.and(EntryCodec.with(Element.of("with"), p.definition()));
+                : intent.and(StoredXml.withDefinition(Element.of("with"), p.definition()));
     }
 
     private static ResourceRecord.Pending pending(Element e) {
@@ -236,7 +236,7 @@ public final class StateCodec {
         return new ResourceRecord.Pending(
                 IntentId.parse(need(e, "id")),
                 intent,
-                e.child("with").map(EntryCodec::definition).orElse(intent.definition()));
+                e.child("with").map(StoredXml::definition).orElse(intent.definition()));
     }
 
     private static ResourceRecord readResource(Element e) {
@@ -248,7 +248,7 @@ public final class StateCodec {
                 IntentId.parse(need(e, "last")),
                 e.child("intent").map(StateCodec::pending),
                 history,
-                EntryCodec.definition(e),
+                StoredXml.definition(e),
                 e.attribute("locked-since").map(Long::parseLong).orElse(0L),
                 e.attribute("claim").map(identity -> new ResourceRecord.Claim(identity, need(e, "claim-digest"))));
     }

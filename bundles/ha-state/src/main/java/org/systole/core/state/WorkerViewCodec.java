@@ -1,7 +1,7 @@
 package org.systole.core.state;
 
-import static org.systole.core.state.EntryCodec.need;
-import static org.systole.core.state.EntryCodec.number;
+import static org.systole.core.state.StoredXml.need;
+import static org.systole.core.state.StoredXml.number;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
