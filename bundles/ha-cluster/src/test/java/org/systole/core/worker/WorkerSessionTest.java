@@ -164,7 +164,7 @@ class WorkerSessionTest
             out.writeInt(5);
         });
 
-        try (WorkerChannel channel = new TcpConnector(new InetSocketAddress("127.0.0.1", port))
+        try (WorkerChannel channel = new TcpConnector(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                 .connect(settings(WORKER, "right"), workerKeys, TIMEOUT, (kind, body) -> new CompletableFuture<>())) {
             assertThat(channel.ask(WorkerProtocol.HEARTBEAT, heartbeat))
                     .failsWithin(TIMEOUT)

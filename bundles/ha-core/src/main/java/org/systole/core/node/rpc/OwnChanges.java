@@ -55,7 +55,7 @@ public final class OwnChanges {
     CompletableFuture<Boolean> whenShown(long index, Duration timeout) {
         Held one = new Held(index, new CompletableFuture<>());
         held.add(one);
-        one.reached().whenComplete((reached, failure) -> held.remove(one));
+        var unused = one.reached().whenComplete((reached, failure) -> held.remove(one));
         releaseIfShown(one);
         if (!one.reached().isDone()) {
             timer.limit(one.reached(), timeout, () -> one.reached().complete(false));
