@@ -91,8 +91,9 @@ class ProblemCodesIT {
         stopped.join();
         expect("left-running");
         cluster.bed().startNode("node3");
-        repair("systole resource update kept meta is-managed=true; crm_resource --wait;"
-                + " systole resource delete kept --force; systole resource delete slow --force");
+        // This is refused until node3 has joined, because it would be fenced.
+        await().atMost(TestCluster.LIMIT).untilAsserted(() -> run("systole resource update kept meta is-managed=true"));
+        repair("crm_resource --wait; systole resource delete kept --force; systole resource delete slow --force");
     }
 
     private void configuration() {
@@ -185,6 +186,9 @@ class ProblemCodesIT {
         // If node3 was the coordinator, the outcome is unknown until another node has taken over.
         await().atMost(TestCluster.LIMIT).untilAsserted(() -> run("systole property set maintenance-mode=false --yes"));
         expect("node-unclean", "fencing-blocked");
+        for (String node : List.of("node1", "node2")) {
+            cluster.require(node, "systole status --json | grep -q '\"kind\":\"no-attempt\"'");
+        }
         provoke(FULL_MAP, "node-offline", "failover-no-quorum");
         cluster.restorePower("node3");
         expect();
