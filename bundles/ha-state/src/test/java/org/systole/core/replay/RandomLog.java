@@ -150,8 +150,9 @@ final class RandomLog {
                     case ARRIVING -> "migrate_from";
                     default -> pick("stop", "stop", "monitor");
                 };
-        String peer =
-                operation.startsWith("migrate") ? node(n -> n != node).node().value() : "";
+        String peer = operation.startsWith("migrate")
+                ? node(n -> !n.node().equals(node.node())).node().value()
+                : "";
         List<Intent> intents = new ArrayList<>();
         for (NodeRecord on : record == null ? state.nodes().values() : List.of(node)) {
             int expected = operation.equals("monitor") ? 7 : 0;
