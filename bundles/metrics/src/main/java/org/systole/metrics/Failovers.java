@@ -11,11 +11,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.systole.core.state.Availability;
-import org.systole.core.state.NodeFailover;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.state.OutageRecord;
 import org.systole.core.state.OutageRecord.Cause;
 import org.systole.core.state.ServiceOutages;
+import org.systole.core.state.outage.NodeFailover;
 
 /** The recorded outages as metrics. The histogram has those that have ended since this process started. */
 final class Failovers {

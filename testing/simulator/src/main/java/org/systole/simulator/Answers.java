@@ -2,7 +2,7 @@ package org.systole.simulator;
 
 import java.util.List;
 import org.systole.core.controller.Event.Execution;
-import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 /**
  * What agents say. Mostly the truth; in troubled times also everything else that the OCF resource agent API knows,

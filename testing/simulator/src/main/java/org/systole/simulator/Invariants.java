@@ -5,10 +5,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
-import org.systole.core.state.CibRendering;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Intent;
-import org.systole.core.state.StateCodec;
+import org.systole.core.state.codec.CibRendering;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.operation.Intent;
 import org.systole.simulator.Options.Check;
 
 /**

@@ -4,8 +4,8 @@ import java.util.List;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.request.Verb;
-import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.machine.BackupState;
 
 /**
  * Replaces the Raft log of a simulated cluster while its services run: by an older backup, by rebuilt voters, or by the

@@ -7,10 +7,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Verdict;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.Verdict;
 
 /** The Raft log of one node of a {@link PairSimulation}. It survives its process, and has only committed entries. */
 final class PairDisk {

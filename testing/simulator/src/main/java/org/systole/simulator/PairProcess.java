@@ -21,9 +21,9 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.View;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.PairLog;
-import org.systole.core.state.ServiceHistory;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.report.PairLog;
+import org.systole.core.state.report.ServiceHistory;
 
 /** One process of a {@link PairSimulation}: the real controller on its own log. Agents and devices never fail. */
 final class PairProcess implements Effect.Visitor<Void> {

@@ -10,8 +10,8 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.controller.TakeoverStep;
 import org.systole.core.model.Leadership;
 import org.systole.core.state.Entry;
-import org.systole.core.state.PairLog;
-import org.systole.core.state.Verdict;
+import org.systole.core.state.machine.Verdict;
+import org.systole.core.state.report.PairLog;
 
 /**
  * The view, the elections and the replication between two {@link PairDisk}s. An entry reaches all voters or none; the

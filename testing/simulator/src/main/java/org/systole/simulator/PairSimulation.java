@@ -18,8 +18,8 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
-import org.systole.core.state.PairLog;
-import org.systole.core.state.SetAsideChanges;
+import org.systole.core.state.report.PairLog;
+import org.systole.core.state.report.SetAsideChanges;
 
 /**
  * Two nodes with a log each, and an operator who confirms that a node is off only while it is. Unlike in {@link

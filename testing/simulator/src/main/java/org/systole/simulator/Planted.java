@@ -8,16 +8,16 @@ import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
-import org.systole.core.state.Applier.Applied;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingRecords;
-import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.Applier.Applied;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** The rules of the log as they are, or with a mistake planted. */
 final class Planted {

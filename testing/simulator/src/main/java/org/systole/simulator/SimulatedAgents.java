@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event.Execution;
-import org.systole.core.state.Intent;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.Restart;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.Restart;
 
 /**
  * The agents of one machine. Like real ones they know a service by what they are called with, and by nothing else: a

@@ -16,14 +16,14 @@ import org.systole.core.controller.Event.Submission;
 import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier.Applied;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.StateCodec;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.machine.Applier.Applied;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * A log with the promises of the real port and its unpleasantness: a leader that does not know yet that it is none,

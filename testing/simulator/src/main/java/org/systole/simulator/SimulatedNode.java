@@ -23,10 +23,10 @@ import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.Intent;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.policy.Plan;
 
 /** One process of the cluster software on one machine: the real controller, its edges simulated. */
@@ -165,7 +165,7 @@ final class SimulatedNode implements Effect.Visitor<Void> {
 
     @Override
     public Void submit(Effect.Submit effect) {
-        byte[] entry = org.systole.core.state.EntryCodec.encode(effect.entry());
+        byte[] entry = org.systole.core.state.codec.EntryCodec.encode(effect.entry());
         if (replica.leadership().self()) {
             simulation.log.propose(node, entry, s -> tell(new Event.Submitted(effect.ticket(), s)));
         } else {

@@ -9,7 +9,7 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.controller.TakeoverStep;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.IntentId;
+import org.systole.core.state.operation.IntentId;
 
 /** Executes one process's steps of a two-node takeover, with slow devices and late results. */
 final class SimulatedTakeover {

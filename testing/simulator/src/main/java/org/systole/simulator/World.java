@@ -10,9 +10,9 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.controller.Effect;
-import org.systole.core.state.ActiveResource;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
+import org.systole.core.state.machine.ActiveResource;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
 
 /**
  * What is really the case: which machine has power, in which boot, and which services run there. Agents and power

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.core.state.PairLog;
+import org.systole.core.state.report.PairLog;
 
 /** Pairs with confirmations; {@code -Dsimulation.confirmations=N} plays N seeds, from {@code -Dsimulation.first} on. */
 @Timeout(value = 1, unit = TimeUnit.HOURS)

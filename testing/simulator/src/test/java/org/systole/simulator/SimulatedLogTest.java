@@ -24,8 +24,8 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
-import org.systole.core.state.StateCodec;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.codec.StateCodec;
 
 /**
  * The simulated log keeps what the real port promises (one order for all, each entry once, nothing acknowledged is

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.core.state.IntentId;
+import org.systole.core.state.operation.IntentId;
 
 /** What the simulator must call a violation, told without a cluster. */
 class WorldTest {

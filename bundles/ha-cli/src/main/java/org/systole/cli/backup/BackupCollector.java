@@ -26,7 +26,7 @@ import org.systole.cli.migrate.CibEdits;
 import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginCodec;
 import org.systole.core.plugin.PluginJar;
-import org.systole.core.state.BackupState;
+import org.systole.core.state.machine.BackupState;
 import org.systole.support.InputLimit;
 import org.systole.support.SecretNames;
 import org.systole.support.TrustedWriters;

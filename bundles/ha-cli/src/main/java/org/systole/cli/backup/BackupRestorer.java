@@ -21,9 +21,9 @@ import org.systole.cib.Xml;
 import org.systole.core.model.Problem;
 import org.systole.core.settings.BadSettings;
 import org.systole.core.settings.HaCf;
-import org.systole.core.state.BackupState;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.MissingSecrets;
+import org.systole.core.state.machine.BackupState;
+import org.systole.core.state.secret.MissingSecrets;
 import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.cib.Element;
-import org.systole.core.state.BackupState;
+import org.systole.core.state.machine.BackupState;
 
 class BackupCollectorTest {
     @Test

@@ -3,7 +3,7 @@ package org.systole.core.membership;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.core.model.Position;
-import org.systole.core.state.PairLog;
+import org.systole.core.state.report.PairLog;
 
 /** A {@link PairLog} as one line of a {@link Passport}. A later version that adds something uses another line. */
 final class PairLogCodec {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.PairLog;
+import org.systole.core.state.report.PairLog;
 
 /**
  * What a node shows to others before they share a view.

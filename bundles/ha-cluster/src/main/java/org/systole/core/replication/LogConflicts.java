@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 import org.systole.core.membership.LogComparison;
 import org.systole.core.membership.Passport;
 import org.systole.core.model.Position;
-import org.systole.core.state.PairLog;
+import org.systole.core.state.report.PairLog;
 
 /**
  * Decides which of two diverged logs continues, when this node sees the passport of a node outside its view. The loser

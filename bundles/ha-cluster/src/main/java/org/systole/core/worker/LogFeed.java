@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.StateCodec;
+import org.systole.core.state.codec.StateCodec;
 import org.systole.support.DaemonThreads;
 
 /**

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.WorkerView;
-import org.systole.core.state.WorkerViewCodec;
+import org.systole.core.state.codec.WorkerViewCodec;
+import org.systole.core.state.secret.WorkerView;
 
 /** The part of the {@link LogFeed} that serves workers with the workers' key. Used only on that feed's thread. */
 final class ViewFeed {

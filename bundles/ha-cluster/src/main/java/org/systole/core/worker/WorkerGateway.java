@@ -33,7 +33,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.NodesChanges;
+import org.systole.core.state.machine.NodesChanges;
 import org.systole.core.thread.EssentialThread;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;

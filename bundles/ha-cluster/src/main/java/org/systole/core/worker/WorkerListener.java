@@ -24,7 +24,7 @@ import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
-import org.systole.core.state.WorkerRecords;
+import org.systole.core.state.machine.WorkerRecords;
 import org.systole.core.thread.EssentialThread;
 import org.systole.core.transport.Ports;
 import org.systole.core.transport.TimeLimit;

@@ -18,7 +18,7 @@ import org.systole.core.membership.LogComparison;
 import org.systole.core.membership.Passport;
 import org.systole.core.model.Position;
 import org.systole.core.replication.storage.FileOperations;
-import org.systole.core.state.PairLog;
+import org.systole.core.state.report.PairLog;
 
 class LogConflictsTest {
     @TempDir

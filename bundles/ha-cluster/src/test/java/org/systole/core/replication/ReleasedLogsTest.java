@@ -15,9 +15,9 @@ import org.systole.core.replication.storage.FileOperations;
 import org.systole.core.replication.storage.LogStore;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
 import org.systole.core.state.EntryStamp;
-import org.systole.core.state.StateCodec;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.codec.StateCodec;
 
 /** The Raft log that each release has left gives the same states as ever, after each of its entries. */
 class ReleasedLogsTest {

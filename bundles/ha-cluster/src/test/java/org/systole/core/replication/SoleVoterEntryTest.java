@@ -21,9 +21,9 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.replication.TestCluster.Member;
 import org.systole.core.replication.storage.LogStore;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
 
 @Timeout(180)
 class SoleVoterEntryTest {

@@ -20,10 +20,10 @@ import org.systole.core.membership.OlderPeers;
 import org.systole.core.membership.Passport;
 import org.systole.core.model.Position;
 import org.systole.core.replication.storage.LogStore;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.Applier;
 
 /** A node with the right key and a name of the list, whose log is another cluster's or whose version is too old. */
 @Timeout(120)

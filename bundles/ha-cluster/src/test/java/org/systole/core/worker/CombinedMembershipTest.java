@@ -18,10 +18,10 @@ import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
-import org.systole.core.state.Applier;
-import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.BackupState;
 
 /** The time at which a worker was last heard, from which its outage is counted. Its {@code deadtime} is 3 s. */
 class CombinedMembershipTest implements Membership {

@@ -15,10 +15,10 @@ import org.systole.cib.Element;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.model.ProblemCode;
-import org.systole.core.state.Applier;
-import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.BackupState;
 
 class RebootClaimsTest {
     private static final NodeId VOTER = new NodeId("voter");

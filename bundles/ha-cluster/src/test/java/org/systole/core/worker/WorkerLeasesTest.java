@@ -10,11 +10,11 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
+import org.systole.core.state.machine.Applier;
 import org.systole.core.worker.WorkerLeases.Holder;
 
 class WorkerLeasesTest {

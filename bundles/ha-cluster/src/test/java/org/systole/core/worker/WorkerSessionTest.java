@@ -49,13 +49,13 @@ import org.systole.core.settings.BadSettings;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.WorkerKey;
-import org.systole.core.state.Applier;
-import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
-import org.systole.core.state.StateCodec;
-import org.systole.core.state.WorkerViewCodec;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.codec.WorkerViewCodec;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.BackupState;
 import org.systole.core.transport.Messenger;
 import org.systole.core.transport.Ports;
 

@@ -2,9 +2,9 @@ package org.systole.core.controller;
 
 import java.util.Optional;
 import org.systole.cib.Element;
-import org.systole.core.state.DrillConstraint;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.report.DrillConstraint;
 
 /** Deletes the constraint of a drill whose command cannot do that: its node has left, or its deadline has passed. */
 final class AbandonedDrills {

@@ -9,9 +9,9 @@ import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.model.Wait;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.machine.InterruptedUnfencings;
+import org.systole.core.state.operation.IntentId;
 
 /**
  * Ends the fencing attempts whose executor reports no result. Such an attempt would keep the target from being fenced,

@@ -21,7 +21,7 @@ import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord;
+import org.systole.core.state.operation.OperationRecord;
 
 /**
  * The events that Pacemaker passes to alert agents, found in the difference between two states. Unlike {@link

@@ -20,14 +20,14 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.model.Wait.Kind;
-import org.systole.core.state.Admission;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.ExclusiveClaims;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.UnrecordedActivity;
+import org.systole.core.state.machine.Admission;
+import org.systole.core.state.machine.ExclusiveClaims;
+import org.systole.core.state.machine.UnrecordedActivity;
+import org.systole.core.state.operation.Known;
 import org.systole.core.transition.Leftovers;
 
 /** Finds the waits of starts that follow from the state, the view and the newest plan. */

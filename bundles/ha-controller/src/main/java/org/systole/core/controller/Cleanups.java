@@ -12,7 +12,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NewResources;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 

@@ -17,11 +17,11 @@ import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** What an operator wants to hear of the difference between two states. */
 public final class ClusterEvents {

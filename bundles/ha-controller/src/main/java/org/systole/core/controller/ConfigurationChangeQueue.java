@@ -14,12 +14,12 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.RenderedCib;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.codec.RenderedCib;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.secret.SecretReferences;
 
 /**
  * Evaluates and commits configuration changes one at a time, in the order of arrival. A change is logged as a patch to

@@ -8,7 +8,7 @@ import org.systole.cib.change.ForeignNodes;
 import org.systole.cib.change.NodeRetention;
 import org.systole.cib.change.Outcome;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.MissingSecrets;
+import org.systole.core.state.secret.MissingSecrets;
 
 /** Decides what a request makes of the configuration of a running cluster. */
 public final class ConfigurationChangeRules {

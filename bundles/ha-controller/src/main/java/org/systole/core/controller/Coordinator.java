@@ -22,11 +22,11 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.UnrecordedActivity;
+import org.systole.core.state.machine.UnrecordedActivity;
+import org.systole.core.state.operation.Intent;
 import org.systole.core.transition.Walk;
 import org.systole.policy.Plan;
 

@@ -9,8 +9,8 @@ import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.machine.Applier;
 
 /** Runs the coordinator's handler of a request, and the state machine, on a copy of the state. */
 public final class DryRun {

@@ -10,11 +10,11 @@ import org.systole.api.model.ResourceId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.view.Definition;
 import org.systole.core.request.Answer;
-import org.systole.core.state.ActiveResource;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
+import org.systole.core.state.machine.ActiveResource;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
 
 /** What the controller wants done; the edge does it and reports back as an {@link Event}. */
 public sealed interface Effect {

@@ -13,13 +13,13 @@ import org.systole.core.model.Outsider;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.request.Verb;
-import org.systole.core.state.ActiveResource;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.DiagnosticText;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.OperationRecord;
-import org.systole.core.state.Restart;
+import org.systole.core.state.machine.ActiveResource;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.Restart;
+import org.systole.core.state.report.DiagnosticText;
 import org.systole.policy.Plan;
 
 /** What the controller is told. Everything from outside is queued as one of these and handled in order. */

@@ -21,7 +21,7 @@ import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TargetChecks;
+import org.systole.core.state.report.TargetChecks;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 

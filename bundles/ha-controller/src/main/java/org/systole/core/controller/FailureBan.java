@@ -9,11 +9,11 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Primitive;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LastingFailures;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.RestartInPlace;
+import org.systole.core.state.machine.LastingFailures;
+import org.systole.core.state.machine.RestartInPlace;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.policy.Plan;
 import org.systole.policy.state.FailCounts;
 

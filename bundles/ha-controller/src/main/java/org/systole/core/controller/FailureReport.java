@@ -9,9 +9,9 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** What an operator says has failed is written down as if a monitor had found it, so that it has the same answer. */
 final class FailureReport {

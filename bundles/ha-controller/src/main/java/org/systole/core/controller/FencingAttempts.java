@@ -19,10 +19,10 @@ import org.systole.core.model.View;
 import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.NodesChanges;
+import org.systole.core.state.machine.InterruptedUnfencings;
+import org.systole.core.state.machine.NodesChanges;
 
 /** By which executors, devices and watchdog a node could be fenced in one state and view, or why it could not. */
 final class FencingAttempts {

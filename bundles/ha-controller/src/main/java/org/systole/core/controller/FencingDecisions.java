@@ -20,9 +20,9 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.machine.InterruptedUnfencings;
 import org.systole.core.transition.Walk;
 
 /**

@@ -21,7 +21,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.SwitchedOn;
+import org.systole.core.state.machine.SwitchedOn;
 
 /** The fence devices of one state: which of them fence or unfence a node, and what they do to it. Immutable. */
 final class FencingMethods {

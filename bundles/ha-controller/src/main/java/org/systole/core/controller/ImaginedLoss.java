@@ -12,11 +12,11 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.machine.Applier;
 
 /**
  * Plays through what this node would decide if another one were lost and it were elected, up to the first operations: a

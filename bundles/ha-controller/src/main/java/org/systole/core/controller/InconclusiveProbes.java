@@ -10,7 +10,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.Capabilities;
-import org.systole.core.state.IntentId;
+import org.systole.core.state.operation.IntentId;
 
 /**
  * Handles the answer "not installed" to a probe of a resource that may be active on this node. The agent cannot tell

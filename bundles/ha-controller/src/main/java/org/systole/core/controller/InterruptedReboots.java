@@ -13,9 +13,9 @@ import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.IntentId;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.IntentId;
 import org.systole.core.transition.Walk;
 
 /** Has a node switched on again whose reboot was interrupted, or whose first device could not confirm its half. */

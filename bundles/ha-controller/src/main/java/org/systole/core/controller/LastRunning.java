@@ -4,7 +4,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** The resources that ran on this node when their state was last known. A cleanup erases that from the Raft log. */
 final class LastRunning {

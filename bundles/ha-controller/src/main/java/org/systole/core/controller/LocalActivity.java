@@ -14,14 +14,14 @@ import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.Primitive;
-import org.systole.core.state.ActiveResource;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.machine.ActiveResource;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * This node's own records of what may be active on it. A record is stored before its resource starts, and only an

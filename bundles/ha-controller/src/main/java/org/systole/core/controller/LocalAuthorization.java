@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
-import org.systole.core.state.CibRendering;
+import org.systole.core.state.codec.CibRendering;
 
 /** Checks a request that a node handles without a coordinator, against the last state that it knows. */
 final class LocalAuthorization {

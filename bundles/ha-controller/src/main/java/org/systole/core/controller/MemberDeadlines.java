@@ -13,9 +13,9 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * Bounds the coordinator's waits for members that are in the view but make no progress. A member that misses its

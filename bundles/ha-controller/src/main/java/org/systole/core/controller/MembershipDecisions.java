@@ -11,11 +11,11 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Wait.Action;
 import org.systole.core.model.Wait.Kind;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.Return;
+import org.systole.core.state.machine.Return;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** Compares the recorded members with the view, and proposes that nodes join or are declared lost. */
 final class MembershipDecisions {

@@ -18,12 +18,12 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Verb;
-import org.systole.core.state.Belonging;
 import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.NodesChanges;
+import org.systole.core.state.machine.Belonging;
+import org.systole.core.state.machine.NodesChanges;
 
 /**
  * Nodes that come and go. The state says at once which nodes there are; whose votes count follows here, one node at a

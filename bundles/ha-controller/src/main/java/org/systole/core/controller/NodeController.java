@@ -17,9 +17,9 @@ import org.systole.core.model.Votes;
 import org.systole.core.model.Wait;
 import org.systole.core.request.Answer;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.CrashLoops;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.UnrecordedActivity;
+import org.systole.core.state.machine.CrashLoops;
+import org.systole.core.state.machine.UnrecordedActivity;
 import org.systole.policy.Plan;
 
 /**

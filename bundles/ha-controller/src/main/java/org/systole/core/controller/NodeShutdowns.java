@@ -17,9 +17,9 @@ import org.systole.core.model.Wait;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LastingFailures;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.UnrecordedActivity;
+import org.systole.core.state.machine.LastingFailures;
+import org.systole.core.state.machine.UnrecordedActivity;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 

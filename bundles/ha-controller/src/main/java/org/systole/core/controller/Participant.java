@@ -14,13 +14,13 @@ import org.systole.cib.XmlCharacters;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.NodesChanges;
-import org.systole.core.state.OperationRecord;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.UnrecordedActivity;
+import org.systole.core.state.machine.NodesChanges;
+import org.systole.core.state.machine.UnrecordedActivity;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * Carries out on this node what the log decided for it, and reports back until the log has the report. Works on the

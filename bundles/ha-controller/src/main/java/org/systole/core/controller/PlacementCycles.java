@@ -11,12 +11,12 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
-import org.systole.core.state.CibRendering;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Known;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.codec.CibRendering;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.policy.placement.PinConditions;
 import org.systole.policy.placement.Pins;
 

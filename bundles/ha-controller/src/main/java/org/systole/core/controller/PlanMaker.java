@@ -1,6 +1,6 @@
 package org.systole.core.controller;
 
-import org.systole.core.state.RenderedCib;
+import org.systole.core.state.codec.RenderedCib;
 import org.systole.policy.Plan;
 import org.systole.policy.SnapshotInput;
 

@@ -13,10 +13,10 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
 import org.systole.policy.SnapshotInput;
 import org.systole.policy.state.WithoutQuorum;
 

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.IntentId;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.IntentId;
 
 /**
  * Starts this node's fencing attempts, and delays its exit until the reboots among them are complete. Switching a node

@@ -1,7 +1,7 @@
 package org.systole.core.controller;
 
 import java.util.Optional;
-import org.systole.core.state.Reprobe;
+import org.systole.core.state.machine.Reprobe;
 
 /** Submits this node's {@link Reprobe} until the state shows it. */
 final class ReprobeRequester {

@@ -12,7 +12,7 @@ import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.RenderedCib;
+import org.systole.core.state.codec.RenderedCib;
 
 /** What operators ask of the coordinator: evaluated against the newest state, then put through the log. */
 final class Requests {

@@ -3,7 +3,7 @@ package org.systole.core.controller;
 import java.util.ArrayList;
 import java.util.List;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Verdict;
+import org.systole.core.state.machine.Verdict;
 
 /**
  * Submits this node's operation results, normally all in one entry. After an entry that could not be applied, each

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * Holds committed operations back for their {@code start-delay}. They wait in the controller and not in the executor,

@@ -15,9 +15,9 @@ import org.systole.cib.view.Resource;
 import org.systole.core.fencing.config.DeviceOptions;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Known;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * Chooses the survivor of two nodes that cannot reach each other. Each waits for a multiple of the head start. From the

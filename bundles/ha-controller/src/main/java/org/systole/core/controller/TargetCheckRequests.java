@@ -7,8 +7,8 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
-import org.systole.core.state.TargetCheckRequest;
-import org.systole.core.state.TargetChecks;
+import org.systole.core.state.report.TargetCheckRequest;
+import org.systole.core.state.report.TargetChecks;
 
 /** Passes a request for failover checks to the nodes, with one entry that sets an attribute on each. */
 final class TargetCheckRequests {

@@ -11,11 +11,11 @@ import org.systole.cib.change.Outcome;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Verb;
-import org.systole.core.state.CibRendering;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeVote;
+import org.systole.core.state.codec.CibRendering;
 
 /** Lets one of two nodes continue alone, and says why it does not; see docs/internals/pairs.md. */
 final class TwoNodeQuorum {

@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.ResourceId;
-import org.systole.core.state.Intent;
-import org.systole.core.state.LastingFailures;
-import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.machine.LastingFailures;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 /**
  * Brings a stop that has failed without quorum into the Raft log. When quorum returns, the node is only probed, and a

@@ -11,7 +11,7 @@ import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.SwitchedOn;
+import org.systole.core.state.machine.SwitchedOn;
 
 /**
  * Some devices, such as those that take a node's access to storage away, have to give it back when the node joins, and

@@ -14,13 +14,13 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Definition;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
-import org.systole.core.state.ActiveResource;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.Known;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.machine.ActiveResource;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.policy.Action;
 
 /**

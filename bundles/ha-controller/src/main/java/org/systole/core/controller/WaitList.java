@@ -14,7 +14,7 @@ import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Wait;
 import org.systole.core.model.Wait.Action;
 import org.systole.core.model.Wait.Kind;
-import org.systole.core.state.Intent;
+import org.systole.core.state.operation.Intent;
 
 /**
  * Decides whether a start, a declaration of loss or a fencing waits. After each event the coordinator empties the list,

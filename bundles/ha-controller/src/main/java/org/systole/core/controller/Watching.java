@@ -18,12 +18,12 @@ import org.systole.cib.view.Primitive;
 import org.systole.core.controller.Event.MonitorKey;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Known;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.MissingSecrets;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.secret.MissingSecrets;
 
 /**
  * The recurring monitors of this node, and what of their answers is news. They follow from the state: of what is not

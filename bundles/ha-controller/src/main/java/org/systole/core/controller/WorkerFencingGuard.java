@@ -18,14 +18,14 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.CibVersion;
 import org.systole.core.model.Position;
 import org.systole.core.model.Wait;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.Known;
 import org.systole.core.state.Life;
-import org.systole.core.state.UnrecordedActivity;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.UnrecordedActivity;
+import org.systole.core.state.operation.Known;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 

@@ -16,9 +16,9 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.NodesChanges;
-import org.systole.core.state.UnrecordedActivity;
-import org.systole.core.state.WorkerRecords;
+import org.systole.core.state.machine.NodesChanges;
+import org.systole.core.state.machine.UnrecordedActivity;
+import org.systole.core.state.machine.WorkerRecords;
 
 /** On the coordinator, registers the workers that the configuration declares, and gives workers time to connect. */
 final class WorkerRegistration {

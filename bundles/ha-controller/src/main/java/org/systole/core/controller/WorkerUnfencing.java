@@ -18,7 +18,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * A worker with the workers' key gets no secret of a fence device, with which it could fence other nodes. A voter

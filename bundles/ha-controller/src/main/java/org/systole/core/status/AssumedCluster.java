@@ -24,12 +24,12 @@ import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
-import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.TwoNodeVote;
+import org.systole.core.state.machine.Applier;
 
 /** Builds the state that a configuration would have if all its nodes were online, with all drivers and watchdogs. */
 public final class AssumedCluster {

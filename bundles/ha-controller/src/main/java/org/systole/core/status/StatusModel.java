@@ -28,9 +28,9 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
 import org.systole.core.model.Wait;
-import org.systole.core.state.MissingSecrets;
 import org.systole.core.state.OutageHistory;
-import org.systole.core.state.TargetChecks.Finding;
+import org.systole.core.state.report.TargetChecks.Finding;
+import org.systole.core.state.secret.MissingSecrets;
 
 /** Nodes, services, problems and failover readiness at one moment. Immutable, apart from a cache of forecasts. */
 public final class StatusModel {

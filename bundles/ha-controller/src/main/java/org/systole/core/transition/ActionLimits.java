@@ -12,9 +12,9 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Score;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Intent;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord;
 
 /**
  * Applies {@code batch-limit} and {@code migration-limit} to the operations that are ready to be proposed.

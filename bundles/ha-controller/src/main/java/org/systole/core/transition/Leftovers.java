@@ -7,10 +7,10 @@ import java.util.SortedSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Intent;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.Unusual;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * What the configuration does not have any more and no plan speaks of, as nothing is written of it in the operation

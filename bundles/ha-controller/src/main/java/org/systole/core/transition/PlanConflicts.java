@@ -8,10 +8,10 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.IntentId;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 

@@ -11,7 +11,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.view.Primitive;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 

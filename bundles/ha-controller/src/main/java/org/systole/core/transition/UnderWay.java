@@ -12,11 +12,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.Known;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.SentCopies;
+import org.systole.core.state.codec.SentCopies;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 

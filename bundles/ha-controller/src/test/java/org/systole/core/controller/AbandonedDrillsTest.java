@@ -7,8 +7,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
 import org.systole.core.model.Incarnation;
-import org.systole.core.state.DrillConstraint;
 import org.systole.core.state.Entry;
+import org.systole.core.state.report.DrillConstraint;
 
 /** The command runs on node1, and its deadline is at second 700. */
 class AbandonedDrillsTest {

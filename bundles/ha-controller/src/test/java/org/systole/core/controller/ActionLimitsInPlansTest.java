@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
-import org.systole.core.state.Known;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** The coordinator carries out whole plans under {@code batch-limit} and {@code migration-limit}. */
 class ActionLimitsInPlansTest {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 /**
  * Whatever an agent answers, the cluster goes on: what its state takes for possibly running, its plans stop, and the

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
-import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** A clone whose copies are told of each other; a plan is made after every change, as in a cluster. */
 class CloneNoticesTest {

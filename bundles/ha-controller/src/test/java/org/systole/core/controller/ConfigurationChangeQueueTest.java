@@ -12,7 +12,7 @@ import org.systole.core.model.Leadership;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.RenderedCib;
+import org.systole.core.state.codec.RenderedCib;
 
 class ConfigurationChangeQueueTest {
     private final Members members = new Members("<resources/>", "systole:node", LogLevel.WORD + LogLevel.NEWEST);

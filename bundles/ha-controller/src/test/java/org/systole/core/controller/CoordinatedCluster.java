@@ -19,12 +19,12 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.StateCodec;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * The real coordinator, scheduler and state machine of three nodes, with agents that answer at once. Fencing attempts

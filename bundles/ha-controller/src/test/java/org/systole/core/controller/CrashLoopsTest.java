@@ -13,10 +13,10 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Primitive;
 import org.systole.core.model.Problem;
-import org.systole.core.state.CrashLoops;
 import org.systole.core.state.Entry;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.machine.CrashLoops;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 /** Covers {@code CrashLoops} and the scheduler's {@code CrashBans} together. */
 class CrashLoopsTest {

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.RemovedResources;
-import org.systole.core.state.StateCodec;
+import org.systole.core.state.codec.StateCodec;
 
 /** A resource that is deleted while it runs keeps its place in the order of stops, and its stop's settings. */
 class DeletedResourcesTest {

@@ -16,7 +16,7 @@ import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.StateCodec;
+import org.systole.core.state.codec.StateCodec;
 
 class FabricFencedNodesTest {
     private static final String CONFIGURATION =

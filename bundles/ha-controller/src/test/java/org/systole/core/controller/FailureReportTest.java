@@ -9,7 +9,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.controller.Event.MonitorKey;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
-import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 /** What an operator says has failed is recovered as if a monitor had found it. */
 class FailureReportTest {

@@ -19,10 +19,10 @@ import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.TwoNodeVote;
+import org.systole.core.state.machine.InterruptedUnfencings;
 
 /** A request to switch off a node that is already down. */
 class FenceOffRequestTest {

@@ -16,12 +16,12 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.Applier;
 import org.systole.core.transition.Walk;
 
 /** Who drives the device. */

@@ -18,10 +18,10 @@ import org.systole.cib.patch.CibPatch;
 import org.systole.cib.view.Definition;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * Three nodes with agents that do what real ones do: they start what they are given, and a stop or a monitor with

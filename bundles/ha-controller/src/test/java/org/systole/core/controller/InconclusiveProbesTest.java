@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Definition;
 import org.systole.core.model.Problem;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 class InconclusiveProbesTest {
     private final Members members = new Members("<crm_config/><nodes/><resources/><constraints/>");

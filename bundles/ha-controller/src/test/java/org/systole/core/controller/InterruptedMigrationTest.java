@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Known;
+import org.systole.core.state.operation.Known;
 
 /** A live migration from node1 to node2 ends in the right place, whatever changes during any of its operations. */
 class InterruptedMigrationTest {

@@ -13,8 +13,8 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.InterruptedUnfencings;
 
 /**
  * A node that is lost while it unfences a node may only be paused, and send the {@code on} after the next {@code off}.

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.FencingEffect;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.Known;
 import org.systole.core.state.LastFailures;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 
 class LastRunningTest {
     private static final ResourceId WEB = new ResourceId("web");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 /** A failed monitor whose answer is to last until it is cleaned up or expires, in a cluster that plans anew. */
 class LastingFailureTest {

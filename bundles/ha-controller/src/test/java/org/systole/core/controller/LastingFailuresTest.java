@@ -9,9 +9,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LastingFailures;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.Reprobe;
+import org.systole.core.state.machine.LastingFailures;
+import org.systole.core.state.machine.Reprobe;
 
 class LastingFailuresTest {
     private static final ResourceId WEB = new ResourceId("web");

@@ -18,13 +18,13 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.View;
-import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.OperationRecord;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord;
 
 /** What lets a node's process be restarted while its services go on. */
 class MaintenanceTest {

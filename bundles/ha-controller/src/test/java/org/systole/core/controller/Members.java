@@ -19,14 +19,14 @@ import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.View;
 import org.systole.core.replay.Replay;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.transition.Walk;
 
 /** Three members that see each other, as the third of them, which leads, knows them. */

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.systole.core.state.CibRendering;
 import org.systole.core.state.Entry;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.RenderedCib;
+import org.systole.core.state.codec.CibRendering;
+import org.systole.core.state.codec.RenderedCib;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 /** What waits where hundreds of things happen, and what must not. */
 class MuchAtOnceTest {

@@ -24,12 +24,12 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.NodesChanges;
-import org.systole.core.state.StateCodec;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.machine.NodesChanges;
 
 class NodeChangesTest {
     private static final String OPTIONS =

@@ -17,11 +17,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
-import org.systole.core.state.Admission;
-import org.systole.core.state.Belonging;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.machine.Admission;
+import org.systole.core.state.machine.Belonging;
+import org.systole.core.state.operation.Intent;
 
 class NodeShutdownsTest {
     private static final ResourceId DB = new ResourceId("db");

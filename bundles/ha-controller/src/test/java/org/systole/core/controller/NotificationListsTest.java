@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Notice;
+import org.systole.core.state.operation.Notice;
 
 class NotificationListsTest {
     private final SteppedCluster cluster = new SteppedCluster(

@@ -22,15 +22,15 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.View;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.ResourceRecord;
 import org.systole.core.state.TwoNodeVote;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** The real controller of one of two nodes, which leads. Operations succeed at once; the test ends takeover steps. */
 final class OneOfTwo {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
+import org.systole.core.state.operation.Intent;
 
 /** An operation of the previous plan begins while the next plan is being computed. The order of a group still holds. */
 class OutdatedPlanTest {

@@ -13,10 +13,10 @@ import org.systole.core.model.Outsider;
 import org.systole.core.model.Problem;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.StateCodec;
-import org.systole.core.state.Verdict;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.machine.Verdict;
+import org.systole.core.state.operation.Intent;
 
 class OutsidersTest {
     private static final Incarnation SECOND = new Incarnation("second", "its-boot", 1);

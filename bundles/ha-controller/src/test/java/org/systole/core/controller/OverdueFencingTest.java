@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.InterruptedUnfencings;
+import org.systole.core.state.machine.InterruptedUnfencings;
 
 /** An online executor never reports the result of its attempt, whose timeout is 10 s. */
 class OverdueFencingTest {

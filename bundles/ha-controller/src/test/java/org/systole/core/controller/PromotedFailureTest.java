@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.Restart;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.operation.Restart;
 
 /** A promoted copy whose monitor fails, in a cluster that plans anew after each step. */
 class PromotedFailureTest {

@@ -6,7 +6,7 @@ import static org.systole.core.controller.Members.SELF;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Known;
+import org.systole.core.state.operation.Known;
 
 class ReprobeRequesterTest {
     private final CoordinatedCluster cluster = new CoordinatedCluster(

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Definition;
 import org.systole.core.model.Problem;
-import org.systole.core.state.ActiveResource;
-import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.machine.ActiveResource;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 /** A node whose process has restarted reaches no voter, and knows its resources only from its own records. */
 class RestartedNodeTest {

@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.state.Entry;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.Verdict;
+import org.systole.core.state.machine.Verdict;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 class ResultSubmitterTest {
     private static final Entry.Result GOOD = result("good");

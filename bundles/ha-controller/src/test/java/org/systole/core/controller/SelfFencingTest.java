@@ -16,10 +16,10 @@ import org.systole.api.model.NodeId;
 import org.systole.core.fencing.config.FencingTopology.Levels;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.machine.Applier;
 import org.systole.core.transition.Walk;
 
 /** When a node feeds its watchdog, and when others count on it. */

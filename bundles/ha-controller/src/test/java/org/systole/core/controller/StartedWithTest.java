@@ -10,8 +10,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.operation.Intent;
 
 /** What runs is operated as it was started, whatever somebody does to the configuration meanwhile. */
 class StartedWithTest {

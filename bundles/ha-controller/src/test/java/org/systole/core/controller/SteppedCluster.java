@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.operation.Intent;
 
 /** Three members whose coordinator plans only when the test asks it to. */
 final class SteppedCluster {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
-import org.systole.core.state.Known;
-import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 /** Monitors with {@code role=Stopped} find what somebody started by hand where the cluster had it stopped. */
 class StoppedMonitorsTest {

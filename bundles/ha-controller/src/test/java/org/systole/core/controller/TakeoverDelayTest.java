@@ -12,9 +12,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
 
 /** The service runs on node2. */
 class TakeoverDelayTest {

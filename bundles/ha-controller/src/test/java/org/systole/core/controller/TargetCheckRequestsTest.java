@@ -11,9 +11,9 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.TargetCheckRequest;
-import org.systole.core.state.TargetChecks;
-import org.systole.core.state.TargetReport;
+import org.systole.core.state.report.TargetCheckRequest;
+import org.systole.core.state.report.TargetChecks;
+import org.systole.core.state.report.TargetReport;
 
 class TargetCheckRequestsTest {
     private final Members members = new Members(

@@ -6,8 +6,8 @@ import static org.systole.core.controller.Members.SELF;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
-import org.systole.core.state.Intent;
-import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 class UncommittedStopFailuresTest {
     private final Members members = new Members("<crm_config/><nodes/><resources/><constraints/>");

@@ -10,16 +10,16 @@ import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
-import org.systole.core.state.Admission;
-import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
-import org.systole.core.state.CibRendering;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
-import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.SwitchedOn;
+import org.systole.core.state.codec.CibRendering;
+import org.systole.core.state.machine.Admission;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.SwitchedOn;
+import org.systole.core.state.operation.Intent;
 
 /** A driver that takes storage away has to give it back before anything starts. */
 class UnfencingTest {

@@ -8,7 +8,7 @@ import static org.systole.core.controller.Members.SELF;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
-import org.systole.core.state.Reprobe;
+import org.systole.core.state.machine.Reprobe;
 
 class ViewHistoryTest {
     private Members cluster;

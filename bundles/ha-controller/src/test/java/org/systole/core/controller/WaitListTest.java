@@ -15,8 +15,8 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.Wait;
 import org.systole.core.model.Wait.Action;
 import org.systole.core.model.Wait.Kind;
-import org.systole.core.state.Intent;
 import org.systole.core.state.Life;
+import org.systole.core.state.operation.Intent;
 
 class WaitListTest {
     private final Members members = new Members("");

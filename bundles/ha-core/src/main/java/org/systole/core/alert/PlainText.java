@@ -1,7 +1,7 @@
 package org.systole.core.alert;
 
 import org.systole.api.notify.ClusterEvent;
-import org.systole.core.state.DiagnosticText;
+import org.systole.core.state.report.DiagnosticText;
 
 /** Agents and devices may say anything, at any length; messages are read on terminals, and servers limit their size. */
 final class PlainText {

@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.ResourceId;
-import org.systole.core.state.ActiveResource;
+import org.systole.core.state.machine.ActiveResource;
 import org.systole.support.AtomicFile;
 import org.systole.support.OverflowDirectory;
 

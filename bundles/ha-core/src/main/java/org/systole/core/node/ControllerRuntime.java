@@ -43,7 +43,7 @@ import org.systole.core.node.sync.Tempo;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.settings.NodeSettings;
-import org.systole.core.state.EntryCodec;
+import org.systole.core.state.codec.EntryCodec;
 import org.systole.core.thread.EssentialThread;
 import org.systole.support.PeriodicExecutor;
 

@@ -20,7 +20,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryStamp;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.Reprobe;
+import org.systole.core.state.machine.Reprobe;
 
 /**
  * Measures the times from which outages are recorded, and adds them to entries as an {@link EntryStamp}. Thread-safe.

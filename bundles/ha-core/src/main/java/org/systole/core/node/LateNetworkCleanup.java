@@ -13,9 +13,9 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.controller.Event.Submission;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Entry;
-import org.systole.core.state.LastingFailures;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.machine.LastingFailures;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * A node can start before its first network has an address, and resources that need that network then fail to start.

@@ -9,15 +9,15 @@ import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
 import org.systole.core.replay.Replay;
 import org.systole.core.replication.ReplicatedLog.StateMachine;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
 import org.systole.core.state.EntryStamp;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.StateCodec;
-import org.systole.core.state.Verdict;
-import org.systole.core.state.WorkerViewCodec;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.codec.WorkerViewCodec;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.Verdict;
 import org.systole.core.worker.ViewReceiver;
 
 /** Applies the log to the cluster's state and hands each new state on. Called on the log's thread. */

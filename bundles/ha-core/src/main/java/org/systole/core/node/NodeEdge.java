@@ -33,8 +33,8 @@ import org.systole.core.node.snapshot.ClusterTime;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.secret.SecretReferences;
 import org.systole.core.thread.EssentialThread;
 
 /** Carries the controller's effects out. Called on the controller's thread; whatever takes time goes elsewhere. */

@@ -70,9 +70,9 @@ import org.systole.core.request.NotAllowed;
 import org.systole.core.request.Verb;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
-import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.machine.BackupState;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
 public final class RunningNode implements ClusterAccess, AutoCloseable {

@@ -21,7 +21,7 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.replication.SetAsideLog;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.SetAsideChanges;
+import org.systole.core.state.report.SetAsideChanges;
 
 /** Compares the logs that this node has set aside with the cluster's state, and reports the changes that it lacks. */
 final class SetAsideReview implements NodeServices.Service, SetAsideLogs {

@@ -63,7 +63,7 @@ import org.systole.core.settings.LocalNetwork;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.SettingsFiles;
 import org.systole.core.state.ClusterUsers;
-import org.systole.core.state.DiagnosticText;
+import org.systole.core.state.report.DiagnosticText;
 import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 

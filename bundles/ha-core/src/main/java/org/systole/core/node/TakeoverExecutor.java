@@ -14,10 +14,10 @@ import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.DiagnosticText;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.IntentId;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.report.DiagnosticText;
 
 /** Executes the steps of a two-node takeover beside the controller. Called on the controller's thread. */
 final class TakeoverExecutor {

@@ -12,7 +12,7 @@ import org.systole.core.node.file.SharedFileTransfer.Peers;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.settings.NodeSettings;
-import org.systole.core.state.BackupState;
+import org.systole.core.state.machine.BackupState;
 import org.systole.support.InputLimit;
 
 /** Gives a worker the {@code ha.cf} of a voter, which a backup needs to restore the voters. */

@@ -17,7 +17,7 @@ import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.WorkerView;
+import org.systole.core.state.secret.WorkerView;
 
 /**
  * The part of {@link WorkerRights} about attributes. A worker may set those of its own node. The agents of promotable

@@ -9,7 +9,7 @@ import org.systole.cib.view.Operation;
 import org.systole.cib.view.Primitive;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
+import org.systole.core.state.operation.Intent;
 import org.systole.support.Booleans;
 
 /**

@@ -27,10 +27,10 @@ import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
 import org.systole.core.state.EntryStamp;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.codec.EntryCodec;
 import org.systole.core.worker.RateLimit;
 import org.systole.core.worker.RequestFilter;
 

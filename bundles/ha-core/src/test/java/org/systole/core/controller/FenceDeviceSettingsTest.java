@@ -38,8 +38,8 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingEffect;
-import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.operation.Intent;
 import org.systole.core.transition.Walk;
 
 /** Follows a device's settings from the configuration, through the coordinator and the worker, to the driver. */

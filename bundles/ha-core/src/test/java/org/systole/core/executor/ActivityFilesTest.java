@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Definition;
-import org.systole.core.state.ActiveResource;
+import org.systole.core.state.machine.ActiveResource;
 
 class ActivityFilesTest {
     private static final ActiveResource DISK = new ActiveResource(

@@ -29,7 +29,7 @@ import org.systole.core.state.Fencing;
 import org.systole.core.state.Fencing.Outcome;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.IntentId;
+import org.systole.core.state.operation.IntentId;
 
 class FencingWorkerTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);

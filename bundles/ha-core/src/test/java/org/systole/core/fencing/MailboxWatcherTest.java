@@ -19,12 +19,12 @@ import org.systole.cib.Xml;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.registry.Offers;
-import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.machine.Applier;
 
 /** The watcher with its pollers and the real state machine, on a manual clock. */
 class MailboxWatcherTest implements MailboxWatcher.Host {

@@ -24,7 +24,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.IntentId;
+import org.systole.core.state.operation.IntentId;
 
 /** The commands that each kind of device gets when a node is rebooted. */
 class RebootCommandsTest {

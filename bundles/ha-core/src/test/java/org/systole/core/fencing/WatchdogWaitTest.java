@@ -17,7 +17,7 @@ import org.systole.core.registry.Offers;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Fencing.Outcome;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.IntentId;
+import org.systole.core.state.operation.IntentId;
 
 /** How {@link FencingWorker} waits for the watchdog of its target. */
 class WatchdogWaitTest {

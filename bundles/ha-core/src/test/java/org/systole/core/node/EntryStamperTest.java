@@ -20,13 +20,13 @@ import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
 import org.systole.core.state.EntryStamp;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.Reprobe;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.Reprobe;
 
 class EntryStamperTest {
     private static final NodeId SELF = new NodeId("n1");

@@ -27,7 +27,7 @@ import org.systole.core.registry.Offers;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.IntentId;
+import org.systole.core.state.operation.IntentId;
 
 class FencingEffectsTest implements FencingEffects.PairLink {
     private static final NodeId SELF = new NodeId("node1");

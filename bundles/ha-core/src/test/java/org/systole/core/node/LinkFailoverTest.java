@@ -29,7 +29,7 @@ import org.systole.core.state.LastFailures;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** The address runs on n1, which is the node that decides. */
 class LinkFailoverTest {

@@ -8,9 +8,9 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.model.Position;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.StateCodec;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.codec.StateCodec;
 
 class LogMachineTest {
     private static final NodeId NODE = new NodeId("n1");

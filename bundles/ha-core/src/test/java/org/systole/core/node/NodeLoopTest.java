@@ -31,9 +31,9 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
 import org.systole.launcher.log.LineLogging;
 
 class NodeLoopTest {

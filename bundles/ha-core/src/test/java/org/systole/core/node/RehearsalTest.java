@@ -17,11 +17,11 @@ import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.node.snapshot.NodeSnapshot;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.operation.Intent;
 
 class RehearsalTest {
     private static final List<NodeId> NODES =

@@ -29,16 +29,16 @@ import org.systole.core.node.rpc.VerbCodec;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
 
 /** The workers w and peer share the promotable clone of db. */
 class WorkerRightsTest {

@@ -2,11 +2,11 @@ package org.systole.core.replay;
 
 import java.util.Optional;
 import org.systole.api.model.NodeId;
-import org.systole.core.state.Admission;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Intent;
 import org.systole.core.state.ResourceFacts;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.machine.Admission;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** Which intents the earlier levels accepted. */
 final class LegacyAdmission extends Admission {

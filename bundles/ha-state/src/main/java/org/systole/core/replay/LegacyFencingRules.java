@@ -11,8 +11,8 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.FencingRecords;
-import org.systole.core.state.FencingRules;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.machine.FencingRules;
 
 /** How the earlier levels applied the entries about fencing. */
 final class LegacyFencingRules extends FencingRules {

@@ -3,10 +3,10 @@ package org.systole.core.replay;
 import java.util.Set;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.History;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.machine.History;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** How the earlier levels recorded the results of operations. */
 final class LegacyHistory extends History {

@@ -4,9 +4,9 @@ import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Membership;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.StateCause;
+import org.systole.core.state.machine.Membership;
 
 /** How the earlier levels let a node join. */
 final class LegacyMembership extends Membership {

@@ -1,13 +1,13 @@
 package org.systole.core.replay;
 
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryStamp;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.OutageHistory;
-import org.systole.core.state.OutageRecorder;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.outage.OutageRecorder;
 
 /** Applies a committed entry by the rules of the state's feature level. */
 public final class Replay {

@@ -14,7 +14,7 @@ import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.secret.SecretReferences;
 
 /**
  * What a caller may read and do, by the cluster's document. Administrators may do everything. Where ACLs are not in

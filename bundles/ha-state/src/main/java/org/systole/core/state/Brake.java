@@ -53,7 +53,7 @@ public record Brake(List<Cut> cuts, Release released) {
         Objects.requireNonNull(released);
     }
 
-    static Brake untouched() {
+    public static Brake untouched() {
         return new Brake(List.of(), Release.NEVER);
     }
 
@@ -63,7 +63,7 @@ public record Brake(List<Cut> cuts, Release released) {
         return new Brake(all, released);
     }
 
-    Brake released(String who, String reason, long at) {
+    public Brake released(String who, String reason, long at) {
         return new Brake(List.of(), new Release(who, reason, at));
     }
 

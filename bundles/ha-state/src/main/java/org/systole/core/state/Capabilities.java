@@ -56,10 +56,10 @@ public record Capabilities(
     /** Prefix of a resource that may be active on the node, and whose agent cannot tell. */
     public static final String INCONCLUSIVE = "systole:inconclusive:";
 
-    static final String UNRECORDED = "systole:unrecorded:";
+    public static final String UNRECORDED = "systole:unrecorded:";
 
     /** Prefix of {@code CLAIM:RESOURCE}: the configuration may have that device or address under another ID. */
-    static final String UNRECORDED_CLAIM = "systole:unrecorded-claim:";
+    public static final String UNRECORDED_CLAIM = "systole:unrecorded-claim:";
 
     private static final String ON_TARGET_DRIVER = "systole:on-target:";
     /** Prefix of {@code AGENT:OPERATION:MILLISECONDS}. */
@@ -181,12 +181,12 @@ public record Capabilities(
     }
 
     /** The values of a prefix such as {@link #SBD} for one boot, machine or claim. */
-    SortedSet<String> values(String prefix, String key) {
+    public SortedSet<String> values(String prefix, String key) {
         return new TreeSet<>(values(words, prefix + key + ":"));
     }
 
     /** What counts of these words if the node is to vote only. */
-    static SortedSet<String> ofWitness(SortedSet<String> words) {
+    public static SortedSet<String> ofWitness(SortedSet<String> words) {
         SortedSet<String> left = new TreeSet<>(words);
         left.removeIf(word -> !word.equals(SPOKEN)
                 && List.of(RESTART_DUE, ZONE, PACE, LogLevel.WORD).stream().noneMatch(word::startsWith));

@@ -8,13 +8,15 @@ import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Definition;
 import org.systole.cib.view.Digest;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * What only one resource can have: an address or a device in the cluster, a directory on a node. While something runs
  * that is to give such a thing up, because it was deleted or is to have another one, nothing else starts with it.
  * Resources that are configured to share one do so.
  */
-final class Claims {
+public final class Claims {
     /** The names under which agents take them, with the words for people. */
     private static final Map<String, String> NAMES =
             Map.of("ip", "the address", "device", "the device", "directory", "the directory");
@@ -27,7 +29,7 @@ final class Claims {
      * Who still has what a resource is to start with: a sentence for the first; empty where nobody has. A probe would
      * find the other one's on the node and take it for the resource's own.
      */
-    static Optional<String> refusal(ClusterState state, Intent intent) {
+    public static Optional<String> refusal(ClusterState state, Intent intent) {
         Map<String, String> wanted = intent.definition().map(Claims::of).orElse(Map.of());
         return wanted.isEmpty()
                 ? Optional.empty()
@@ -67,7 +69,7 @@ final class Claims {
     }
 
     /** A word for each thing that the definition takes from all other nodes. */
-    static Stream<String> clusterWide(Definition definition) {
+    public static Stream<String> clusterWide(Definition definition) {
         return of(definition).entrySet().stream()
                 .filter(claim -> !OF_THE_NODE.contains(claim.getKey()))
                 .map(claim -> Digest.ofParameters(Map.of(claim.getKey(), claim.getValue())));

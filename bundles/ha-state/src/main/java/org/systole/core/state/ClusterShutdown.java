@@ -4,7 +4,7 @@ package org.systole.core.state;
  * Whether nodes that were shut down one by one have ended the quorum. The remaining nodes cannot record their own
  * shutdown, so the log learns only after the restart that their services have stopped.
  */
-enum ClusterShutdown {
+public enum ClusterShutdown {
     NONE,
     /** A shutdown has left too few voters. */
     QUORUM_ENDED,
@@ -12,7 +12,7 @@ enum ClusterShutdown {
     RESTARTED;
 
     /** Takes an accepted entry, and the state after it. */
-    ClusterShutdown after(Entry entry, ClusterState state) {
+    public ClusterShutdown after(Entry entry, ClusterState state) {
         if (entry instanceof Entry.Drained drained
                 && !state.isWorker(drained.node())
                 && !state.layout().keepsQuorumAfterShutdowns()) {

@@ -24,10 +24,11 @@ import org.systole.cib.view.RemovedResources;
 import org.systole.cib.view.RuleZone;
 import org.systole.core.model.Incarnation;
 import org.systole.core.plugin.ClusterPlugins;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.support.Booleans;
 
 /**
- * All that the log has decided so far. Immutable; {@link Applier} makes the next one from an entry.
+ * All that the log has decided so far. Immutable; {@code Applier} makes the next one from an entry.
  *
  * @param clusterId minted when the cluster was seeded; empty before
  * @param coordinatorTerm the newest term whose leader proved itself by a barrier
@@ -273,12 +274,12 @@ public record ClusterState(
     }
 
     /** Whether a node that has not been seen since the cluster started is fenced, if fencing is enabled. */
-    boolean startupFencing() {
+    public boolean startupFencing() {
         return isEnabled("startup-fencing", true);
     }
 
     /** A boolean cluster option that affects how entries are applied. */
-    boolean isEnabled(String option, boolean byDefault) {
+    public boolean isEnabled(String option, boolean byDefault) {
         return facts.isEnabled(option, byDefault, evaluationTime());
     }
 
@@ -322,7 +323,7 @@ public record ClusterState(
         return changed(next -> next.nodes = all);
     }
 
-    ClusterState without(NodeId node) {
+    public ClusterState without(NodeId node) {
         TreeMap<NodeId, NodeRecord> all = new TreeMap<>(nodes);
         all.remove(node);
         return withNodes(all);
@@ -332,14 +333,14 @@ public record ClusterState(
         return changed(next -> next.roll = now);
     }
 
-    ClusterState withCoordinator(long term, NodeId leader) {
+    public ClusterState withCoordinator(long term, NodeId leader) {
         return changed(next -> {
             next.coordinatorTerm = term;
             next.coordinator = Optional.of(leader);
         });
     }
 
-    ClusterState withConfiguration(String id, Element now, CibVersion at, String change) {
+    public ClusterState withConfiguration(String id, Element now, CibVersion at, String change) {
         return changed(next -> {
             next.clusterId = id;
             next.configuration = now;
@@ -364,11 +365,11 @@ public record ClusterState(
         return changed(next -> next.tickets = now);
     }
 
-    ClusterState withSecrets(KeptSecrets now) {
+    public ClusterState withSecrets(KeptSecrets now) {
         return changed(next -> next.secrets = now);
     }
 
-    ClusterState withUsers(ClusterUsers now) {
+    public ClusterState withUsers(ClusterUsers now) {
         return changed(next -> next.users = now);
     }
 
@@ -380,7 +381,7 @@ public record ClusterState(
         return now == newResources ? this : changed(next -> next.newResources = now);
     }
 
-    ClusterState withRemoved(RemovedResources now) {
+    public ClusterState withRemoved(RemovedResources now) {
         return now.equals(removed) ? this : changed(next -> next.removed = now);
     }
 
@@ -393,7 +394,7 @@ public record ClusterState(
         return now == outages ? this : changed(next -> next.outages = now);
     }
 
-    ClusterState withGraceEnds(long at) {
+    public ClusterState withGraceEnds(long at) {
         return changed(next -> next.graceEnds = at);
     }
 
@@ -403,7 +404,7 @@ public record ClusterState(
     }
 
     /** The same after one more status change. */
-    ClusterState counted(long lines, long at) {
+    public ClusterState counted(long lines, long at) {
         return changed(next -> {
             next.version = version.nextStatus();
             next.calls = calls + lines;

@@ -47,13 +47,13 @@ public record ClusterUsers(SortedMap<String, User> all) {
     }
 
     /** The same with this user; without him where there is none given. */
-    ClusterUsers with(String name, Optional<User> user) {
+    public ClusterUsers with(String name, Optional<User> user) {
         TreeMap<String, User> next = new TreeMap<>(all);
         user.ifPresentOrElse(u -> next.put(name, u), () -> next.remove(name));
         return new ClusterUsers(next);
     }
 
-    static Element write(String name, Optional<User> user) {
+    public static Element write(String name, Optional<User> user) {
         Element element = Element.of("user", "name", name);
         return user.map(u -> element.with("role", u.role().word())
                         .with("digest", u.digest())
@@ -68,7 +68,7 @@ public record ClusterUsers(SortedMap<String, User> all) {
                 .orElse(element);
     }
 
-    static Optional<User> user(Element e) {
+    public static Optional<User> user(Element e) {
         SortedMap<String, Long> logouts = new TreeMap<>();
         e.children("logout").forEach(logout -> logouts.put(logout.id(), StoredXml.number(logout, "until")));
         return e.attribute("role")
@@ -78,11 +78,11 @@ public record ClusterUsers(SortedMap<String, User> all) {
                         logouts));
     }
 
-    Stream<Element> write() {
+    public Stream<Element> write() {
         return all.entrySet().stream().map(u -> write(u.getKey(), Optional.of(u.getValue())));
     }
 
-    static ClusterUsers read(Stream<Element> written) {
+    public static ClusterUsers read(Stream<Element> written) {
         TreeMap<String, User> all = new TreeMap<>();
         written.forEach(e -> user(e).ifPresent(u -> all.put(StoredXml.need(e, "name"), u)));
         return new ClusterUsers(all);

@@ -7,7 +7,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.view.RemovedResources;
 
 /** Selects the deleted resources whose order and stop settings the state keeps, because they may still run. */
-final class DeletedResources {
+public final class DeletedResources {
     private DeletedResources() {}
 
     /** What must be kept of the deleted resources when the state gets the configuration of these facts. */
@@ -26,7 +26,7 @@ final class DeletedResources {
     }
 
     /** The primitives that the facts lack, and that some node may run. */
-    static SortedSet<String> possiblyActive(ClusterState state, ResourceFacts facts) {
+    public static SortedSet<String> possiblyActive(ClusterState state, ResourceFacts facts) {
         return state.nodes().values().stream()
                 .flatMap(node -> node.resources(Unusual.UNCONFIGURED, facts).entrySet().stream())
                 .filter(entry -> !entry.getValue().certainlyInactive())

@@ -46,7 +46,7 @@ public record Demand(NodeId target, String how, String who, String reason, long 
     }
 
     /** The same, first asked for at this time. */
-    Demand since(long seconds) {
+    public Demand since(long seconds) {
         return new Demand(target, how, who, reason, seconds, tries, delay);
     }
 

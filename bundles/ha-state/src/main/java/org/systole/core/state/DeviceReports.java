@@ -30,7 +30,7 @@ public record DeviceReports(List<DeviceReport> all, long asked) {
     }
 
     /** The same with each instead of its node's last on the device; without those on devices that are gone. */
-    DeviceReports with(List<DeviceReport> reports, Predicate<String> configured) {
+    public DeviceReports with(List<DeviceReport> reports, Predicate<String> configured) {
         if (reports.isEmpty()) {
             return this;
         }
@@ -43,7 +43,7 @@ public record DeviceReports(List<DeviceReport> all, long asked) {
                 asked);
     }
 
-    DeviceReports asked(long at) {
+    public DeviceReports asked(long at) {
         return new DeviceReports(all, at);
     }
 

@@ -92,7 +92,7 @@ public final class DuplicateMachines {
         return machine.length() > 2 * SHOWN_LENGTH ? machine.substring(0, SHOWN_LENGTH) : machine;
     }
 
-    static Optional<String> refusal(ClusterState state, AddDuplicate change) {
+    public static Optional<String> refusal(ClusterState state, AddDuplicate change) {
         NodeId node = change.node();
         boolean applies = state.nodes().containsKey(node)
                 && !change.machine().equals(recorded(state, node))
@@ -101,14 +101,14 @@ public final class DuplicateMachines {
         return applies ? Optional.empty() : Optional.of("the machine is no new duplicate of " + node);
     }
 
-    static ClusterState added(ClusterState state, AddDuplicate change) {
+    public static ClusterState added(ClusterState state, AddDuplicate change) {
         List<Duplicate> all = new ArrayList<>(of(state, change.node()));
         all.add(new Duplicate(change.machine(), change.address(), false));
         return state.withRoll(state.roll()
                 .withDuplicates(change.node(), all.subList(Math.max(0, all.size() - MAX_PER_NAME), all.size())));
     }
 
-    static Optional<String> refusal(ClusterState state, Identify change) {
+    public static Optional<String> refusal(ClusterState state, Identify change) {
         NodeId node = change.node();
         if (of(state, node).isEmpty()) {
             return Optional.of("no two machines have used the name " + node);
@@ -135,7 +135,7 @@ public final class DuplicateMachines {
                 .toList();
     }
 
-    static ClusterState identified(ClusterState state, Identify change) {
+    public static ClusterState identified(ClusterState state, Identify change) {
         NodeId node = change.node();
         String chosen = matches(state, change).get(0);
         List<Duplicate> others = new ArrayList<>();

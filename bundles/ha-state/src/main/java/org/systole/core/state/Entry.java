@@ -11,6 +11,10 @@ import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Incarnation;
 import org.systole.core.plugin.PluginChange;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.Restart;
 
 /**
  * What is written into the log. Entries with a {@code term} are a coordinator's decisions: they count only if the log
@@ -305,7 +309,7 @@ public sealed interface Entry {
         }
 
         /** The attribute's value after this entry is applied to the state. */
-        Optional<String> valueIn(ClusterState state) {
+        public Optional<String> valueIn(ClusterState state) {
             return increment
                     .map(i -> i.applyTo(
                             Optional.ofNullable(state.node(node).attributes().get(name))))

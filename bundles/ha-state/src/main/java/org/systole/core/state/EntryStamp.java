@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The times that accompany an entry. Only {@link OutageRecorder} reads them. They are
+ * The times that accompany an entry. Only {@code OutageRecorder} reads them. They are
  * the first attributes of the entry's element, so that the leader can add its own without parsing the entry.
  *
  * @param millis the leader's cluster time when it appended the entry, in milliseconds since the epoch

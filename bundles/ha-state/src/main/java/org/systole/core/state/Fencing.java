@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Incarnation;
+import org.systole.core.state.operation.IntentId;
 
 /**
  * One attempt to fence a node.
@@ -33,7 +34,7 @@ public record Fencing(IntentId id, FencingOrder order, Outcome outcome, String s
         OVERTAKEN
     }
 
-    static Fencing pending(IntentId id, FencingOrder order) {
+    public static Fencing pending(IntentId id, FencingOrder order) {
         return new Fencing(id, order, Outcome.PENDING, "", 0);
     }
 
@@ -84,7 +85,7 @@ public record Fencing(IntentId id, FencingOrder order, Outcome outcome, String s
         return outcome == Outcome.FAILED || outcome == Outcome.UNKNOWN;
     }
 
-    Fencing ended(Outcome now, String what, long when) {
+    public Fencing ended(Outcome now, String what, long when) {
         return new Fencing(id, order, now, what, when);
     }
 

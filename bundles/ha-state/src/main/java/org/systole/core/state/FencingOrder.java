@@ -82,7 +82,7 @@ public record FencingOrder(
     }
 
     /** The same, decided at this time. */
-    FencingOrder decidedAt(long seconds) {
+    public FencingOrder decidedAt(long seconds) {
         return new FencingOrder(
                 target, incarnation, how, devices, executor, executorLife, timeoutMillis, reason, who, seconds, effect);
     }

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
+import org.systole.core.state.operation.IntentId;
 
 /**
  * All that the cluster knows of fencing: who is to be fenced, attempts under way, and what came of earlier ones.
@@ -45,7 +46,7 @@ public record FencingRecords(
         return Optional.ofNullable(demands.get(target));
     }
 
-    FencingRecords with(Demand demand) {
+    public FencingRecords with(Demand demand) {
         TreeMap<NodeId, Demand> all = new TreeMap<>(demands);
         all.merge(demand.target(), demand, Demand::and);
         return new FencingRecords(all, pending, history, brake, reports);
@@ -69,14 +70,14 @@ public record FencingRecords(
                 .withoutDemands(demand -> demand.target().equals(target));
     }
 
-    FencingRecords begun(Fencing attempt) {
+    public FencingRecords begun(Fencing attempt) {
         TreeMap<NodeId, Fencing> all = new TreeMap<>(pending);
         all.put(attempt.target(), attempt);
         return new FencingRecords(demands, all, history, brake, reports);
     }
 
     /** The same with this attempt in the history. */
-    FencingRecords ended(Fencing attempt) {
+    public FencingRecords ended(Fencing attempt) {
         TreeMap<NodeId, Fencing> under = new TreeMap<>(pending);
         under.remove(attempt.target());
         List<Fencing> all = new ArrayList<>(history);
@@ -103,7 +104,7 @@ public record FencingRecords(
     }
 
     /** The same with more text in the record of an ended attempt, unless it has that already. */
-    FencingRecords withNote(IntentId attempt, String note) {
+    public FencingRecords withNote(IntentId attempt, String note) {
         List<Fencing> all = new ArrayList<>(history);
         all.replaceAll(f -> f.id().equals(attempt) && !f.said().contains(note)
                 ? f.ended(f.outcome(), f.said() + "; " + note, f.ended())
@@ -115,7 +116,7 @@ public record FencingRecords(
         return new FencingRecords(demands, pending, history, now, reports);
     }
 
-    FencingRecords with(DeviceReports now) {
+    public FencingRecords with(DeviceReports now) {
         return new FencingRecords(demands, pending, history, brake, now);
     }
 }

@@ -61,14 +61,14 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
     }
 
     /**
-     * How long a secret stays; see {@link SecretLifetimes}.
+     * How long a secret stays; see {@code SecretLifetimes}.
      *
      * @param expiresAt cluster time in seconds
      * @param ended whether it or its owner was deleted, so that only running instances and a rollback may use it
      */
     public record Lifetime(long expiresAt, boolean ended) {
         public static final Lifetime REFERENCED = new Lifetime(Long.MAX_VALUE, false);
-        static final Lifetime DELETED = new Lifetime(0, true);
+        public static final Lifetime DELETED = new Lifetime(0, true);
     }
 
     /** The instances of a clone share their secrets. */
@@ -88,7 +88,7 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         return stored(key).filter(any -> !hasEnded(key));
     }
 
-    Optional<String> stored(Key key) {
+    public Optional<String> stored(Key key) {
         return Optional.ofNullable(
                 all.getOrDefault(key.owner(), new TreeMap<>()).get(key.name()));
     }
@@ -97,17 +97,17 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         return value(key.owner(), key.name()).isPresent();
     }
 
-    boolean hasEnded(Key key) {
+    public boolean hasEnded(Key key) {
         return lifetimes.getOrDefault(key, Lifetime.REFERENCED).ended();
     }
 
     /** Where a rollback finds the secret of an owner that was deleted from this version. */
-    static Key retainedKey(Key key, CibVersion version) {
+    public static Key retainedKey(Key key, CibVersion version) {
         return versioned(key, RETAINED, version);
     }
 
     /** Where a rollback finds the secret that belonged to the other parameters of this version. */
-    static Key replacedKey(Key key, CibVersion version) {
+    public static Key replacedKey(Key key, CibVersion version) {
         return versioned(key, REPLACED, version);
     }
 
@@ -116,21 +116,21 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
     }
 
     /** Where an instance that still runs with these parameters finds the secret that belongs to them. */
-    static Key runningKey(Key key, NodeId node, Map<String, String> parameters) {
+    public static Key runningKey(Key key, NodeId node, Map<String, String> parameters) {
         return new Key(key.owner(), key.name() + RUNNING + node + " with " + Digest.ofParameters(parameters));
     }
 
     /** Whether the value is a copy for a rollback, or for an instance on another node than this. */
-    boolean isCopyUnusedOn(Key key, NodeId node) {
+    public boolean isCopyUnusedOn(Key key, NodeId node) {
         return isCopy(key) && !key.name().contains(RUNNING + node + " with ");
     }
 
-    boolean isCopy(Key key) {
+    public boolean isCopy(Key key) {
         return hasEnded(key) && Stream.of(RETAINED, REPLACED, RUNNING).anyMatch(key.name()::contains);
     }
 
     /** The keys of all copies of this secret that only a rollback uses. */
-    List<Key> retainedKeys(Key key) {
+    public List<Key> retainedKeys(Key key) {
         return Stream.of(RETAINED, REPLACED)
                 .flatMap(kind -> byVersion(key, kind).values().stream())
                 .toList();
@@ -157,12 +157,12 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
     }
 
     /** The first value that ended with its owner between these two versions. */
-    Optional<String> retained(Key key, CibVersion from, CibVersion to) {
+    public Optional<String> retained(Key key, CibVersion from, CibVersion to) {
         return first(byVersion(key, RETAINED), from, to);
     }
 
     /** The first value that was replaced together with other parameters between these two versions. */
-    Optional<String> replaced(Key key, CibVersion from, CibVersion to) {
+    public Optional<String> replaced(Key key, CibVersion from, CibVersion to) {
         return first(byVersion(key, REPLACED), from, to);
     }
 
@@ -178,7 +178,7 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         return new CibVersion(version.adminEpoch(), version.epoch(), 0);
     }
 
-    KeptSecrets includingEnded() {
+    public KeptSecrets includingEnded() {
         return lifetimes.values().stream().anyMatch(Lifetime::ended) ? new KeptSecrets(all) : this;
     }
 
@@ -192,7 +192,7 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
         return with(new Key(resource, name), value, Optional.empty());
     }
 
-    KeptSecrets with(Key key, Optional<String> value, Optional<Lifetime> lifetime) {
+    public KeptSecrets with(Key key, Optional<String> value, Optional<Lifetime> lifetime) {
         TreeMap<ResourceId, SortedMap<String, String>> next = new TreeMap<>(all);
         TreeMap<String, String> values = new TreeMap<>(all.getOrDefault(key.owner(), new TreeMap<>()));
         values.compute(key.name(), (name, previous) -> value.orElse(null));

@@ -13,6 +13,8 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.settings.Literals;
 import org.systole.cib.view.OnFail;
 import org.systole.cib.view.Primitive;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * The last failed operation of each resource on one node. It outlives the operation history, which loses a failure when
@@ -32,23 +34,23 @@ public record LastFailures(SortedMap<ResourceId, OperationRecord> byResource) {
     }
 
     /** The id of the last failure in a resource's operation history. */
-    static String lineId(ResourceId resource) {
+    public static String lineId(ResourceId resource) {
         return resource + "_last_failure_0";
     }
 
     /** The failures that these operation histories contain. A snapshot of an earlier version has no others. */
-    static LastFailures inHistories(Map<ResourceId, ResourceRecord> resources) {
+    public static LastFailures inHistories(Map<ResourceId, ResourceRecord> resources) {
         TreeMap<ResourceId, OperationRecord> found = new TreeMap<>();
         resources.forEach((id, record) ->
                 Optional.ofNullable(record.history().get(lineId(id))).ifPresent(line -> found.put(id, line)));
         return new LastFailures(found);
     }
 
-    Optional<OperationRecord> of(ResourceId resource) {
+    public Optional<OperationRecord> of(ResourceId resource) {
         return Optional.ofNullable(byResource.get(resource));
     }
 
-    LastFailures with(ResourceId resource, OperationRecord failure) {
+    public LastFailures with(ResourceId resource, OperationRecord failure) {
         TreeMap<ResourceId, OperationRecord> all = new TreeMap<>(byResource);
         all.put(resource, failure);
         return new LastFailures(all);
@@ -64,7 +66,7 @@ public record LastFailures(SortedMap<ResourceId, OperationRecord> byResource) {
         return without((resource, failure) -> failCountName(resource, failure).equals(attribute));
     }
 
-    LastFailures map(UnaryOperator<OperationRecord> function) {
+    public LastFailures map(UnaryOperator<OperationRecord> function) {
         TreeMap<ResourceId, OperationRecord> all = new TreeMap<>(byResource);
         all.replaceAll((resource, failure) -> function.apply(failure));
         return new LastFailures(all);
@@ -99,7 +101,7 @@ public record LastFailures(SortedMap<ResourceId, OperationRecord> byResource) {
     }
 
     /** Whether the history still has a failure that has expired, and that the scheduler can do without. */
-    boolean isObsolete(ResourceId resource, ResourceRecord record, ResourceFacts facts) {
+    public boolean isObsolete(ResourceId resource, ResourceRecord record, ResourceFacts facts) {
         OperationRecord failure = record.history().get(lineId(resource));
         OperationRecord last = record.history().get(resource + "_last_0");
         if (failure == null || last == null || byResource.containsKey(resource)) {

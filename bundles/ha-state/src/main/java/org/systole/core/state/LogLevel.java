@@ -71,7 +71,7 @@ public final class LogLevel {
     }
 
     /** The state after an entry, with the level that each node counts with from now on. */
-    static ClusterState settled(ClusterState before, ClusterState next) {
+    public static ClusterState settled(ClusterState before, ClusterState next) {
         int reached = Math.max(next.level(), ofJoinedNodes(next));
         return reached >= ENFORCED_MINIMUM ? raised(next, reached) : forgotten(next, before.level());
     }
@@ -87,7 +87,7 @@ public final class LogLevel {
     }
 
     /** The nodes that have not published this level can join only with it, so they count with it. */
-    static ClusterState raised(ClusterState state, int level) {
+    public static ClusterState raised(ClusterState state, int level) {
         return state.level() >= level ? state : state.mapNodes(n -> n.withLevel(Math.max(n.level(), level)));
     }
 

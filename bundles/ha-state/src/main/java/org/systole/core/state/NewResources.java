@@ -15,6 +15,8 @@ import org.systole.cib.Element;
 import org.systole.cib.view.Primitive;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * The resources that the cluster has neither started nor adopted with their present parameters. Whatever makes the
@@ -55,19 +57,19 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
                 .toList();
     }
 
-    NewResources including(ResourceId resource) {
+    public NewResources including(ResourceId resource) {
         SortedMap<ResourceId, SortedMap<NodeId, String>> all = new TreeMap<>(failures);
         all.putIfAbsent(resource, Collections.emptySortedMap());
         return new NewResources(all);
     }
 
     /** Records the result of a probe; an empty failure clears an earlier one. */
-    NewResources withProbe(ResourceId resource, NodeId node, Optional<String> failure) {
+    public NewResources withProbe(ResourceId resource, NodeId node, Optional<String> failure) {
         return withFailures(resource, nodes -> nodes.compute(node, (key, before) -> failure.orElse(null)));
     }
 
     /** If one online node is probed again, its failure stays until the result, so that a retry raises no alerts. */
-    NewResources cleanedUp(ResourceId resource, Optional<NodeRecord> node) {
+    public NewResources cleanedUp(ResourceId resource, Optional<NodeRecord> node) {
         return node.filter(NodeRecord::online).isPresent()
                 ? this
                 : withFailures(
@@ -90,7 +92,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
     }
 
     /** A resource that is added, or changed while it is stopped, is new and gets probed. */
-    static ClusterState configured(ClusterState before, ClusterState after) {
+    public static ClusterState configured(ClusterState before, ClusterState after) {
         if (before.configuration()
                 .child("resources")
                 .equals(after.configuration().child("resources"))) {
@@ -121,7 +123,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
     }
 
     /** The resources among these that are being started, or have been adopted, are no longer new. */
-    static ClusterState operated(ClusterState state, Stream<ResourceId> resources) {
+    public static ClusterState operated(ClusterState state, Stream<ResourceId> resources) {
         List<ResourceId> known = resources
                 .filter(state.newResources()::contains)
                 .filter(id -> state.newResources().blocked(id).isEmpty())
@@ -181,7 +183,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
                 .toList();
     }
 
-    Stream<Element> write() {
+    public Stream<Element> write() {
         return failures.entrySet().stream()
                 .map(entry -> Element.of("new-resource", "id", entry.getKey().value())
                         .withChildren(entry.getValue().entrySet().stream()
@@ -190,7 +192,7 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
                                 .toList()));
     }
 
-    static NewResources read(Element snapshot) {
+    public static NewResources read(Element snapshot) {
         SortedMap<ResourceId, SortedMap<NodeId, String>> all = new TreeMap<>();
         snapshot.children("new-resource").forEach(resource -> {
             SortedMap<NodeId, String> nodes = new TreeMap<>();

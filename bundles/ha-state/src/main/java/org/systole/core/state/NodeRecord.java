@@ -18,6 +18,8 @@ import org.systole.cib.view.Definition;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.RuleContext;
 import org.systole.core.model.Incarnation;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * What the cluster holds of one node.
@@ -111,7 +113,7 @@ public record NodeRecord(
     }
 
     /** A machine that may come as this node and has not yet. */
-    static NodeRecord awaited(NodeId node, String barredBoot) {
+    public static NodeRecord awaited(NodeId node, String barredBoot) {
         return unseen(node).down(barredBoot, "has not joined yet");
     }
 
@@ -225,8 +227,8 @@ public record NodeRecord(
         return drained() && resources.values().stream().anyMatch(NodeRecord::isLeft);
     }
 
-    /** What a live migration may have delivered is handled by {@link StrayDelivery}. */
-    static boolean isLeft(ResourceRecord record) {
+    /** What a live migration may have delivered is handled by {@code StrayDelivery}. */
+    public static boolean isLeft(ResourceRecord record) {
         return !record.certainlyInactive() && !record.known().brought();
     }
 
@@ -258,17 +260,17 @@ public record NodeRecord(
         return ResourceRecords.of(resources).unusual(kind, facts);
     }
 
-    NodeRecord with(ResourceId resource, ResourceRecord record) {
+    public NodeRecord with(ResourceId resource, ResourceRecord record) {
         return withResources(ResourceRecords.of(resources).with(resource, record));
     }
 
     /** The same with nothing known of the resource, as if it had never been asked for here. */
-    NodeRecord without(ResourceId resource) {
+    public NodeRecord without(ResourceId resource) {
         return withResources(ResourceRecords.of(resources).without(resource));
     }
 
     /** Forgets the resource's history and failures. An operation in progress stays. */
-    NodeRecord withoutHistoryOf(ResourceId resource) {
+    public NodeRecord withoutHistoryOf(ResourceId resource) {
         ResourceRecord record = resources().get(resource);
         NodeRecord next = this;
         if (record != null && record.pending().isEmpty()) {
@@ -286,21 +288,21 @@ public record NodeRecord(
         return withRecords(all, attributes, failures);
     }
 
-    NodeRecord withAttribute(String name, Optional<String> value) {
+    public NodeRecord withAttribute(String name, Optional<String> value) {
         TreeMap<String, String> all = new TreeMap<>(attributes);
         value.ifPresentOrElse(v -> all.put(name, v), () -> all.remove(name));
         return withRecords(resources, all, value.isPresent() ? failures : failures.afterRemovalOf(name));
     }
 
-    NodeRecord withFailures(LastFailures last) {
+    public NodeRecord withFailures(LastFailures last) {
         return withRecords(resources, attributes, last);
     }
 
-    NodeRecord withAttributes(SortedMap<String, String> all) {
+    public NodeRecord withAttributes(SortedMap<String, String> all) {
         return withRecords(resources, all, failures);
     }
 
-    NodeRecord withAgents(SortedSet<String> offered) {
+    public NodeRecord withAgents(SortedSet<String> offered) {
         return withPublished(Capabilities.of(offered), LogLevel.said(offered));
     }
 
@@ -308,16 +310,16 @@ public record NodeRecord(
         return withPublished(capabilities, known);
     }
 
-    NodeRecord withFencingEffect(FencingEffect effect) {
+    public NodeRecord withFencingEffect(FencingEffect effect) {
         return withState(incarnation, life, barredBoot, why, effect);
     }
 
-    NodeRecord withLife(Life now, String because) {
+    public NodeRecord withLife(Life now, String because) {
         return withState(incarnation, now, barredBoot, because, fencingEffect);
     }
 
     /** Certainly running nothing: history and attributes are void. */
-    NodeRecord down(String bar, String because) {
+    public NodeRecord down(String bar, String because) {
         return unseen(node).withLevel(level).withState(incarnation, Life.DOWN, bar, because, FencingEffect.UNKNOWN);
     }
 
@@ -327,7 +329,7 @@ public record NodeRecord(
     }
 
     /** A member in a new life; what was known of its resources is void, attributes only if the machine booted. */
-    NodeRecord joined(Incarnation now, Life as, boolean booted) {
+    public NodeRecord joined(Incarnation now, Life as, boolean booted) {
         NodeRecord kept = booted ? unseen(node).withPublished(capabilities, level) : withResources(new TreeMap<>());
         return kept.withState(
                 Optional.of(now), as, kept.barredBoot, as == Life.ONLINE ? "" : why, FencingEffect.UNKNOWN);

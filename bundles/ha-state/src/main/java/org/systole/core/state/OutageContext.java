@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 
 /**
- * What {@link OutageRecorder} remembers between entries, apart from the records. Times are in milliseconds.
+ * What {@code OutageRecorder} remembers between entries, apart from the records. Times are in milliseconds.
  *
  * @param term the term of the newest stamp
  * @param clockOffset by how much the cluster time of that term's leader is ahead of its monotonic clock
@@ -18,7 +18,7 @@ import org.systole.api.model.NodeId;
  * @param deleted the deleted services whose records are kept, oldest first
  * @param shutdown whether operators have ended the quorum
  */
-record OutageContext(
+public record OutageContext(
         long term,
         long clockOffset,
         long plannedAt,
@@ -26,48 +26,48 @@ record OutageContext(
         SortedMap<NodeId, Long> disturbed,
         List<String> deleted,
         ClusterShutdown shutdown) {
-    static final OutageContext INITIAL =
+    public static final OutageContext INITIAL =
             new OutageContext(-1, 0, 0, 0, new TreeMap<>(), List.of(), ClusterShutdown.NONE);
 
-    OutageContext {
+    public OutageContext {
         disturbed = Collections.unmodifiableSortedMap(new TreeMap<>(disturbed));
         deleted = List.copyOf(deleted);
     }
 
-    OutageContext withClock(long newTerm, long offset) {
+    public OutageContext withClock(long newTerm, long offset) {
         return new OutageContext(newTerm, offset, plannedAt, unplanned, disturbed, deleted, shutdown);
     }
 
-    OutageContext afterClockStep(long step) {
+    public OutageContext afterClockStep(long step) {
         SortedMap<NodeId, Long> moved = new TreeMap<>(disturbed);
         moved.replaceAll((node, at) -> at + step);
         return new OutageContext(term, clockOffset + step, plannedAt + step, unplanned, moved, deleted, shutdown);
     }
 
-    OutageContext afterPlannedChange(long now) {
+    public OutageContext afterPlannedChange(long now) {
         return new OutageContext(term, clockOffset, now, 0, new TreeMap<>(), deleted, shutdown);
     }
 
-    OutageContext withUnplanned(int added) {
+    public OutageContext withUnplanned(int added) {
         return added == 0
                 ? this
                 : new OutageContext(
                         term, clockOffset, plannedAt, Math.max(0, unplanned + added), disturbed, deleted, shutdown);
     }
 
-    OutageContext withDisturbance(NodeId node, long now) {
+    public OutageContext withDisturbance(NodeId node, long now) {
         SortedMap<NodeId, Long> all = new TreeMap<>(disturbed);
         all.put(node, now);
         return new OutageContext(term, clockOffset, plannedAt, unplanned, all, deleted, shutdown);
     }
 
-    OutageContext withShutdown(ClusterShutdown now) {
+    public OutageContext withShutdown(ClusterShutdown now) {
         return now == shutdown
                 ? this
                 : new OutageContext(term, clockOffset, plannedAt, unplanned, disturbed, deleted, now);
     }
 
-    OutageContext withDeleted(String service, boolean isDeleted) {
+    public OutageContext withDeleted(String service, boolean isDeleted) {
         if (deleted.contains(service) == isDeleted) {
             return this;
         }

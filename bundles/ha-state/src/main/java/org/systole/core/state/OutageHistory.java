@@ -21,7 +21,7 @@ public final class OutageHistory {
     /** The services share this many records, within the two limits for one service. */
     static final int RECORDS = 5000;
 
-    static final int MAX_PER_SERVICE = 100;
+    public static final int MAX_PER_SERVICE = 100;
     static final int MIN_PER_SERVICE = 2;
     private static final int PAGES = 128;
 
@@ -126,12 +126,12 @@ public final class OutageHistory {
         return with(hidden, context);
     }
 
-    Optional<OutageContext> context() {
+    public Optional<OutageContext> context() {
         return context;
     }
 
     /** Only what readers need, which changes less often. */
-    OutageHistory withoutContext() {
+    public OutageHistory withoutContext() {
         return new OutageHistory(
                 pages,
                 context.map(known ->
@@ -139,13 +139,13 @@ public final class OutageHistory {
     }
 
     /** How many closed records one service keeps. */
-    int limit() {
+    public int limit() {
         int services = pages.stream().mapToInt(Map::size).sum();
         return Math.max(MIN_PER_SERVICE, Math.min(MAX_PER_SERVICE, RECORDS / Math.max(1, services)));
     }
 
     /** Replaces these services, and removes those that are empty. */
-    OutageHistory with(SortedMap<String, Optional<ServiceOutages>> changes, Optional<OutageContext> next) {
+    public OutageHistory with(SortedMap<String, Optional<ServiceOutages>> changes, Optional<OutageContext> next) {
         if (changes.isEmpty()) {
             return next.equals(context) ? this : new OutageHistory(pages, next);
         }

@@ -134,41 +134,41 @@ public record OutageRecord(
         return outcome == Outcome.RECOVERED && cause != Cause.ENABLED && !isDisabledPeriod();
     }
 
-    static OutageRecord open(String service, Cause cause, String node, String detail, long began) {
+    public static OutageRecord open(String service, Cause cause, String node, String detail, long began) {
         return new OutageRecord(service, cause, false, node, "", detail, began, new TreeMap<>(), Outcome.OPEN, 0);
     }
 
-    OutageRecord asDrill(boolean now) {
+    public OutageRecord asDrill(boolean now) {
         return new OutageRecord(service, cause, now, node, target, detail, began, phases, outcome, ended);
     }
 
-    OutageRecord from(String source) {
+    public OutageRecord from(String source) {
         return new OutageRecord(service, cause, drill, source, target, detail, began, phases, outcome, ended);
     }
 
-    OutageRecord withCause(Cause now, String because) {
+    public OutageRecord withCause(Cause now, String because) {
         return new OutageRecord(service, now, drill, node, target, because, began, phases, outcome, ended);
     }
 
     /** The service was still alive at that time, so the phases before it took no part of the outage. */
-    OutageRecord aliveUntil(long time) {
+    public OutageRecord aliveUntil(long time) {
         SortedMap<Phase, Long> later = new TreeMap<>(phases);
         later.values().removeIf(at -> at < time);
         return new OutageRecord(
                 service, cause, drill, node, target, detail, Math.max(began, time), later, outcome, ended);
     }
 
-    OutageRecord withPhase(Phase phase, long time) {
+    public OutageRecord withPhase(Phase phase, long time) {
         SortedMap<Phase, Long> next = new TreeMap<>(phases);
         next.put(phase, notBeforeLastPhase(time));
         return new OutageRecord(service, cause, drill, node, target, detail, began, next, outcome, ended);
     }
 
-    OutageRecord withPhaseOnce(Phase phase, long time) {
+    public OutageRecord withPhaseOnce(Phase phase, long time) {
         return phases.containsKey(phase) ? this : withPhase(phase, time);
     }
 
-    OutageRecord closed(Outcome how, String on, long time) {
+    public OutageRecord closed(Outcome how, String on, long time) {
         Cause known = cause == Cause.MOVE && on.equals(node) ? Cause.RESTART : cause;
         return new OutageRecord(service, known, drill, node, on, detail, began, phases, how, notBeforeLastPhase(time));
     }

@@ -118,7 +118,7 @@ public class ResourceFacts {
     }
 
     /** The typed view of the same configuration; kept here because these facts are made once for each version. */
-    TimedConfiguration timed() {
+    public TimedConfiguration timed() {
         return timed;
     }
 
@@ -136,7 +136,7 @@ public class ResourceFacts {
     }
 
     /** The agents of all resources. */
-    SortedSet<String> agents() {
+    public SortedSet<String> agents() {
         return agents;
     }
 
@@ -146,7 +146,7 @@ public class ResourceFacts {
     }
 
     /** What the resource is operated with by the configuration, for no node in particular. */
-    Optional<Definition> definition(ResourceId resource) {
+    public Optional<Definition> definition(ResourceId resource) {
         return primitive(resource).map(Primitive::definition);
     }
 
@@ -168,7 +168,7 @@ public class ResourceFacts {
     }
 
     /** The resource as it is configured. */
-    Optional<Primitive> primitive(ResourceId resource) {
+    public Optional<Primitive> primitive(ResourceId resource) {
         if (of(resource).isEmpty()) {
             return Optional.empty();
         }
@@ -196,12 +196,12 @@ public class ResourceFacts {
     }
 
     /** Whether the resource is configured, and is neither a fencing device nor one of several copies. */
-    boolean single(ResourceId resource) {
+    public boolean single(ResourceId resource) {
         return facts.containsKey(resource.value()) && exclusive(resource);
     }
 
     /** How many instances its clone may have in a cluster of this size; unlimited for a resource without a clone. */
-    int cloneMax(ResourceId resource, int nodes) {
+    public int cloneMax(ResourceId resource, int nodes) {
         Optional<Resource> top = primitive(resource).map(Resource.class::cast);
         while (top.flatMap(Resource::parent).isPresent()) {
             top = top.flatMap(Resource::parent).flatMap(view::resource);
@@ -210,7 +210,7 @@ public class ResourceFacts {
     }
 
     /** How many copies of the resource may be promoted at once. */
-    int promotedMax(ResourceId resource) {
+    public int promotedMax(ResourceId resource) {
         return of(resource).map(Fact::promotedMax).orElse(1);
     }
 

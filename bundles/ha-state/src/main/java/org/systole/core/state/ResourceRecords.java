@@ -15,12 +15,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.systole.api.model.ResourceId;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * The records of one node: an immutable map in pages. A change makes one page anew and shares the others, so neither it
  * nor the question what has changed goes through thousands of records.
  */
-final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecord>
+public final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecord>
         implements SortedMap<ResourceId, ResourceRecord> {
     /** A page with more is cut in two. */
     private static final int MOST = 64;
@@ -79,7 +80,7 @@ final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecord>
 
     private record Found(Object by, List<ResourceId> ids) {}
 
-    static ResourceRecords of(SortedMap<ResourceId, ResourceRecord> records) {
+    public static ResourceRecords of(SortedMap<ResourceId, ResourceRecord> records) {
         if (records instanceof ResourceRecords already) {
             return already;
         }
@@ -118,7 +119,7 @@ final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecord>
         return low;
     }
 
-    ResourceRecords with(ResourceId id, ResourceRecord record) {
+    public ResourceRecords with(ResourceId id, ResourceRecord record) {
         if (pages.isEmpty()) {
             return of(new TreeMap<>(Map.of(id, record)));
         }
@@ -128,7 +129,7 @@ final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecord>
         return replaced(place, next);
     }
 
-    ResourceRecords without(ResourceId id) {
+    public ResourceRecords without(ResourceId id) {
         if (!containsKey(id)) {
             return this;
         }
@@ -168,7 +169,7 @@ final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecord>
     }
 
     /** The agents of all records, some of them several times. */
-    List<String> agents() {
+    public List<String> agents() {
         return pages.stream().flatMap(page -> page.agents().stream()).toList();
     }
 

@@ -22,7 +22,7 @@ import org.systole.cib.change.NodesChange.Pace;
  * @param witnesses nodes that only vote, whatever they offer
  * @param pace how nodes watch each other; empty while the settings of the nodes say it
  * @param workers nodes that never vote
- * @param unreported workers that may run anything until they report; see {@link UnrecordedActivity}
+ * @param unreported workers that may run anything until they report; see {@code UnrecordedActivity}
  * @param duplicates the machines that must not join under a name
  */
 public record Roll(
@@ -59,13 +59,13 @@ public record Roll(
         return new Roll(now, addresses, witnesses, pace, workers, unreported, duplicates);
     }
 
-    Roll with(NodeId node, List<String> at) {
+    public Roll with(NodeId node, List<String> at) {
         TreeMap<NodeId, List<String>> all = new TreeMap<>(addresses);
         all.put(node, List.copyOf(at));
         return new Roll(voters, all, witnesses, pace, workers, unreported, duplicates);
     }
 
-    Roll without(NodeId node) {
+    public Roll without(NodeId node) {
         TreeMap<NodeId, List<String>> all = new TreeMap<>(addresses);
         all.remove(node);
         TreeSet<NodeId> remaining = new TreeSet<>(workers);
@@ -76,13 +76,13 @@ public record Roll(
                 .withDuplicates(node, List.of());
     }
 
-    Roll withWorkers(Collection<NodeId> added) {
+    public Roll withWorkers(Collection<NodeId> added) {
         TreeSet<NodeId> all = new TreeSet<>(workers);
         all.addAll(added);
         return new Roll(voters, addresses, witnesses, pace, all, unreported, duplicates);
     }
 
-    Roll withWitness(NodeId node, boolean votesOnly) {
+    public Roll withWitness(NodeId node, boolean votesOnly) {
         TreeSet<NodeId> all = new TreeSet<>(witnesses);
         if (votesOnly) {
             all.add(node);
@@ -96,7 +96,7 @@ public record Roll(
         return new Roll(voters, addresses, witnesses, pace, workers, now, duplicates);
     }
 
-    Roll withReport(NodeId node) {
+    public Roll withReport(NodeId node) {
         if (!unreported.contains(node)) {
             return this;
         }
@@ -112,7 +112,7 @@ public record Roll(
         return new Roll(voters, addresses, witnesses, pace, workers, unreported, all);
     }
 
-    Roll withPace(Pace now) {
+    public Roll withPace(Pace now) {
         return new Roll(voters, addresses, witnesses, Optional.of(now), workers, unreported, duplicates);
     }
 }

@@ -30,7 +30,7 @@ public record ServiceOutages(
     /** The open record. */
     public record Current(OutageRecord outage, Status status) {
         /** A service whose state is merely being probed again is not shown as down; one on a lost node is. */
-        boolean isShown() {
+        public boolean isShown() {
             return status != Status.SUSPECTED || outage.cause() == Cause.NODE_LOST || outage.cause() == Cause.FENCED;
         }
     }
@@ -72,7 +72,7 @@ public record ServiceOutages(
         }
     }
 
-    static ServiceOutages firstSeen(String service, long now) {
+    public static ServiceOutages firstSeen(String service, long now) {
         return new ServiceOutages(service, now, Dropped.NONE, List.of(), Optional.empty());
     }
 
@@ -125,20 +125,20 @@ public record ServiceOutages(
     }
 
     /** No later record can begin before this time. */
-    long lastEnd() {
+    public long lastEnd() {
         return closed.isEmpty() ? since : closed.get(closed.size() - 1).ended();
     }
 
-    ServiceOutages with(OutageRecord open, Status status) {
+    public ServiceOutages with(OutageRecord open, Status status) {
         return new ServiceOutages(service, since, dropped, closed, Optional.of(new Current(open, status)));
     }
 
-    ServiceOutages withoutCurrent() {
+    public ServiceOutages withoutCurrent() {
         return new ServiceOutages(service, since, dropped, closed, Optional.empty());
     }
 
     /** Replaces the open record by this closed one, and keeps at most {@code limit} records. */
-    ServiceOutages closing(OutageRecord record, int limit) {
+    public ServiceOutages closing(OutageRecord record, int limit) {
         List<OutageRecord> all = new ArrayList<>(closed);
         all.add(record);
         Dropped sum = dropped;
@@ -150,7 +150,7 @@ public record ServiceOutages(
     }
 
     /** After a step of the clock, the open record keeps its length, and nothing lies in the future. */
-    ServiceOutages afterClockStep(long step, long now) {
+    public ServiceOutages afterClockStep(long step, long now) {
         long first = since > now ? since + step : since;
         Dropped sum = dropped.until() > now
                 ? new Dropped(

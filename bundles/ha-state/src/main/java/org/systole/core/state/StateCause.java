@@ -10,7 +10,7 @@ public enum StateCause {
     PEER_RESTARTED("has not joined since the last voter was restarted"),
     OTHER("");
 
-    final String text;
+    public final String text;
 
     StateCause(String text) {
         this.text = text;

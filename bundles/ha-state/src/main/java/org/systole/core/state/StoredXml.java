@@ -10,24 +10,24 @@ import org.systole.cib.Element;
 import org.systole.cib.view.Definition;
 
 /** Writes and reads the values in the XML of entries, snapshots and backups. */
-final class StoredXml {
+public final class StoredXml {
     private StoredXml() {}
 
     /** An element whose attributes have the string form of the values. */
-    static Element of(String name, Object... attributes) {
+    public static Element of(String name, Object... attributes) {
         return Element.of(name, Arrays.stream(attributes).map(String::valueOf).toArray(String[]::new));
     }
 
-    static String names(Collection<NodeId> nodes) {
+    public static String names(Collection<NodeId> nodes) {
         return String.join(" ", nodes.stream().map(NodeId::value).toList());
     }
 
-    static String text(Optional<?> value) {
+    public static String text(Optional<?> value) {
         return value.map(Object::toString).orElse("");
     }
 
     /** Adds the definition, if there is one. */
-    static Element withDefinition(Element element, Optional<Definition> definition) {
+    public static Element withDefinition(Element element, Optional<Definition> definition) {
         return definition
                 .map(d -> element.and(of("definition", "agent", d.agent())
                         .withChildren(d.parameters().entrySet().stream()
@@ -36,7 +36,7 @@ final class StoredXml {
                 .orElse(element);
     }
 
-    static Optional<Definition> definition(Element e) {
+    public static Optional<Definition> definition(Element e) {
         return e.child("definition").map(d -> {
             TreeMap<String, String> parameters = new TreeMap<>();
             d.children("parameter").forEach(p -> parameters.put(need(p, "name"), need(p, "value")));
@@ -44,24 +44,24 @@ final class StoredXml {
         });
     }
 
-    static List<String> words(String text) {
+    public static List<String> words(String text) {
         return text.isBlank() ? List.of() : List.of(text.strip().split(" +"));
     }
 
-    static List<NodeId> nodes(String text) {
+    public static List<NodeId> nodes(String text) {
         return words(text).stream().map(NodeId::new).toList();
     }
 
-    static String need(Element e, String attribute) {
+    public static String need(Element e, String attribute) {
         return e.attribute(attribute)
                 .orElseThrow(() -> new IllegalArgumentException("<" + e.name() + "> lacks " + attribute));
     }
 
-    static long number(Element e, String attribute) {
+    public static long number(Element e, String attribute) {
         return Long.parseLong(need(e, attribute));
     }
 
-    static NodeId node(Element e, String attribute) {
+    public static NodeId node(Element e, String attribute) {
         return new NodeId(need(e, attribute));
     }
 }

@@ -1,6 +1,8 @@
 package org.systole.core.state;
 
 import org.systole.api.model.ResourceId;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** What few records are and rules ask for with every entry: {@link NodeRecord#resources(Unusual, ResourceFacts)}. */
 public enum Unusual {
@@ -27,7 +29,7 @@ public enum Unusual {
         return this == UNCONFIGURED || this == OUTDATED;
     }
 
-    boolean holds(ResourceFacts facts, ResourceId id, ResourceRecord record) {
+    public boolean holds(ResourceFacts facts, ResourceId id, ResourceRecord record) {
         return switch (this) {
             case MIGRATING -> record.known() == Known.SENT || record.known() == Known.ARRIVING || record.sends();
             case PENDING_OR_FAILED -> record.pending().isPresent()

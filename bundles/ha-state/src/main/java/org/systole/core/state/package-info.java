@@ -1,6 +1,6 @@
 /**
- * What the replicated log has decided: the cluster's shared state as an immutable value, and the one function that
- * applies an entry to it. Pure: no clock, thread, I/O, randomness or logging; every node computes the same.
- * Start reading at {@code ClusterState}.
+ * The cluster's shared state as an immutable value, its layout, and the entries of the Raft log that change it. Pure:
+ * no clock, thread, I/O, randomness or logging; of its subpackages it uses only {@code operation}. Start reading at
+ * {@code ClusterState}.
  */
 package org.systole.core.state;

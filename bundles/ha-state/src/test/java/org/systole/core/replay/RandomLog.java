@@ -22,25 +22,25 @@ import org.systole.core.model.Position;
 import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginJar;
-import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.Entry;
-import org.systole.core.state.ExclusiveClaims;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.Intent;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord;
-import org.systole.core.state.Reprobe;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.Return;
-import org.systole.core.state.StateCodec;
-import org.systole.core.state.SwitchedOn;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.ExclusiveClaims;
+import org.systole.core.state.machine.Reprobe;
+import org.systole.core.state.machine.Return;
+import org.systole.core.state.machine.SwitchedOn;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * Generates a log of one feature level from a seed. Each entry is drawn to fit the state before it, so that many are

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange.Pace;
+import org.systole.core.state.codec.StateCodec;
 
 /** The words are spelled out here, because released versions have stored them. */
 class CapabilitiesTest {

@@ -12,6 +12,7 @@ import org.systole.cib.report.ClusterReport;
 import org.systole.cib.view.CloneSet;
 import org.systole.core.model.Position;
 import org.systole.core.replay.Replay;
+import org.systole.core.state.codec.CibRendering;
 import org.systole.policy.state.ClusterReports;
 
 /** The state machine and the status must read a clone as the scheduler does. */

@@ -10,6 +10,10 @@ import org.systole.cib.Xml;
 import org.systole.core.model.Position;
 import org.systole.core.model.Role;
 import org.systole.core.state.ClusterUsers.User;
+import org.systole.core.state.codec.CibRendering;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.machine.Applier;
 
 class ClusterUsersTest {
     private static final User OLA = new User(Role.OPERATOR, "pbkdf2 <&");

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.core.state.codec.EntryCodec;
 
 class EntryStampTest {
     private static final NodeId NODE = new NodeId("n1");

@@ -11,6 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Xml;
 import org.systole.core.model.Position;
+import org.systole.core.state.codec.CibRendering;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.machine.Applier;
 
 class KeptSecretsTest {
     private static final ResourceId STRIP = new ResourceId("strip");

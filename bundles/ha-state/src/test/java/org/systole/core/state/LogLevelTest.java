@@ -14,6 +14,7 @@ import org.systole.cib.patch.CibPatch;
 import org.systole.core.model.Position;
 import org.systole.core.replay.Replay;
 import org.systole.core.replay.RuleChange;
+import org.systole.core.state.codec.StateCodec;
 
 /** Nodes whose state began with the snapshot of an earlier version apply the log as all others do. */
 class LogLevelTest {

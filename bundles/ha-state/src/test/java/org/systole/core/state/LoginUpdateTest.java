@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.systole.core.model.Role;
+import org.systole.core.state.codec.StateCodec;
 
 class LoginUpdateTest {
     private final StateBuilder cluster = StateBuilder.cluster("n1").apply(account(Role.VIEWER));

@@ -11,6 +11,8 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.replay.RuleChange;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.operation.Known;
 
 class NewResourcesTest {
     private static final ResourceId ID = new ResourceId("new");

@@ -13,6 +13,10 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.replay.RuleChange;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.machine.Reprobe;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.Known;
 
 class NothingStartsTwiceTest {
     private static StateBuilder threeNodes() {

@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 
 class ResourceRecordsTest {
     private static ResourceFacts configured(String... ids) {

@@ -10,31 +10,40 @@ import org.systole.cib.Xml;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.replay.Replay;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.codec.StateCodec;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.Verdict;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** Drives a state through entries, as the log would, and reads like a story. */
-final class StateBuilder {
-    static final long TERM = 3;
+public final class StateBuilder {
+    public static final long TERM = 3;
     private ClusterState state = ClusterState.empty();
-    long index;
+    public long index;
     /** The leader's cluster time and monotonic clock, with which {@link #recordingOutages} stamps the entries. */
-    long millis = 1_000_000;
+    public long millis = 1_000_000;
 
-    long monotonicMillis;
+    public long monotonicMillis;
     private long silentMillis;
     private boolean recording;
     private Verdict last = Verdict.DONE;
 
-    static StateBuilder cluster(String... nodes) {
+    public static StateBuilder cluster(String... nodes) {
         return cluster(cib(), nodes);
     }
 
     /** A new cluster, which has the newest level. */
-    static StateBuilder cluster(Element cib, String... nodes) {
+    public static StateBuilder cluster(Element cib, String... nodes) {
         return seeded(LogLevel.NEWEST, cib, nodes);
     }
 
     /** A cluster that 0.3.0 or an earlier version created: it has the first level until all nodes publish theirs. */
-    static StateBuilder ofEarlierVersion(String... nodes) {
+    public static StateBuilder ofEarlierVersion(String... nodes) {
         return seeded(LogLevel.FIRST, cib(), nodes);
     }
 
@@ -50,7 +59,7 @@ final class StateBuilder {
         return builder;
     }
 
-    static Element cib() {
+    public static Element cib() {
         try {
             return Xml.parse(
                     "test",
@@ -69,7 +78,7 @@ final class StateBuilder {
     }
 
     /** The words, with the newest level unless they specify one. */
-    static TreeSet<String> published(String... words) {
+    public static TreeSet<String> published(String... words) {
         TreeSet<String> all = new TreeSet<>(List.of(words));
         if (all.stream().noneMatch(word -> word.startsWith(LogLevel.WORD))) {
             all.add(LogLevel.WORD + LogLevel.NEWEST);
@@ -77,15 +86,15 @@ final class StateBuilder {
         return all;
     }
 
-    static Incarnation life(String node, int boot, long counter) {
+    public static Incarnation life(String node, int boot, long counter) {
         return new Incarnation("uuid-" + node, "boot" + boot, counter);
     }
 
-    StateBuilder apply(Entry entry) {
+    public StateBuilder apply(Entry entry) {
         return apply(TERM, entry);
     }
 
-    StateBuilder apply(long term, Entry entry) {
+    public StateBuilder apply(long term, Entry entry) {
         Applier.Applied applied =
                 Replay.apply(state, new Position(term, ++index), EntryCodec.decode(EntryCodec.encode(entry)));
         byte[] stamped = EntryStamp.withTime(
@@ -99,40 +108,40 @@ final class StateBuilder {
         return this;
     }
 
-    StateBuilder recordingOutages() {
+    public StateBuilder recordingOutages() {
         recording = true;
         return this;
     }
 
     /** Lets time pass. */
-    StateBuilder after(long passed) {
+    public StateBuilder after(long passed) {
         millis += passed;
         monotonicMillis += passed;
         return this;
     }
 
     /** The subject of the next entry has shown no sign of life for so long. */
-    StateBuilder silent(long passed) {
+    public StateBuilder silent(long passed) {
         silentMillis = passed;
         return this;
     }
 
     /** Continues from a snapshot. */
-    StateBuilder restored() {
+    public StateBuilder restored() {
         state = StateCodec.decode(StateCodec.encode(state));
         return this;
     }
 
-    StateBuilder joined(String node) {
+    public StateBuilder joined(String node) {
         return joined(node, life(node, 1, 1));
     }
 
-    StateBuilder joined(String node, Incarnation life) {
+    public StateBuilder joined(String node, Incarnation life) {
         return apply(new Entry.Joined(TERM, new NodeId(node), life, 100));
     }
 
     /** All nodes say that they know the log up to this level. */
-    StateBuilder knowing(int level) {
+    public StateBuilder knowing(int level) {
         state.nodes()
                 .forEach((name, record) -> apply(new Entry.Agents(
                         name,
@@ -142,21 +151,21 @@ final class StateBuilder {
         return this;
     }
 
-    StateBuilder lost(String node) {
+    public StateBuilder lost(String node) {
         return apply(new Entry.Lost(TERM, new NodeId(node), node(node).incarnation(), "is gone", 100));
     }
 
     /** The coordinator declares a running member lost, in order to fence it. */
-    StateBuilder lostWhileRunning(String node, long at) {
+    public StateBuilder lostWhileRunning(String node, long at) {
         return apply(new Entry.Lost(TERM, new NodeId(node), node(node).incarnation(), "a stop failed", at, true));
     }
 
-    StateBuilder intent(String operation, String resource, String node) {
+    public StateBuilder intent(String operation, String resource, String node) {
         return migrate(operation, resource, node, "");
     }
 
     /** @param peer the other node of the migration */
-    StateBuilder migrate(String operation, String resource, String node, String peer) {
+    public StateBuilder migrate(String operation, String resource, String node, String peer) {
         Incarnation life = node(node).incarnation().orElse(life(node, 9, 9));
         Intent intent = new Intent(
                 operation,
@@ -172,7 +181,7 @@ final class StateBuilder {
         return apply(new Entry.Intents(TERM, List.of(intent), 100));
     }
 
-    StateBuilder result(String resource, String node, int rc) {
+    public StateBuilder result(String resource, String node, int rc) {
         ResourceRecord.Pending pending =
                 node(node).resources().get(new ResourceId(resource)).pending().orElseThrow();
         return apply(new Entry.Results(
@@ -193,22 +202,22 @@ final class StateBuilder {
     }
 
     /** Probed on all the given nodes, and not found. */
-    StateBuilder absent(String resource, String... nodes) {
+    public StateBuilder absent(String resource, String... nodes) {
         for (String node : nodes) {
             intent("monitor", resource, node).result(resource, node, 7);
         }
         return this;
     }
 
-    StateBuilder started(String resource, String node) {
+    public StateBuilder started(String resource, String node) {
         return intent("start", resource, node).result(resource, node, 0);
     }
 
-    StateBuilder fencing(String target, String executor) {
+    public StateBuilder fencing(String target, String executor) {
         return fencing(target, executor, "reboot", 100);
     }
 
-    StateBuilder fencing(String target, String executor, String how, long at) {
+    public StateBuilder fencing(String target, String executor, String how, long at) {
         return apply(new Entry.FenceIntent(
                 TERM,
                 new FencingOrder(
@@ -224,35 +233,35 @@ final class StateBuilder {
                         at)));
     }
 
-    StateBuilder fenced(String target, Fencing.Outcome outcome) {
+    public StateBuilder fenced(String target, Fencing.Outcome outcome) {
         return fenced(target, outcome, 101);
     }
 
-    StateBuilder fenced(String target, Fencing.Outcome outcome, long at) {
+    public StateBuilder fenced(String target, Fencing.Outcome outcome, long at) {
         Fencing attempt = state.fencings().get(new NodeId(target));
         return apply(new Entry.FenceResult(
                 new NodeId(target), attempt == null ? IntentId.NONE : attempt.id(), new NodeId("n1"), outcome, "", at));
     }
 
-    NodeRecord node(String node) {
+    public NodeRecord node(String node) {
         return state.node(new NodeId(node));
     }
 
-    Known known(String resource, String node) {
+    public Known known(String resource, String node) {
         return Optional.ofNullable(node(node).resources().get(new ResourceId(resource)))
                 .map(ResourceRecord::known)
                 .orElse(Known.UNHEARD);
     }
 
-    ClusterState state() {
+    public ClusterState state() {
         return state;
     }
 
-    Verdict last() {
+    public Verdict last() {
         return last;
     }
 
-    TreeSet<NodeId> beingFenced() {
+    public TreeSet<NodeId> beingFenced() {
         return new TreeSet<>(state.beingFenced());
     }
 }

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.systole.core.console.Insight.Outages;
-import org.systole.core.state.NodeFailover;
-import org.systole.core.state.OutageData;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.state.OutageRecord;
 import org.systole.core.state.OutageRecord.Phase;
 import org.systole.core.state.ServiceOutages;
+import org.systole.core.state.outage.NodeFailover;
+import org.systole.core.state.outage.OutageData;
 import org.systole.support.Json;
 
 /** The recorded outages as JSON. Times are in milliseconds since the epoch. */

@@ -11,7 +11,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
-import org.systole.core.state.MissingSecrets;
+import org.systole.core.state.secret.MissingSecrets;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.SimulatedCluster;
 import org.systole.simulator.story.Step;

@@ -10,7 +10,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryStamp;
 import org.systole.core.state.OutageRecord;
-import org.systole.core.state.OutageRecorder;
+import org.systole.core.state.outage.OutageRecorder;
 import org.systole.simulator.cluster.Observation;
 
 /** The recorded outages agree with the machines: a running service has no open one, and a move has a record. */

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.MissingSecrets;
+import org.systole.core.state.secret.MissingSecrets;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Shell;
 import org.systole.simulator.cluster.SimulatedAgent;

@@ -19,9 +19,9 @@ import org.systole.core.fencing.config.FencingTopology;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReports;
-import org.systole.core.state.InterruptedUnfencings;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.machine.InterruptedUnfencings;
 
 /**
  * The switches behind the configured fence devices. A switch executes the commands that it has accepted in their order,

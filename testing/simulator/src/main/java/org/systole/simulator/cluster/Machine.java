@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.change.NodesChange.Pace;
-import org.systole.core.state.ActiveResource;
+import org.systole.core.state.machine.ActiveResource;
 
 /** What is really the case on one machine. The cluster sees it only through agents and fence devices. */
 public final class Machine {

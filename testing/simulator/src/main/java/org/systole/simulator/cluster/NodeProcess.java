@@ -21,7 +21,7 @@ import org.systole.core.model.View;
 import org.systole.core.node.sync.Tempo;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.NodesChanges;
+import org.systole.core.state.machine.NodesChanges;
 
 /** One process of Systole: the product's controller, with its effects executed on a simulated machine. */
 public final class NodeProcess implements Effect.Visitor<Void> {

@@ -13,10 +13,10 @@ import org.systole.cib.view.Definition;
 import org.systole.cib.view.Primitive;
 import org.systole.core.controller.Effect;
 import org.systole.core.controller.Event;
-import org.systole.core.state.Intent;
-import org.systole.core.state.OperationRecord;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.secret.SecretReferences;
 
 /** Runs the operations and the recurring monitors of one process, one at a time for each resource. */
 final class OperationExecutor {

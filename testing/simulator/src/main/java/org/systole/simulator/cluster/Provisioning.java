@@ -14,8 +14,8 @@ import org.systole.cib.change.NodesChange;
 import org.systole.cib.load.InitialOptions;
 import org.systole.core.controller.Event;
 import org.systole.core.request.Verb;
-import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.machine.BackupState;
 
 /** What an operator does on the machines themselves: joins, copies, removals and restores. */
 public final class Provisioning {

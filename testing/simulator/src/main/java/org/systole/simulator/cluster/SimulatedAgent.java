@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.Definition;
 import org.systole.core.controller.Event;
-import org.systole.core.state.OperationRecord;
-import org.systole.core.state.Restart;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.Restart;
 
 /** The resource agents of one machine. They tell the truth, except where {@link AgentFaults} says otherwise. */
 public final class SimulatedAgent {

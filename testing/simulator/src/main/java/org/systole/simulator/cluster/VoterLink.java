@@ -22,7 +22,7 @@ import org.systole.core.node.membership.Outliving;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
+import org.systole.core.state.codec.EntryCodec;
 import org.systole.core.transport.Messenger;
 import org.systole.core.worker.WorkerGateway;
 import org.systole.simulator.SimulatedLog;

@@ -17,7 +17,7 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
-import org.systole.core.state.MissingSecrets;
+import org.systole.core.state.secret.MissingSecrets;
 import org.systole.core.status.AssumedCluster;
 import org.systole.core.status.StatusModel;
 

@@ -28,7 +28,7 @@ import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.secret.SecretReferences;
 import org.systole.support.CommandLines;
 import org.systole.support.InputLimit;
 

@@ -23,7 +23,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.RollbackSecrets;
+import org.systole.core.state.secret.RollbackSecrets;
 
 /** {@code systole config}: the versions the configuration has had, and the way back to one. */
 public final class ConfigurationHistory {

@@ -18,7 +18,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.secret.SecretReferences;
 
 /** {@code systole set-aside}: chooses between the cluster's state and that of a Raft log that this node set aside. */
 public final class SetAsideCommand {

@@ -32,7 +32,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.request.Verb;
-import org.systole.core.state.CibRendering;
+import org.systole.core.state.codec.CibRendering;
 import org.systole.core.status.PlacementForecast;
 import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;

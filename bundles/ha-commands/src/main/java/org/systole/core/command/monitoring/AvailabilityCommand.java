@@ -22,11 +22,11 @@ import org.systole.core.command.session.Session;
 import org.systole.core.command.syntax.Common;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.state.Availability;
-import org.systole.core.state.OutageData;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.state.OutageRecord;
 import org.systole.core.state.OutageTotals;
 import org.systole.core.state.ServiceOutages;
+import org.systole.core.state.outage.OutageData;
 
 /** {@code systole availability}: the sums of the recorded outages for each service. */
 public final class AvailabilityCommand {

@@ -10,8 +10,8 @@ import org.systole.cib.report.Show;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.operation.FailedActions;
 import org.systole.core.command.session.Session;
-import org.systole.core.state.OutageData;
 import org.systole.core.state.OutageRecord;
+import org.systole.core.state.outage.OutageData;
 
 /**
  * What happened lately, as far as the status remembers: the last operations of every resource on every node, and the

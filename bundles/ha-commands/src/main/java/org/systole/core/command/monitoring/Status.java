@@ -33,7 +33,7 @@ import org.systole.core.model.ClusterHealth;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.state.Capabilities;
-import org.systole.core.state.DrillConstraint;
+import org.systole.core.state.report.DrillConstraint;
 import org.systole.core.status.StatusModel.Forecast;
 import org.systole.policy.Plan;
 

@@ -29,7 +29,7 @@ import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.ClusterView.PlanView;
 import org.systole.core.console.ClusterView.RecoveryView;
 import org.systole.core.console.ClusterView.ResourceView;
-import org.systole.core.state.CibRendering;
+import org.systole.core.state.codec.CibRendering;
 
 /** A snapshot as the view that other bundles see. */
 public final class Views {

@@ -9,7 +9,7 @@ import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Failure;
 import org.systole.cib.report.OperationLine;
 import org.systole.core.command.ClusterAccess.Snapshot;
-import org.systole.core.state.CibRendering;
+import org.systole.core.state.codec.CibRendering;
 
 /** Selects and describes the failed operations that have been neither cleaned up nor expired. */
 public final class FailedActions {

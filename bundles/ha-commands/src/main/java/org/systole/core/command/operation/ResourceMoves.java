@@ -20,7 +20,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
-import org.systole.core.state.DrillConstraint;
+import org.systole.core.state.report.DrillConstraint;
 
 /**
  * Moves and bans a resource with location constraints. Their ids show their origin, so that they can be cleared.

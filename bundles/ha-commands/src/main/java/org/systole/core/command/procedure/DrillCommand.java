@@ -19,7 +19,7 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Verb;
-import org.systole.core.state.DrillConstraint;
+import org.systole.core.state.report.DrillConstraint;
 
 /** {@code systole drill}: everything up to the first change. {@link DrillRun} does the rest. */
 public record DrillCommand(Session session) {

@@ -20,7 +20,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.model.ClusterHealth;
 import org.systole.core.model.Problem;
-import org.systole.core.state.DrillConstraint;
+import org.systole.core.state.report.DrillConstraint;
 import org.systole.core.status.StatusModel;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.monitoring.OutageText;
 import org.systole.core.command.session.Session;
-import org.systole.core.state.OutageData;
 import org.systole.core.state.OutageRecord;
+import org.systole.core.state.outage.OutageData;
 import org.systole.support.Json;
 
 /** Prints each way of a drill with the outage that the cluster has recorded for it. */

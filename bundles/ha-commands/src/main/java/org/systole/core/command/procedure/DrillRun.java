@@ -25,9 +25,9 @@ import org.systole.core.command.words.Parsed;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.core.state.DrillConstraint;
 import org.systole.core.state.OutageRecord;
 import org.systole.core.state.OutageRecord.Cause;
+import org.systole.core.state.report.DrillConstraint;
 
 /**
  * Executes a drill, on the command's thread in the node. It deletes the constraint however it ends; if it cannot,

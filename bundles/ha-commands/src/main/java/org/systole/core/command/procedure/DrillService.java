@@ -18,7 +18,7 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
-import org.systole.core.state.DrillConstraint;
+import org.systole.core.state.report.DrillConstraint;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 

@@ -16,8 +16,8 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.core.state.TargetChecks;
-import org.systole.core.state.TargetChecks.Finding;
+import org.systole.core.state.report.TargetChecks;
+import org.systole.core.state.report.TargetChecks.Finding;
 
 /** {@code systole failover check}: has the nodes validate the resources that they may take over, and waits for them. */
 public final class FailoverCheck {

@@ -19,7 +19,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterLayout;
-import org.systole.core.state.TargetChecks;
+import org.systole.core.state.report.TargetChecks;
 import org.systole.core.status.RebootDomains;
 import org.systole.core.status.StatusModel;
 

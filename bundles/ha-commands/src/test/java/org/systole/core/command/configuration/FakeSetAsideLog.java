@@ -7,9 +7,9 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.SetAsideLogs;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
 
 /** A set-aside log with this CIB and these later entries, which reports when it is resolved. */
 public record FakeSetAsideLog(Element cib, List<Entry> later, Consumer<Object> effects) implements SetAsideLogs.Log {

@@ -38,12 +38,12 @@ import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.DeviceReports;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.Applier;
 import org.systole.core.status.StatusModel;
 
 /** As in the founding example, the spare node5 has no device. */

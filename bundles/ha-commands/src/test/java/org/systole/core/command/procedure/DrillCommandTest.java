@@ -21,7 +21,7 @@ import org.systole.core.command.session.Terminal;
 import org.systole.core.model.Role;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
-import org.systole.core.state.DrillConstraint;
+import org.systole.core.state.report.DrillConstraint;
 
 /** The command runs on node1, with server0. The group server1 runs on node2, and node5 is idle. Nothing ever moves. */
 class DrillCommandTest {

@@ -12,7 +12,7 @@ import org.systole.core.command.Steps;
 import org.systole.core.command.program.Typed;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
-import org.systole.core.state.DrillConstraint;
+import org.systole.core.state.report.DrillConstraint;
 
 /** The primary is on node2, and the only replica on node1. */
 class DrillOfPrimaryTest {

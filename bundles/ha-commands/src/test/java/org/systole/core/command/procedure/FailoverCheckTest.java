@@ -36,12 +36,12 @@ import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.TargetCheckRequest;
-import org.systole.core.state.TargetReport;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.report.TargetCheckRequest;
+import org.systole.core.state.report.TargetReport;
 import org.systole.core.status.StatusModel;
 
 class FailoverCheckTest {

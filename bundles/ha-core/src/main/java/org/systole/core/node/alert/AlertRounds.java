@@ -34,7 +34,7 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.secret.SecretReferences;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.DaemonThreads;

@@ -9,7 +9,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.snapshot.NodeSnapshot;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.secret.SecretReferences;
 
 /** The cluster of a running node, for {@link AlertForwarding}. */
 record ClusterPeers(Supplier<NodeSnapshot> now, Dispatch dispatch) implements AlertForwarding.Peers {

@@ -14,7 +14,7 @@ import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.ClusterEvent.Kind;
 import org.systole.cib.Element;
 import org.systole.core.node.snapshot.NodeSnapshot;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.secret.SecretReferences;
 import org.systole.core.transport.LostNetwork;
 
 /** Tells people when a network is lost to a node, and when it is back. The coordinator alone does, as it sees it. */

@@ -19,7 +19,7 @@ import org.systole.core.model.Problem;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.secret.SecretReferences;
 
 /**
  * Raises an alert when a problem has lasted for ten seconds, and another when it has been gone for as long. Every node

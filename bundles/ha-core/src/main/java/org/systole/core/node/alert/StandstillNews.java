@@ -9,7 +9,7 @@ import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.ClusterEvent.Kind;
 import org.systole.cib.Element;
 import org.systole.core.node.snapshot.NodeSnapshot;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.secret.SecretReferences;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 

@@ -30,7 +30,7 @@ import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.settings.NodeSettings;
-import org.systole.core.state.BackupState;
+import org.systole.core.state.machine.BackupState;
 import org.systole.support.InputLimit;
 
 /** Looks for the configuration a new cluster begins with: among the files that were placed by hand on its nodes. */

@@ -4,7 +4,7 @@ import java.util.List;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.WorkerView;
+import org.systole.core.state.secret.WorkerView;
 import org.systole.core.status.PluginCrash;
 
 /** Limits the {@link CallReport} of a worker with the workers' key, because a crash suspends the call on all nodes. */

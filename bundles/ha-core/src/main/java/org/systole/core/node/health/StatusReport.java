@@ -16,7 +16,7 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Wait;
 import org.systole.core.node.health.RecentReports.Report;
-import org.systole.core.state.DiagnosticText;
+import org.systole.core.state.report.DiagnosticText;
 
 /**
  * What a member sends to the leader, and what the leader answers.

@@ -8,7 +8,7 @@ import java.util.Locale;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.report.OperationLine;
-import org.systole.core.state.OperationRecord;
+import org.systole.core.state.operation.OperationRecord;
 
 /** Lines of a log as Pacemaker's daemons write them, in which {@code crm history} looks for what happened. */
 final class PacemakerWords {

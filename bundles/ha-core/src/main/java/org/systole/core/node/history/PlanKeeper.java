@@ -16,7 +16,7 @@ import org.systole.core.controller.PlanRequest;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord;
+import org.systole.core.state.operation.OperationRecord;
 import org.systole.policy.Plan;
 import org.systole.policy.SnapshotInput;
 import org.systole.support.DaemonThreads;

@@ -28,7 +28,7 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.UnrecordedActivity;
+import org.systole.core.state.machine.UnrecordedActivity;
 import org.systole.core.transport.Ports;
 import org.systole.support.InputLimit;
 

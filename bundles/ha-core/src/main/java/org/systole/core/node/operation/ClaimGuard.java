@@ -25,8 +25,8 @@ import org.systole.core.executor.OperationGuard;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.ExclusiveClaims;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.machine.ExclusiveClaims;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * Commits the claims of agents that implement {@link ExclusiveAccess}, and defers a start until its claim is granted.

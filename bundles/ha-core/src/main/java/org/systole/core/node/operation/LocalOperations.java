@@ -26,12 +26,12 @@ import org.systole.core.executor.OperationRunner;
 import org.systole.core.executor.SignsOfLife;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.config.FencingDevices;
-import org.systole.core.state.AddressStarts;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Notice;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.Restart;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.machine.AddressStarts;
+import org.systole.core.state.operation.Notice;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.Restart;
+import org.systole.core.state.secret.SecretReferences;
 
 /**
  * Operations on this node's resources: services through their agents, with what they were started with, fencing devices

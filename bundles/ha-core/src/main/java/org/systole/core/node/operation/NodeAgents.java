@@ -19,8 +19,8 @@ import org.systole.core.executor.OperationRunner;
 import org.systole.core.node.rpc.Requester;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Verb;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.secret.SecretReferences;
 
 /** Calls agents for an operator, and has the cluster look at what it may not know of afterwards. */
 public final class NodeAgents implements LocalAgents {

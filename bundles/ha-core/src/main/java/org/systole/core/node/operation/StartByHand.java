@@ -16,12 +16,12 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.node.rpc.Requester;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Verb;
-import org.systole.core.state.Admission;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Intent;
-import org.systole.core.state.Known;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.machine.Admission;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 
 /**
  * The rule that nothing starts twice, for an operator who starts or promotes something past the cluster. No intent

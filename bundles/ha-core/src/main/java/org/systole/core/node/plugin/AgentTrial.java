@@ -20,8 +20,8 @@ import org.systole.core.node.operation.CallMeta;
 import org.systole.core.node.operation.LocalOperations;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.secret.SecretReferences;
 
 /** Tries a new agent on one resource, with operations that change nothing. It may succeed where the old one fails. */
 record AgentTrial(

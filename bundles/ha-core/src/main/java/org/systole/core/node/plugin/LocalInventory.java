@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.systole.boot.NodePlugins;
 import org.systole.core.plugin.PluginFile;
 import org.systole.core.plugin.PluginJar;
-import org.systole.core.state.DiagnosticText;
+import org.systole.core.state.report.DiagnosticText;
 
 /** Converts the launcher's list of plug-ins to the form in which the node publishes it. Used by one thread. */
 final class LocalInventory {

@@ -16,8 +16,8 @@ import org.systole.cib.view.TargetRole;
 import org.systole.core.node.plugin.RolloutActivity.Observed;
 import org.systole.core.plugin.Rollout;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Intent;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.Intent;
 import org.systole.core.status.PluginCrash;
 
 /**

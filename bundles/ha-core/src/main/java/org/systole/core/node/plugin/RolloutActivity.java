@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.core.plugin.Rollout;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Intent;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.ResourceRecord;
 
 /** Records what a node's trial must know about the earlier part of a rollout. One thread writes, and any may read. */
 public final class RolloutActivity {

@@ -13,8 +13,8 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.replication.ReplicatedLog;
 import org.systole.core.replication.ReplicatedLog.NotAccepted;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
-import org.systole.core.state.Verdict;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.machine.Verdict;
 import org.systole.core.transport.Messenger;
 
 /**

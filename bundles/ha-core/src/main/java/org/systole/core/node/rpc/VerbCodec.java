@@ -17,9 +17,9 @@ import org.systole.core.plugin.PluginCodec;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
-import org.systole.core.state.EntryCodec;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LoginUpdate;
+import org.systole.core.state.codec.EntryCodec;
 
 /** Verbs and answers as they travel from the node an operator is on to the coordinator and back. */
 public final class VerbCodec {

@@ -30,7 +30,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.LastFailures;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.RenderedCib;
+import org.systole.core.state.codec.RenderedCib;
 import org.systole.core.status.Acknowledgement;
 import org.systole.core.status.SharedFileProblems;
 import org.systole.core.status.StatusModel;

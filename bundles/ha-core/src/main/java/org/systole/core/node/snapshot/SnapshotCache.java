@@ -8,7 +8,7 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.model.Problem;
 import org.systole.core.model.Wait;
 import org.systole.core.node.plugin.view.PluginViews;
-import org.systole.core.state.RenderedCib;
+import org.systole.core.state.codec.RenderedCib;
 
 /** Keeps the newest snapshot for commands, because many readers ask for it while nothing changes. Thread-safe. */
 public final class SnapshotCache {

@@ -53,8 +53,8 @@ import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.RenderedCib;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.codec.RenderedCib;
+import org.systole.core.state.secret.SecretReferences;
 import org.systole.support.DaemonThreads;
 
 /**

@@ -9,8 +9,8 @@ import org.systole.cib.verify.Renames;
 import org.systole.core.model.Problem;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.KeptSecrets;
-import org.systole.core.state.MissingSecrets;
-import org.systole.core.state.SecretReferences;
+import org.systole.core.state.secret.MissingSecrets;
+import org.systole.core.state.secret.SecretReferences;
 
 /** Warns of a new reference to a secret that is not stored, and of a new value that needs a restart. */
 final class SecretWarnings {

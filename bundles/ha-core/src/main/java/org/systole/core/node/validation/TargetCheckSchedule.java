@@ -19,14 +19,14 @@ import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Resource;
 import org.systole.core.node.plugin.view.AllowedNodes;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Known;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
-import org.systole.core.state.TargetCheckRequest;
-import org.systole.core.state.TargetChecks;
-import org.systole.core.state.TargetReport;
-import org.systole.core.state.TargetReport.Result;
-import org.systole.core.state.TargetReport.Status;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.report.TargetCheckRequest;
+import org.systole.core.state.report.TargetChecks;
+import org.systole.core.state.report.TargetReport;
+import org.systole.core.state.report.TargetReport.Result;
+import org.systole.core.state.report.TargetReport.Status;
 
 /**
  * Which resources this node has to validate and when, and the report of the results. It has no clock and does no I/O;

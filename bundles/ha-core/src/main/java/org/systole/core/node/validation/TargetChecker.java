@@ -31,10 +31,10 @@ import org.systole.core.node.validation.TargetCheckSchedule.Check;
 import org.systole.core.node.validation.TargetCheckSchedule.Outcome;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Known;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.TargetChecks;
-import org.systole.core.state.TargetReport;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.report.TargetChecks;
+import org.systole.core.state.report.TargetReport;
 import org.systole.support.SkippedValidation;
 
 /**

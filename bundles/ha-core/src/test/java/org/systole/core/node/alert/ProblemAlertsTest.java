@@ -21,10 +21,10 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.node.snapshot.NodeSnapshot;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.Applier;
 
 class ProblemAlertsTest {
     private static final NodeId NODE = new NodeId("n1");

@@ -25,8 +25,8 @@ import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
-import org.systole.core.state.BackupState;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.machine.BackupState;
 import org.systole.core.transport.Messenger;
 
 class SeedSearchTest {

@@ -12,9 +12,9 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.load.TwoNodeDefault;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
 
 class TwoNodeDefaultTest {
     private static Element cib(String options) throws Xml.Malformed {

@@ -9,11 +9,11 @@ import org.systole.cib.Xml;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.registry.CallTarget;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
+import org.systole.core.state.machine.Applier;
 
 class FencingAlternativesTest {
     private static final NodeId SELF = new NodeId("n1");

@@ -21,11 +21,11 @@ import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.registry.Offers;
-import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.Applier;
 
 class LocalSharedFilesTest {
     private static final NodeId SELF = new NodeId("n1");

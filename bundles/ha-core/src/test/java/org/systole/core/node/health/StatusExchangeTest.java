@@ -23,10 +23,10 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.model.Wait;
 import org.systole.core.node.snapshot.NodeSnapshot;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.Applier;
 
 class StatusExchangeTest {
     private static final List<NodeId> NAMES =

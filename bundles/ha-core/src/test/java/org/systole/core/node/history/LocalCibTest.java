@@ -21,9 +21,9 @@ import org.systole.cib.Xml;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.model.Position;
 import org.systole.core.node.bootstrap.Seeds;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
 
 class LocalCibTest {
     private static final NodeId NODE = new NodeId("n1");

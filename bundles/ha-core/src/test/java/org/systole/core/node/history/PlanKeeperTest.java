@@ -20,10 +20,10 @@ import org.systole.core.controller.PlanRequest;
 import org.systole.core.controller.PolicyBrain;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.Applier;
 import org.systole.policy.Plan;
 
 class PlanKeeperTest {

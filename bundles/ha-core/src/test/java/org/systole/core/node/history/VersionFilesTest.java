@@ -19,9 +19,9 @@ import org.systole.cib.Xml;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.command.ConfigurationVersions.Version;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
 
 class VersionFilesTest {
     private static final String CIB =

@@ -17,9 +17,9 @@ import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.node.snapshot.NodeSnapshot;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
 
 class OutlivingTest {
     private static final NodeId OURS = new NodeId("node1");

@@ -25,10 +25,10 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.Applier;
 
 /** What a machine is told that takes the place of b, which is down. */
 class WelcomeTest {

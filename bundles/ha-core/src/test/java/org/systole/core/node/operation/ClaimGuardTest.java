@@ -29,14 +29,14 @@ import org.systole.core.controller.Event.Submission.How;
 import org.systole.core.executor.OperationGuard.DeferredException;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.ExclusiveClaims;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.OperationRecord;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.machine.ExclusiveClaims;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord;
 
 class ClaimGuardTest {
     private static final NodeId SELF = new NodeId("n1");

@@ -26,13 +26,13 @@ import org.systole.core.node.rpc.Requester;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.OperationRecord.Ended;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 /** An operator cannot start by hand what runs, or may be started, on another node. */
 class StartByHandTest {

@@ -29,15 +29,15 @@ import org.systole.core.model.Position;
 import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.Rollout;
 import org.systole.core.registry.Offers;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
-import org.systole.core.state.Known;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.ResourceRecord;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.status.PluginCrash;
 
 /** The trial of an agent on n2 while resources move. In a rollout, n1 has had its turn and n3 has not. */

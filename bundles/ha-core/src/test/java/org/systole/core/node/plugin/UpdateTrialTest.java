@@ -18,9 +18,9 @@ import org.systole.core.executor.OperationRunner;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.model.Position;
 import org.systole.core.registry.Offers;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
 
 /** Fencing drivers and notifiers. {@code MistakesIT} tries agents on running resources. */
 class UpdateTrialTest {

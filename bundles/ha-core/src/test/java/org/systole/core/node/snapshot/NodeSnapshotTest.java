@@ -17,11 +17,11 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.RenderedCib;
+import org.systole.core.state.codec.RenderedCib;
+import org.systole.core.state.machine.Applier;
 
 class NodeSnapshotTest {
     private static final NodeId OURS = new NodeId("node1");

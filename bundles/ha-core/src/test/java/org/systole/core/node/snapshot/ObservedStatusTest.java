@@ -21,14 +21,14 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.RenderedCib;
+import org.systole.core.state.codec.RenderedCib;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 class ObservedStatusTest {
     private static final NodeId HOST = new NodeId("n1");

@@ -19,9 +19,9 @@ import org.systole.api.text.FileText;
 import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange.Pace;
 import org.systole.core.model.Position;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.machine.Applier;
 
 class SettingsKeeperTest {
     private static final NodeId A = new NodeId("a");

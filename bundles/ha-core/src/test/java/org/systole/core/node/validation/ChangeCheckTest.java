@@ -42,9 +42,9 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.codec.EntryCodec;
 import org.systole.core.transport.Messenger;
 import org.systole.support.SkippedValidation;
 

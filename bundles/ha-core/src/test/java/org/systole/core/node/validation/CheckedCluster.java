@@ -29,16 +29,16 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.registry.Offers;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.EntryCodec;
-import org.systole.core.state.Intent;
-import org.systole.core.state.IntentId;
 import org.systole.core.state.LogLevel;
-import org.systole.core.state.OperationRecord.Ended;
-import org.systole.core.state.TargetCheckRequest;
-import org.systole.core.state.TargetChecks;
+import org.systole.core.state.codec.EntryCodec;
+import org.systole.core.state.machine.Applier;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.report.TargetCheckRequest;
+import org.systole.core.state.report.TargetChecks;
 
 /** The checkers of three nodes, with real runners, on one state machine and a clock that the test advances. */
 final class CheckedCluster implements AutoCloseable {

@@ -15,10 +15,10 @@ import org.systole.core.model.Votes;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.core.state.Applier;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.Applier;
 
 class DryRunsTest {
     private static final NodeId SELF = new NodeId("n1");

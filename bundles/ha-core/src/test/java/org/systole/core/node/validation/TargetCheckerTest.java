@@ -32,7 +32,7 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.snapshot.SnapshotCache;
 import org.systole.core.state.Entry;
-import org.systole.core.state.TargetChecks;
+import org.systole.core.state.report.TargetChecks;
 import org.systole.core.status.SharedFileProblems;
 import org.systole.core.status.StatusModel;
 

@@ -14,7 +14,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
-import org.systole.core.state.IntentId;
+import org.systole.core.state.operation.IntentId;
 
 class FencingDelayTest {
     private static final FencingDevices.Device SLOW = new FencingDevices.Device(

@@ -19,11 +19,11 @@ import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginFile;
 import org.systole.core.plugin.PluginJar;
-import org.systole.core.state.Applier;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
+import org.systole.core.state.machine.Applier;
 
 /** Also covers {@link VersionDifferences}, {@link ServiceUsers} and {@link AllowedNodes}. */
 class PluginViewsTest {

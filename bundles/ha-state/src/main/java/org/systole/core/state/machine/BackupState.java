@@ -1,0 +1,69 @@
+package org.systole.core.state.machine;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.core.plugin.ClusterPlugins;
+import org.systole.core.plugin.PluginCodec;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.Roll;
+import org.systole.core.state.StoredXml;
+
+/** What a backup needs of the replicated state besides the configuration. It contains secrets. */
+public final class BackupState {
+    public static final String ELEMENT = "backup-state";
+
+    /** Where a restored node keeps it until the cluster exists, relative to the node's directory. */
+    public static final String FILE = "var/restored.xml";
+
+    /** On a worker, the attribute of the CIB that holds a voter's {@code ha.cf} in Base64. */
+    public static final String VOTER_SETTINGS = "voter-settings";
+
+    private BackupState() {}
+
+    public static Element of(ClusterState state) {
+        ClusterPlugins installed =
+                new ClusterPlugins(state.plugins().installed(), Optional.empty(), List.of(), new TreeMap<>());
+        return Element.of(ELEMENT, "witnesses", StoredXml.names(state.layout().witnesses()))
+                .with("workers", StoredXml.names(state.roll().workers()))
+                .withChildren(Stream.of(state.secrets().write(), state.users().write(), PluginCodec.write(installed))
+                        .flatMap(part -> part)
+                        .toList());
+    }
+
+    /** Adds what the initial CIB of a restored cluster carries. */
+    static ClusterState restore(ClusterState state, Element cib) {
+        if (cib.child(ELEMENT).isEmpty()) {
+            return state;
+        }
+        Element saved = cib.childOrEmpty(ELEMENT);
+        SortedSet<NodeId> witnesses = new TreeSet<>(StoredXml.nodes(saved.attribute("witnesses", "")));
+        witnesses.retainAll(state.nodes().keySet());
+        ClusterState withWorkers =
+                WorkerRecords.registered(state, StoredXml.nodes(saved.attribute("workers", "")), true);
+        // The backup may be older than a change that moved a resource out of a worker's scope.
+        Roll roll = withWorkers.roll().withUnreported(withWorkers.roll().workers());
+        for (NodeId witness : witnesses) {
+            roll = roll.withWitness(witness, true);
+        }
+        // A witness runs nothing, so nobody waits for it or fences it.
+        boolean unawaited = state.level() >= LogLevel.UNAWAITED_WITNESSES;
+        return withWorkers
+                .mapNodes(node -> unawaited && witnesses.contains(node.node())
+                        ? NodeRecord.awaited(node.node(), "").withLevel(node.level())
+                        : node)
+                .withSecrets(KeptSecrets.read(saved.children("secret")))
+                .withUsers(ClusterUsers.read(saved.children("user")))
+                .withPlugins(PluginCodec.state(saved.childOrEmpty("plugins")))
+                .withRoll(roll);
+    }
+}

@@ -1,0 +1,67 @@
+package org.systole.core.state.machine;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.OnFail;
+import org.systole.cib.view.Primitive;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.ResourceRecord;
+
+/**
+ * The failures that only an operator's cleanup or the end of their node clears: a failed stop, and a failure whose
+ * {@code on-fail} keeps the resource down. A probe cannot replace them, because it may miss what a stop has left.
+ */
+public final class LastingFailures {
+    private static final Set<OnFail> LASTING = Set.of(OnFail.STOP, OnFail.BLOCK, OnFail.STANDBY, OnFail.FENCE);
+
+    private LastingFailures() {}
+
+    /** Whether the resource has such a failure on the node, and has not been started there since. */
+    public static boolean exist(ClusterState state, NodeRecord node, ResourceId resource) {
+        ResourceRecord record = node.resources().get(resource);
+        if (record == null || record.runs() || record.history().isEmpty()) {
+            return false;
+        }
+        String prefix = "fail-count-" + resource + "#";
+        Stream<String> counted = node.attributes().subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
+                .map(name -> name.substring(prefix.length()));
+        Stream<String> recorded = record.history().values().stream()
+                .filter(History::isFailure)
+                .map(line -> line.operation() + "_" + line.intervalMillis());
+        return Stream.concat(counted, recorded)
+                .anyMatch(key -> isLasting(state.facts().primitive(resource), key));
+    }
+
+    private static boolean isLasting(Optional<Primitive> primitive, String operationKey) {
+        int split = operationKey.lastIndexOf('_');
+        if (split < 0 || !operationKey.substring(split + 1).matches("[0-9]{1,18}")) {
+            return false;
+        }
+        String operation = operationKey.substring(0, split);
+        Duration interval = Duration.ofMillis(Long.parseLong(operationKey.substring(split + 1)));
+        return operation.equals("stop")
+                || primitive
+                        .filter(configured -> LASTING.contains(
+                                configured.operation(operation, interval).onFail()))
+                        .isPresent();
+    }
+
+    /** The record after its node has begun a new incarnation. An operation that was cut off may have had any effect. */
+    static ResourceRecord kept(ResourceRecord record) {
+        if (record.pending().isEmpty()) {
+            return record;
+        }
+        Intent intent = record.pending().get().intent();
+        if (!record.known().failed()) {
+            return intent.activates() ? record.doubted() : record.withoutPending();
+        }
+        return record.withoutPending()
+                .withKnown(intent.operation().equals("promote") ? Known.FAILED_PROMOTED : record.known());
+    }
+}

@@ -1,0 +1,79 @@
+package org.systole.core.state.outage;
+
+import java.util.List;
+import java.util.Map;
+import org.systole.api.model.ResourceId;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
+
+/** What a resource on one node means to the clients of its service. */
+enum InstanceActivity {
+    INACTIVE,
+    STARTING,
+    RUNNING,
+    PROMOTING,
+    PROMOTED,
+    DEMOTING,
+    STOPPING,
+    FAILED,
+    /** It may be running, and will be probed. */
+    UNKNOWN,
+    /** It may be running on a node that is to be fenced. */
+    UNREACHABLE;
+
+    static InstanceActivity of(NodeRecord node, ResourceId resource) {
+        ResourceRecord record = node.resources().get(resource);
+        if (record == null) {
+            return INACTIVE;
+        }
+        InstanceActivity recorded = of(record);
+        return switch (node.life()) {
+            case ONLINE -> recorded;
+            case DOWN -> node.drained() && record.runs() ? recorded : INACTIVE; // unmanaged resources stay
+            case UNCLEAN, UNSEEN -> recorded == INACTIVE ? INACTIVE : UNREACHABLE;
+        };
+    }
+
+    private static InstanceActivity of(ResourceRecord record) {
+        String pending = record.pending().map(p -> p.intent().operation()).orElse("");
+        if (pending.equals("stop")) {
+            return STOPPING;
+        }
+        if (record.known().failed() && !passesMonitorsAgain(record)) {
+            return FAILED;
+        }
+        return switch (pending) {
+            case "start" -> STARTING;
+            case "promote" -> PROMOTING;
+            case "demote" -> DEMOTING;
+            default -> of(record.known());
+        };
+    }
+
+    private static InstanceActivity of(Known known) {
+        return switch (known) {
+            case UNHEARD, STOPPED -> INACTIVE;
+            case UNKNOWN, STRAY -> UNKNOWN;
+            case STARTED, SENT, ARRIVING, FAILED -> RUNNING;
+            case PROMOTED, FAILED_PROMOTED -> PROMOTED;
+        };
+    }
+
+    /** With {@code on-fail=ignore}, or without management, a failed resource can recover without an operation. */
+    private static boolean passesMonitorsAgain(ResourceRecord record) {
+        List<OperationRecord> monitors = record.history().entrySet().stream()
+                .filter(line -> line.getValue().intervalMillis() > 0
+                        && line.getKey().endsWith("_monitor_" + line.getValue().intervalMillis()))
+                .map(Map.Entry::getValue)
+                .toList();
+        // A failed operation other than a recurring monitor removes these lines.
+        return !monitors.isEmpty() && monitors.stream().allMatch(OperationRecord::asExpected);
+    }
+
+    /** Whether it serves clients, who may need the promoted role. */
+    boolean serves(boolean needsPromotion) {
+        return this == PROMOTED || (!needsPromotion && (this == RUNNING || this == PROMOTING || this == DEMOTING));
+    }
+}

@@ -1,0 +1,121 @@
+package org.systole.core.state.outage;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.Bundle;
+import org.systole.cib.view.CloneSet;
+import org.systole.cib.view.Configuration;
+import org.systole.cib.view.Group;
+import org.systole.cib.view.Primitive;
+import org.systole.cib.view.Resource;
+import org.systole.cib.view.TargetRole;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeRecord;
+
+/**
+ * What must run for a service to be available: every enabled member of a group, and of a clone one instance, which is
+ * promoted if the clone is promotable.
+ *
+ * @param members for each enabled primitive, the ids that its instances are recorded under; empty if it is disabled
+ */
+record ServiceDefinition(List<List<ResourceId>> members, boolean cloned, boolean needsPromotion) {
+    /** The top-level resource that contains this one; empty if it is not configured. */
+    static Optional<String> serviceOf(Configuration view, ResourceId resource) {
+        Optional<Resource> top = view.resource(resource);
+        while (top.flatMap(Resource::parent).isPresent()) {
+            top = top.flatMap(Resource::parent).flatMap(view::resource);
+        }
+        return top.map(found -> found.id().value());
+    }
+
+    /** Empty if that is no service: not configured, a part of another one, or a fence device. */
+    static Optional<ServiceDefinition> of(ClusterState state, String service) {
+        return state.view()
+                .resource(new ResourceId(service))
+                .filter(top -> top.parent().isEmpty() && !(top instanceof Bundle))
+                .filter(top -> top.primitives().anyMatch(ServiceDefinition::hasClients))
+                .map(top -> of(state, top));
+    }
+
+    private static boolean hasClients(Primitive primitive) {
+        return !primitive.fencing() && !primitive.connection();
+    }
+
+    private static ServiceDefinition of(ClusterState state, Resource top) {
+        Optional<CloneSet> clone = top instanceof CloneSet set ? Optional.of(set) : Optional.empty();
+        int instances = clone.map(set -> set.max(state.nodes().size())).orElse(1);
+        boolean ordered = clone.map(CloneSet::child).orElse(top) instanceof Group group && group.ordered();
+        boolean promoted =
+                clone.filter(set -> set.promotable() && set.promotedMax() > 0).isPresent();
+        List<List<ResourceId>> members = new ArrayList<>();
+        for (Primitive member : top.primitives().toList()) {
+            if (member.targetRole() == TargetRole.STOPPED && ordered) {
+                break;
+            }
+            if (member.targetRole() != TargetRole.STOPPED && hasClients(member)) {
+                promoted &= member.targetRole() != TargetRole.UNPROMOTED;
+                members.add(recordIds(member, instances));
+            }
+        }
+        boolean wanted = instances > 0 && !state.options().stopAll();
+        return new ServiceDefinition(wanted ? members : List.of(), clone.isPresent(), promoted);
+    }
+
+    private static List<ResourceId> recordIds(Primitive member, int instances) {
+        return member.cloned() && member.unique()
+                ? IntStream.range(0, instances)
+                        .mapToObj(number -> new ResourceId(member.id() + ":" + number))
+                        .toList()
+                : List.of(member.id());
+    }
+
+    boolean isWanted() {
+        return !members.isEmpty();
+    }
+
+    boolean needs(ResourceId resource) {
+        return members.stream().anyMatch(ids -> ids.contains(resource));
+    }
+
+    boolean isServedBy(InstanceActivity activity) {
+        return activity.serves(needsPromotion);
+    }
+
+    /** The node on which the service runs; of several, that of its first member or instance. */
+    Optional<NodeId> runningOn(ClusterState state) {
+        Optional<NodeId> first = state.nodes().values().stream()
+                .filter(node -> isWanted() && has(node, members.get(0), this::isServedBy))
+                .filter(node -> !cloned || members.stream().allMatch(ids -> has(node, ids, this::isServedBy)))
+                .map(NodeRecord::node)
+                .findFirst();
+        return first.filter(node -> members.stream()
+                .allMatch(ids -> has(state.node(node), ids, this::isServedBy) || has(state, ids, this::isServedBy)));
+    }
+
+    /** Whether some part of it may be running without the cluster knowing. */
+    boolean isUncertain(ClusterState state) {
+        return members.stream()
+                .anyMatch(ids -> has(
+                        state,
+                        ids,
+                        found -> found == InstanceActivity.UNKNOWN || found == InstanceActivity.UNREACHABLE));
+    }
+
+    private static boolean has(ClusterState state, List<ResourceId> ids, Predicate<InstanceActivity> wanted) {
+        return state.nodes().values().stream().anyMatch(node -> has(node, ids, wanted));
+    }
+
+    private static boolean has(NodeRecord node, List<ResourceId> ids, Predicate<InstanceActivity> wanted) {
+        for (ResourceId id : ids) {
+            if (wanted.test(InstanceActivity.of(node, id))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
