@@ -14,7 +14,7 @@ import org.systole.core.console.ClusterView.PlanView;
 import org.systole.core.console.ClusterView.ResourceView;
 import org.systole.core.console.Console;
 import org.systole.core.console.Insight;
-import org.systole.core.controller.FencingReport;
+import org.systole.core.controller.fencing.FencingReport;
 import org.systole.core.model.ClusterHealth;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;

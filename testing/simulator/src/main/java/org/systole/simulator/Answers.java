@@ -1,7 +1,7 @@
 package org.systole.simulator;
 
 import java.util.List;
-import org.systole.core.controller.Event.Execution;
+import org.systole.core.controller.event.Event.Execution;
 import org.systole.core.state.operation.OperationRecord.Ended;
 
 /**

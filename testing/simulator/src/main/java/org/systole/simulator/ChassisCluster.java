@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
-import org.systole.core.controller.PolicyBrain;
+import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.core.request.Verb;
 
 /** A running {@link Site} with chassis: what its operator does, and what the machines must then show. */

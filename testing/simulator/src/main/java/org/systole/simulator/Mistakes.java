@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Definition;
-import org.systole.core.controller.Event.Execution;
-import org.systole.core.controller.Event.MonitorKey;
+import org.systole.core.controller.event.Event.Execution;
+import org.systole.core.controller.event.Event.MonitorKey;
 import org.systole.simulator.Options.Bug;
 
 /** How nodes carry out what was decided: as they should, or with a mistake planted. */

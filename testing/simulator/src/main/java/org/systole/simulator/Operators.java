@@ -8,7 +8,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.request.Verb;
 import org.systole.simulator.Options.Habit;
 

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.request.Answer;

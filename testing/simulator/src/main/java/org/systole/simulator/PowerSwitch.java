@@ -2,8 +2,8 @@ package org.systole.simulator;
 
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.systole.core.controller.Effect;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Event;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SortedMap;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Outsider;
 import org.systole.core.request.Verb;

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.settings.WatchdogSettings;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;

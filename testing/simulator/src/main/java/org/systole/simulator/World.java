@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.core.controller.Effect;
+import org.systole.core.controller.event.Effect;
 import org.systole.core.state.machine.ActiveResource;
 import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.IntentId;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.core.controller.PolicyBrain;
+import org.systole.core.controller.planning.PolicyBrain;
 
 /** Operators who write options with aliases, rules and scores; {@code -Dsimulation.syntax=N} runs N seeds. */
 class OptionSyntaxTest {

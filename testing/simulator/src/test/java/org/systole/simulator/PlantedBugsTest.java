@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.systole.core.controller.PolicyBrain;
+import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.simulator.Options.Bug;
 
 /** A simulator that finds nothing proves nothing: each planted mistake must be found within a few hundred seeds. */

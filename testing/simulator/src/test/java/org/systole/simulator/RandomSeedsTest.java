@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.core.controller.PolicyBrain;
+import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.simulator.search.SearchedSeeds;
 
 /** Simulates seeds outside the gate's fixed range: new ones on each run, or from {@code -Dsimulation.random=N} on. */

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.systole.core.controller.PolicyBrain;
+import org.systole.core.controller.planning.PolicyBrain;
 
 /**
  * Many small clusters, each from a seed. {@code -Dsimulation.seeds=N} and {@code -Dsimulation.first=N} choose them, so

@@ -2,6 +2,8 @@ package org.systole.core.controller;
 
 import java.util.Optional;
 import org.systole.cib.Element;
+import org.systole.core.controller.event.Event;
+import org.systole.core.controller.event.Knowledge;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.report.DrillConstraint;

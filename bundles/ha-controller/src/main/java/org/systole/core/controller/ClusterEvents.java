@@ -13,6 +13,7 @@ import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
 import org.systole.cib.report.OperationLine;
 import org.systole.cib.view.TargetRole;
+import org.systole.core.controller.event.NodeAttributes;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;

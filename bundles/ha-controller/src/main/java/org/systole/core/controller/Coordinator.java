@@ -12,6 +12,30 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Event;
+import org.systole.core.controller.event.Knowledge;
+import org.systole.core.controller.event.PlanRequest;
+import org.systole.core.controller.event.WaitList;
+import org.systole.core.controller.fencing.FabricFencedNodes;
+import org.systole.core.controller.fencing.FencingDecisions;
+import org.systole.core.controller.fencing.InterruptedReboots;
+import org.systole.core.controller.fencing.Takeover;
+import org.systole.core.controller.fencing.Unfencing;
+import org.systole.core.controller.fencing.WorkerFencingGuard;
+import org.systole.core.controller.fencing.WorkerUnfencing;
+import org.systole.core.controller.membership.LastVoterWaits;
+import org.systole.core.controller.membership.MemberDeadlines;
+import org.systole.core.controller.membership.MembershipDecisions;
+import org.systole.core.controller.membership.NodeShutdowns;
+import org.systole.core.controller.membership.Outsiders;
+import org.systole.core.controller.membership.OutstandingGrace;
+import org.systole.core.controller.membership.ViewHistory;
+import org.systole.core.controller.membership.WorkerRegistration;
+import org.systole.core.controller.planning.BlockedSteps;
+import org.systole.core.controller.planning.Cleanups;
+import org.systole.core.controller.planning.LastResortRecovery;
+import org.systole.core.controller.planning.Planning;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -35,7 +59,7 @@ import org.systole.policy.Plan;
  * an earlier term remains. Its decisions follow from the state, the view and the time, and not from events, so a new
  * leader misses nothing that happened without one.
  */
-final class Coordinator {
+public final class Coordinator {
     /** What a voter observes under any leader, because it may become the coordinator. Only this outlasts a term. */
     record Observations(ViewHistory views, Outsiders outsiders, OutstandingGrace grace, WorkerFencingGuard workers) {
         Observations(Knowledge known) {
@@ -93,7 +117,7 @@ final class Coordinator {
         return known.coordinating() ? planning.current() : Optional.empty();
     }
 
-    List<Wait> waits() {
+    public List<Wait> waits() {
         return waits.all();
     }
 
@@ -141,7 +165,7 @@ final class Coordinator {
     }
 
     /** Runs after each event, on every voter. */
-    void decide() {
+    public void decide() {
         observed.views().update();
         observed.outsiders().decide();
         observed.grace().update();

@@ -1,7 +1,10 @@
 package org.systole.core.controller;
 
 import java.util.Optional;
-import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Event.Submission.How;
+import org.systole.core.controller.event.Knowledge;
+import org.systole.core.controller.event.LocalAuthorization;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Brake;

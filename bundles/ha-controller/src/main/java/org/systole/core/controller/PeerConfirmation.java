@@ -1,7 +1,12 @@
 package org.systole.core.controller;
 
 import java.util.Optional;
-import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Event.Submission.How;
+import org.systole.core.controller.event.Knowledge;
+import org.systole.core.controller.event.LocalAuthorization;
+import org.systole.core.controller.fencing.Takeover;
+import org.systole.core.controller.membership.OwnVote;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;

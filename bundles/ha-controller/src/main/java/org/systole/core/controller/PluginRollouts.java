@@ -1,6 +1,8 @@
 package org.systole.core.controller;
 
 import java.util.Optional;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Knowledge;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.Rollout;
 import org.systole.core.plugin.RolloutResult;

@@ -4,6 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Event;
+import org.systole.core.controller.event.Knowledge;
+import org.systole.core.controller.fencing.FencingAttempts;
+import org.systole.core.controller.fencing.FencingReadiness;
+import org.systole.core.controller.fencing.ManualUnfencingGuard;
+import org.systole.core.controller.local.FailureReport;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Rights;
@@ -15,7 +22,7 @@ import org.systole.core.state.NodeRecord;
 import org.systole.core.state.codec.RenderedCib;
 
 /** What operators ask of the coordinator: evaluated against the newest state, then put through the log. */
-final class Requests {
+public final class Requests {
     /** Exit codes of the field. */
     static final int NO_SUCH_OBJECT = 105;
 
@@ -33,7 +40,7 @@ final class Requests {
     private final RenderedCib rendered = new RenderedCib();
     private final ConfigurationChangeQueue configuration;
 
-    Requests(Knowledge known) {
+    public Requests(Knowledge known) {
         this.known = known;
         this.attributes = new AttributeChanges(known);
         this.nodes = new NodeChanges(known);
@@ -50,7 +57,7 @@ final class Requests {
         configuration.decide();
     }
 
-    void asked(long ticket, Verb verb) {
+    public void asked(long ticket, Verb verb) {
         if (!known.coordinating() || !known.quorate()) {
             known.effect(NodeController.refuse(
                     ticket,

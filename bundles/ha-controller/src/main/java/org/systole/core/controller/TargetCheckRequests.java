@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Knowledge;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 import org.systole.core.state.report.TargetCheckRequest;

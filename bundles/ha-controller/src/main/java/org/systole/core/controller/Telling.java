@@ -2,8 +2,8 @@ package org.systole.core.controller;
 
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
-import org.systole.core.controller.Effect.Say;
-import org.systole.core.controller.Effect.Say.Level;
+import org.systole.core.controller.event.Effect.Say;
+import org.systole.core.controller.event.Effect.Say.Level;
 import org.systole.core.state.ResourceFacts;
 
 /**

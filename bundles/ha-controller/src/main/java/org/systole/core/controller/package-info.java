@@ -1,6 +1,6 @@
 /**
- * The node's one loop, decided purely: an event and the time go in, effects come out. No clock, thread, I/O,
- * randomness or logging; the same classes run in the simulator. It may use everything above it, down to the policy.
- * Start reading at {@link org.systole.core.controller.NodeController}.
+ * The decisions of a node, with events in and effects out: as the coordinator, as one of a pair, and on an operator's
+ * requests. Pure; it combines its subpackages, none of which uses it. Start reading at {@code NodeController}, then
+ * {@code Coordinator}.
  */
 package org.systole.core.controller;

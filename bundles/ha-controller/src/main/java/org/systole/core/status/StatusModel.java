@@ -22,7 +22,7 @@ import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.controller.FailoverReadiness;
-import org.systole.core.controller.FencingReadiness.Coverage;
+import org.systole.core.controller.fencing.FencingReadiness.Coverage;
 import org.systole.core.model.ClusterHealth;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;

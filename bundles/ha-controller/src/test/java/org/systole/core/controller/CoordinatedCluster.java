@@ -11,6 +11,11 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Event;
+import org.systole.core.controller.event.Knowledge;
+import org.systole.core.controller.planning.PlanMaker;
+import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.View;
@@ -30,44 +35,45 @@ import org.systole.core.state.operation.ResourceRecord;
  * The real coordinator, scheduler and state machine of three nodes, with agents that answer at once. Fencing attempts
  * are ordered and stay pending. The clock starts at 100 seconds after the epoch.
  */
-final class CoordinatedCluster {
-    static final String DEVICE = "<primitive id='power' class='stonith' type='z'><instance_attributes id='power-a'>"
-            + "<nvpair id='power-l' name='pcmk_action_limit' value='-1'/></instance_attributes></primitive>";
+public final class CoordinatedCluster {
+    public static final String DEVICE =
+            "<primitive id='power' class='stonith' type='z'><instance_attributes id='power-a'>"
+                    + "<nvpair id='power-l' name='pcmk_action_limit' value='-1'/></instance_attributes></primitive>";
 
     private static final int NOT_RUNNING = 7;
     private static final int MAX_ROUNDS = 60;
 
-    final Members members;
+    public final Members members;
 
     /** Every operation but probes, as {@code start web on node1}, and every fencing order, as {@code off node1}. */
-    final List<String> operations = new ArrayList<>();
+    public final List<String> operations = new ArrayList<>();
 
     /** Operations that fail the next time, in the same form. */
-    final List<String> failOnce = new ArrayList<>();
+    public final List<String> failOnce = new ArrayList<>();
 
     /** Operations that begin with one of these texts always fail. */
-    final List<String> failing = new ArrayList<>();
+    public final List<String> failing = new ArrayList<>();
 
     /** Nodes that stay in the view but carry out nothing. */
-    final SortedSet<NodeId> hanging = new TreeSet<>();
+    public final SortedSet<NodeId> hanging = new TreeSet<>();
 
     /** Operations with these names stay pending. */
-    final List<String> delayed = new ArrayList<>();
+    public final List<String> delayed = new ArrayList<>();
 
     private final SortedSet<String> running = new TreeSet<>();
     /** Nodes that the fence devices report as off. */
-    final SortedSet<NodeId> off = new TreeSet<>();
+    public final SortedSet<NodeId> off = new TreeSet<>();
 
     private Coordinator.Observations observed;
     private Coordinator coordinator;
     private int probes;
 
-    CoordinatedCluster(String configuration) {
+    public CoordinatedCluster(String configuration) {
         this(configuration, Members.NODES);
     }
 
     /** These nodes have joined; node1 to node3 belong to the cluster in any case. */
-    CoordinatedCluster(String configuration, List<NodeId> joined) {
+    public CoordinatedCluster(String configuration, List<NodeId> joined) {
         this(configuration, joined, LogLevel.NEWEST);
     }
 
@@ -91,7 +97,7 @@ final class CoordinatedCluster {
     }
 
     /** A {@code crm_config} with one set of options, each given as {@code name=value}. */
-    static String options(String... options) {
+    public static String options(String... options) {
         return "<crm_config>" + set("options", "", options) + "</crm_config>";
     }
 
@@ -111,20 +117,20 @@ final class CoordinatedCluster {
                 + start + ":00Z' end='1970-01-01 " + end + ":00Z'/></rule>";
     }
 
-    static String service(String id) {
+    public static String service(String id) {
         return "<primitive id='" + id + "' class='ocf' provider='x' type='Y'/>";
     }
 
-    FailoverReadiness readiness() {
+    public FailoverReadiness readiness() {
         return new FailoverReadiness(state(), members.known.view, members.known.at());
     }
 
-    ClusterState state() {
+    public ClusterState state() {
         return members.known.state;
     }
 
     /** The node reports its agents, its log level and these other words. */
-    CoordinatedCluster offers(NodeId node, int level, String... words) {
+    public CoordinatedCluster offers(NodeId node, int level, String... words) {
         SortedSet<String> offered = new TreeSet<>(List.of("ocf:x:Y", "stonith:z", "systole:node"));
         offered.add(LogLevel.WORD + level);
         offered.addAll(List.of(words));
@@ -133,29 +139,29 @@ final class CoordinatedCluster {
     }
 
     /** The services that really run, as {@code web on node1}. */
-    List<String> running() {
+    public List<String> running() {
         return running.stream().filter(one -> !one.startsWith("power ")).toList();
     }
 
-    List<String> problems() {
+    public List<String> problems() {
         return Problem.causes(coordinator.problems());
     }
 
-    List<String> remedies() {
+    public List<String> remedies() {
         return coordinator.problems().stream().map(Problem::remedy).toList();
     }
 
-    int probes() {
+    public int probes() {
         return probes;
     }
 
     /** The fencing attempts that were ordered. */
-    List<Fencing> fencings() {
+    public List<Fencing> fencings() {
         return List.copyOf(state().fencings().values());
     }
 
     /** The coordinator's process restarts, and reads the state from a snapshot. */
-    CoordinatedCluster restartCoordinator() {
+    public CoordinatedCluster restartCoordinator() {
         members.known.state = StateCodec.decode(StateCodec.encode(state()));
         observed = new Coordinator.Observations(members.known);
         coordinator = new Coordinator(members.known, observed);
@@ -170,26 +176,26 @@ final class CoordinatedCluster {
         return this;
     }
 
-    CoordinatedCluster attribute(NodeId node, String name, String value) {
+    public CoordinatedCluster attribute(NodeId node, String name, String value) {
         members.apply(new Entry.SetAttribute(node, name, Optional.of(value), 100));
         return this;
     }
 
     /** The node leaves the view; what ran there runs on. */
-    CoordinatedCluster cutOff(NodeId node) {
+    public CoordinatedCluster cutOff(NodeId node) {
         members.see(
                 members.known.present().stream().filter(n -> !n.equals(node)).toList());
         return settle();
     }
 
     /** A probe on the node finds the service from now on, although no operation has started it. */
-    CoordinatedCluster appears(NodeId node, String service) {
+    public CoordinatedCluster appears(NodeId node, String service) {
         running.add(service + " on " + node);
         return this;
     }
 
     /** The node joins while these services run on it. Nothing is decided yet. */
-    CoordinatedCluster joins(NodeId node, String... services) {
+    public CoordinatedCluster joins(NodeId node, String... services) {
         List.of(services).forEach(service -> running.add(service + " on " + node));
         members.apply(new Entry.Joined(1, node, Members.life(node), 100));
         SortedSet<NodeId> present = members.known.present();
@@ -199,7 +205,7 @@ final class CoordinatedCluster {
     }
 
     /** The node joins in a new boot, in which nothing runs. Nothing is decided yet. */
-    CoordinatedCluster reboots(NodeId node) {
+    public CoordinatedCluster reboots(NodeId node) {
         Incarnation old = state().node(node).incarnation().orElseThrow();
         Incarnation life = new Incarnation(old.uuid(), old.boot() + "+", old.counter() + 1);
         SortedSet<String> offered = state().node(Members.SELF).agents();
@@ -213,7 +219,7 @@ final class CoordinatedCluster {
     }
 
     /** The devices confirm every attempt, until none is ordered any more. */
-    CoordinatedCluster confirmFencings() {
+    public CoordinatedCluster confirmFencings() {
         while (!settle().fencings().isEmpty()) {
             Fencing attempt = fencings().get(0);
             members.apply(new Entry.FenceResult(
@@ -228,13 +234,13 @@ final class CoordinatedCluster {
     }
 
     /** An operator runs {@code stonith_admin --cleanup --history '*'}. */
-    CoordinatedCluster clearFencingHistory() {
+    public CoordinatedCluster clearFencingHistory() {
         members.apply(new Entry.ForgetFencings(Optional.empty(), members.known.wallSeconds));
         return settle();
     }
 
     /** All clocks advance. */
-    CoordinatedCluster after(long seconds) {
+    public CoordinatedCluster after(long seconds) {
         Knowledge known = members.known;
         known.nowMillis += seconds * 1000;
         known.wallSeconds += seconds;
@@ -243,7 +249,7 @@ final class CoordinatedCluster {
     }
 
     /** The same, one second after the other. */
-    CoordinatedCluster runFor(long seconds) {
+    public CoordinatedCluster runFor(long seconds) {
         for (long second = 0; second < seconds; second++) {
             after(1);
         }
@@ -251,13 +257,13 @@ final class CoordinatedCluster {
     }
 
     /** The coordinator learns that these members do not keep up with the log. */
-    CoordinatedCluster behind(NodeId... nodes) {
+    public CoordinatedCluster behind(NodeId... nodes) {
         coordinator.membersBehind(new TreeSet<>(List.of(nodes)));
         return this;
     }
 
     /** Time passes while nothing is committed. */
-    CoordinatedCluster logStallsFor(long seconds) {
+    public CoordinatedCluster logStallsFor(long seconds) {
         for (long second = 0; second < seconds; second++) {
             members.known.nowMillis += 1000;
             coordinator.decide();
@@ -266,7 +272,7 @@ final class CoordinatedCluster {
     }
 
     /** Time passes until the coordinator proposes such an entry, which is not committed. */
-    Entry nextProposal(Class<? extends Entry> kind) {
+    public Entry nextProposal(Class<? extends Entry> kind) {
         for (int second = 0; second < MAX_ROUNDS; second++) {
             members.known.nowMillis += 1000;
             coordinator.decide();
@@ -280,14 +286,14 @@ final class CoordinatedCluster {
     }
 
     /** An operator replaces a section, as with {@code cibadmin --replace}. */
-    Answer replace(String section) {
+    public Answer replace(String section) {
         Answer answer = request(section);
         settle();
         return answer;
     }
 
     /** The same, but the coordinator has not looked at the result yet. */
-    Answer request(String section) {
+    public Answer request(String section) {
         return request(new CibRequest(
                 CibRequest.Operation.REPLACE, "", Optional.of(Members.xml(section)), "root", "cibadmin", ""));
     }
@@ -304,7 +310,7 @@ final class CoordinatedCluster {
     }
 
     /** Runs until the state does not change any more. */
-    CoordinatedCluster settle() {
+    public CoordinatedCluster settle() {
         int rounds = 0;
         while (step()) {
             assertThat(++rounds).as("rounds after %s", operations).isLessThan(MAX_ROUNDS);

@@ -10,6 +10,8 @@ import static org.systole.core.controller.Members.NODE1;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.local.Watching;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Life;
 

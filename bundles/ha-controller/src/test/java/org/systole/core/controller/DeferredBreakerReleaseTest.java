@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.controller.OneOfTwo.NODE1;
 
 import org.junit.jupiter.api.Test;
+import org.systole.core.controller.event.Event;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 

@@ -9,6 +9,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.local.Participant;
+import org.systole.core.controller.planning.Planning;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.operation.Intent;
@@ -20,23 +23,23 @@ import org.systole.core.state.operation.Restart;
  * Three nodes on which one service really runs or does not, a coordinator that plans anew after each step, and agents
  * that do as they are told. Only what a test puts in between goes wrong.
  */
-final class Drill {
-    static final int RUNS_NOT = 7;
+public final class Drill {
+    public static final int RUNS_NOT = 7;
     private static final int PROMOTED = 8;
     private static final int MOST_ROUNDS = 20;
 
-    final Members members;
+    public final Members members;
     final Planning planning;
-    final ResourceId service;
+    public final ResourceId service;
     /** Where it really runs. */
-    final Set<NodeId> running = new TreeSet<>();
+    public final Set<NodeId> running = new TreeSet<>();
     /** Where it really is promoted. */
     final Set<NodeId> promoted = new TreeSet<>();
     /** What was done and said, for the reader of a failure. */
-    final List<String> story = new ArrayList<>();
+    public final List<String> story = new ArrayList<>();
 
     /** @param service what may run once, or, where it is a clone's, once on each node */
-    Drill(String service, String configuration) {
+    public Drill(String service, String configuration) {
         this.members =
                 new Members(configuration, "ocf:x:Y", "stonith:z", "systole:node", LogLevel.WORD + LogLevel.NEWEST);
         this.planning = new Planning(members.known);
@@ -44,7 +47,7 @@ final class Drill {
     }
 
     /** Goes on until nothing is left to do. */
-    void goOn() {
+    public void goOn() {
         int rounds = 0;
         while (decides() || underWay()) {
             Members.NODES.forEach(this::carryOut);

@@ -11,6 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
+import org.systole.core.controller.event.Event;
+import org.systole.core.controller.event.Knowledge;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.View;
 import org.systole.core.request.Answer;

@@ -13,6 +13,15 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.core.controller.event.ControllerSettings;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Event;
+import org.systole.core.controller.event.Knowledge;
+import org.systole.core.controller.event.WaitList;
+import org.systole.core.controller.fencing.FencingDecisions;
+import org.systole.core.controller.planning.PlanMaker;
+import org.systole.core.controller.planning.Planning;
+import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
@@ -30,14 +39,14 @@ import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.transition.Walk;
 
 /** Three members that see each other, as the third of them, which leads, knows them. */
-final class Members {
-    static final List<NodeId> NODES =
+public final class Members {
+    public static final List<NodeId> NODES =
             Stream.of("node1", "node2", "node3").map(NodeId::new).toList();
-    static final NodeId NODE1 = NODES.get(0);
-    static final NodeId NODE2 = NODES.get(1);
-    static final NodeId SELF = NODES.get(2);
+    public static final NodeId NODE1 = NODES.get(0);
+    public static final NodeId NODE2 = NODES.get(1);
+    public static final NodeId SELF = NODES.get(2);
 
-    final Knowledge known =
+    public final Knowledge known =
             new Knowledge(ControllerSettings.of(SELF, NODES, Duration.ofSeconds(20)), new PolicyBrain(), life(SELF));
     private long index;
 
@@ -45,7 +54,7 @@ final class Members {
      * @param configuration what stands in {@code <configuration>}
      * @param offered what each node offers
      */
-    Members(String configuration, String... offered) {
+    public Members(String configuration, String... offered) {
         apply(new Entry.Barrier(1, SELF, 100));
         apply(new Entry.Seed(
                 "11111111-2222-3333-4444-555555555555",
@@ -62,7 +71,7 @@ final class Members {
     }
 
     /** The words, with the newest level unless they specify one. */
-    static TreeSet<String> published(String... words) {
+    public static TreeSet<String> published(String... words) {
         TreeSet<String> all = new TreeSet<>(List.of(words));
         if (all.stream().noneMatch(word -> word.startsWith(LogLevel.WORD))) {
             all.add(LogLevel.WORD + LogLevel.NEWEST);
@@ -70,7 +79,7 @@ final class Members {
         return all;
     }
 
-    static Element xml(String text) {
+    public static Element xml(String text) {
         try {
             return Xml.parse("test", text);
         } catch (Xml.Malformed e) {
@@ -78,11 +87,11 @@ final class Members {
         }
     }
 
-    static Incarnation life(NodeId node) {
+    public static Incarnation life(NodeId node) {
         return new Incarnation("uuid-" + node, "boot", 1);
     }
 
-    Applier.Applied apply(Entry entry) {
+    public Applier.Applied apply(Entry entry) {
         ClusterState before = known.state;
         known.position = new Position(1, ++index);
         Applier.Applied applied = Replay.apply(before, known.position, entry);
@@ -91,14 +100,14 @@ final class Members {
     }
 
     /** What is decided and under way now, as its number in the log and the node have it. */
-    IntentId intend(String operation, String resource, NodeId node, int expected) {
+    public IntentId intend(String operation, String resource, NodeId node, int expected) {
         Intent intent = new Intent(operation, new ResourceId(resource), node, life(node), 20_000, expected, "", 100);
         apply(new Entry.Intents(1, List.of(intent), 100));
         return new IntentId(index, 0);
     }
 
     /** Everything under way on a node ends with this exit code. */
-    void end(NodeId node, int rc) {
+    public void end(NodeId node, int rc) {
         List<Entry.Result> results = new ArrayList<>();
         for (ResourceRecord record : known.state.node(node).resources().values()) {
             record.pending().ifPresent(p -> results.add(result(p, rc)));
@@ -110,7 +119,7 @@ final class Members {
     }
 
     /** A recurring monitor of ten seconds ends with this exit code. */
-    void monitor(String resource, NodeId node, int rc) {
+    public void monitor(String resource, NodeId node, int rc) {
         ResourceId id = new ResourceId(resource);
         IntentId since = known.state.node(node).resources().get(id).last();
         Entry.Result result = new Entry.Result(id, "monitor", 10_000, since, false, Ended.DONE, rc, "", "", 5);
@@ -124,7 +133,7 @@ final class Members {
     }
 
     /** The plan that is asked for, made at once. */
-    Event.Planned plan(Planning planning) {
+    public Event.Planned plan(Planning planning) {
         planning.ask();
         Effect.MakePlan effect = known.takeEffects().stream()
                 .filter(Effect.MakePlan.class::isInstance)
@@ -135,56 +144,56 @@ final class Members {
                 effect.request(), Optional.of(new PlanMaker(new PolicyBrain()).make(effect.request())), "");
     }
 
-    Coordinator coordinator() {
+    public Coordinator coordinator() {
         return new Coordinator(known, new Coordinator.Observations(known));
     }
 
     /** A new list with the waits that this part adds. */
-    WaitList waits(Consumer<WaitList> part) {
+    public WaitList waits(Consumer<WaitList> part) {
         WaitList waits = new WaitList(known);
         part.accept(waits);
         return waits;
     }
 
     /** Lets the fencings be decided, and returns the causes of the problems among their waits. */
-    List<String> decide(FencingDecisions decisions, SortedMap<NodeId, Walk.Fence> due) {
+    public List<String> decide(FencingDecisions decisions, SortedMap<NodeId, Walk.Fence> due) {
         return causes(waits(waits -> decisions.decide(due, waits)));
     }
 
-    static List<String> causes(WaitList waits) {
+    public static List<String> causes(WaitList waits) {
         return waits.all().stream()
                 .flatMap(wait -> wait.problem().stream())
                 .map(Problem::cause)
                 .toList();
     }
 
-    void lost(NodeId node) {
+    public void lost(NodeId node) {
         apply(new Entry.Lost(1, node, Optional.of(life(node)), "a test", 100));
     }
 
     /** An operation on the resource {@code web}, decided and ended with that exit code. */
-    void carriedOut(String operation, NodeId node, String peer, int rc) {
+    public void carriedOut(String operation, NodeId node, String peer, int rc) {
         ResourceId web = new ResourceId("web");
         Intent intent = new Intent(operation, web, node, life(node), 1000, rc, "", 100, peer, Optional.empty());
         apply(new Entry.Intents(1, List.of(intent), 100));
         end(node, rc);
     }
 
-    void see(List<NodeId> nodes) {
+    public void see(List<NodeId> nodes) {
         TreeMap<NodeId, Incarnation> members = new TreeMap<>();
         nodes.forEach(n -> members.put(n, life(n)));
         known.view = new View(1, members);
     }
 
     /** The view holds this incarnation under the node's name. */
-    void see(NodeId node, Incarnation incarnation) {
+    public void see(NodeId node, Incarnation incarnation) {
         TreeMap<NodeId, Incarnation> members = new TreeMap<>(known.view.members());
         members.put(node, incarnation);
         known.view = new View(1, members);
     }
 
     /** The effects since the last look; what was submitted is applied and accepted. */
-    List<Effect> effects() {
+    public List<Effect> effects() {
         List<Effect> effects = known.takeEffects();
         for (Effect effect : effects) {
             if (effect instanceof Effect.Submit s) {
@@ -202,7 +211,7 @@ final class Members {
     }
 
     /** The entries among the effects since the last look. */
-    List<Entry> submitted() {
+    public List<Entry> submitted() {
         List<Entry> entries = new ArrayList<>();
         for (Effect effect : effects()) {
             if (effect instanceof Effect.Submit s) {

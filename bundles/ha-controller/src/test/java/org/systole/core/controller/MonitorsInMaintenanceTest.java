@@ -7,6 +7,7 @@ import static org.systole.core.controller.SteppedCluster.primitive;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.systole.core.controller.local.Watching;
 
 class MonitorsInMaintenanceTest {
     private static final String MONITOR = "<operations><op id='o' name='monitor' interval='10s'/></operations>";

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
+import org.systole.core.controller.event.Knowledge;
+import org.systole.core.controller.planning.Planning;
 import org.systole.core.state.Entry;
 
 /** A group of two: its members start one after the other, and nobody waits for a new plan in between. */

@@ -19,6 +19,7 @@ import org.systole.cib.change.NodesChange.Pace;
 import org.systole.cib.change.NodesChange.Replace;
 import org.systole.cib.change.NodesChange.Witness;
 import org.systole.cib.patch.CibPatch;
+import org.systole.core.controller.event.Effect;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Capabilities;

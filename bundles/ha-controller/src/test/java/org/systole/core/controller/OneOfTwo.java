@@ -13,8 +13,14 @@ import java.util.TreeSet;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.core.controller.Event.Submission;
-import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.controller.event.ControllerSettings;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Event;
+import org.systole.core.controller.event.Event.Submission;
+import org.systole.core.controller.event.Event.Submission.How;
+import org.systole.core.controller.event.TakeoverStep;
+import org.systole.core.controller.planning.PlanMaker;
+import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Position;
@@ -33,11 +39,11 @@ import org.systole.core.state.operation.OperationRecord.Ended;
 import org.systole.core.state.operation.ResourceRecord;
 
 /** The real controller of one of two nodes, which leads. Operations succeed at once; the test ends takeover steps. */
-final class OneOfTwo {
-    static final NodeId NODE1 = Members.NODE1;
-    static final NodeId NODE2 = Members.NODE2;
+public final class OneOfTwo {
+    public static final NodeId NODE1 = Members.NODE1;
+    public static final NodeId NODE2 = Members.NODE2;
     static final NodeId NODE3 = new NodeId("node3");
-    static final String ON = "two-node=true";
+    public static final String ON = "two-node=true";
 
     /** Runs on node2, with priority 5. */
     private static final String WEB = "<primitive id='web' class='ocf' provider='x' type='Y'><meta_attributes id='m'>"
@@ -55,15 +61,15 @@ final class OneOfTwo {
 
     final NodeId self;
     final NodeId peer;
-    final List<TakeoverStep> steps = new ArrayList<>();
-    final List<String> operations = new ArrayList<>();
-    final List<Effect.Fence> fences = new ArrayList<>();
+    public final List<TakeoverStep> steps = new ArrayList<>();
+    public final List<String> operations = new ArrayList<>();
+    public final List<Effect.Fence> fences = new ArrayList<>();
     final List<Answer> answers = new ArrayList<>();
-    final List<String> log = new ArrayList<>();
+    public final List<String> log = new ArrayList<>();
     final List<Entry> committed = new ArrayList<>();
-    NodeController controller;
-    ClusterState state = ClusterState.empty();
-    boolean exited;
+    public NodeController controller;
+    public ClusterState state = ClusterState.empty();
+    public boolean exited;
 
     private final Deque<Event> events = new ArrayDeque<>();
     private Incarnation incarnation;
@@ -75,16 +81,16 @@ final class OneOfTwo {
     private long stepTicket;
     private long clockStep;
 
-    OneOfTwo(NodeId self, String... options) {
+    public OneOfTwo(NodeId self, String... options) {
         this(self, false, options);
     }
 
     /** With {@code heuristic}, each node's level is a ping heuristic followed by the device. */
-    OneOfTwo(NodeId self, boolean heuristic, String... options) {
+    public OneOfTwo(NodeId self, boolean heuristic, String... options) {
         this(heuristic ? PING : "", heuristic ? LEVEL : "", self, options);
     }
 
-    static OneOfTwo withKdump(NodeId self) {
+    public static OneOfTwo withKdump(NodeId self) {
         return new OneOfTwo(KDUMP, KDUMP_LEVELS, self, ON);
     }
 
@@ -104,7 +110,7 @@ final class OneOfTwo {
         operations.clear();
     }
 
-    static SortedSet<String> agents(String... more) {
+    public static SortedSet<String> agents(String... more) {
         SortedSet<String> all =
                 new TreeSet<>(List.of("ocf:x:Y", "stonith:z", "systole:node", LogLevel.WORD + LogLevel.NEWEST));
         all.addAll(List.of(
@@ -123,22 +129,22 @@ final class OneOfTwo {
     }
 
     /** The machine reboots, and does not find its peer. */
-    OneOfTwo reboot() {
+    public OneOfTwo reboot() {
         return restartIn("next-boot");
     }
 
-    OneOfTwo restartIn(String boot) {
+    public OneOfTwo restartIn(String boot) {
         start(new Incarnation(incarnation.uuid(), boot, incarnation.counter() + 1));
         return losePeer().tell(new Event.StateAdvanced(new Position(term, index), state));
     }
 
-    OneOfTwo losePeer() {
+    public OneOfTwo losePeer() {
         leads = false;
         return tell(new Event.LeadershipChanged(new Leadership(term, Optional.empty(), false)))
                 .see(false);
     }
 
-    OneOfTwo see(boolean withPeer) {
+    public OneOfTwo see(boolean withPeer) {
         TreeMap<NodeId, Incarnation> members = new TreeMap<>();
         members.put(self, incarnation);
         if (withPeer) {
@@ -148,17 +154,17 @@ final class OneOfTwo {
     }
 
     /** The peer appears in a new boot, but there is no election. */
-    OneOfTwo seeRebootedPeer() {
+    public OneOfTwo seeRebootedPeer() {
         Incarnation rebooted = new Incarnation(Members.life(peer).uuid(), "next-boot", 2);
         return tell(new Event.ViewChanged(new View(++views, new TreeMap<>(Map.of(self, incarnation, peer, rebooted)))));
     }
 
-    OneOfTwo elect() {
+    public OneOfTwo elect() {
         leads = true;
         return tell(new Event.LeadershipChanged(new Leadership(++term, Optional.of(self), true)));
     }
 
-    OneOfTwo peerSets(String name, String value) {
+    public OneOfTwo peerSets(String name, String value) {
         commit(new Entry.SetAttribute(peer, name, Optional.of(value), 100));
         return tell(new Event.Tick());
     }
@@ -178,7 +184,7 @@ final class OneOfTwo {
         return after(1);
     }
 
-    OneOfTwo after(int seconds) {
+    public OneOfTwo after(int seconds) {
         for (int second = 0; second < seconds; second++) {
             millis += 1000;
             tell(new Event.Tick());
@@ -187,13 +193,13 @@ final class OneOfTwo {
     }
 
     /** Steps the wall clocks of both nodes. */
-    OneOfTwo stepClocks(long seconds) {
+    public OneOfTwo stepClocks(long seconds) {
         clockStep += seconds;
         return tell(new Event.ClockRead(peer, (100 + clockStep) * 1000 + millis, millis));
     }
 
     /** Ends the latest step that is not a cancellation. */
-    OneOfTwo endStep(How how) {
+    public OneOfTwo endStep(How how) {
         TakeoverStep step = steps.get(steps.size() - 1);
         tell(new Event.Submitted(stepTicket, new Submission(how, "no response")));
         if (how == How.ACCEPTED && step instanceof TakeoverStep.BecomeSoleVoter sole) {
@@ -203,20 +209,20 @@ final class OneOfTwo {
         return this;
     }
 
-    OneOfTwo voteAlone() {
+    public OneOfTwo voteAlone() {
         commit(new Entry.Voters(term, new TreeSet<>(List.of(self)), 100));
         return elect();
     }
 
-    List<String> stepNames() {
+    public List<String> stepNames() {
         return steps.stream().map(step -> step.getClass().getSimpleName()).toList();
     }
 
-    String problems() {
+    public String problems() {
         return String.join("\n", Problem.causes(controller.problems()));
     }
 
-    OneOfTwo tell(Event event) {
+    public OneOfTwo tell(Event event) {
         events.add(event);
         while (!events.isEmpty()) {
             controller

@@ -8,6 +8,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.core.controller.event.Event;
+import org.systole.core.controller.planning.Planning;
 import org.systole.core.state.Entry;
 import org.systole.core.state.operation.Intent;
 

@@ -8,7 +8,9 @@ import static org.systole.core.controller.OneOfTwo.ON;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
-import org.systole.core.controller.Event.Submission.How;
+import org.systole.core.controller.event.Event;
+import org.systole.core.controller.event.Event.Submission.How;
+import org.systole.core.controller.event.TakeoverStep;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 

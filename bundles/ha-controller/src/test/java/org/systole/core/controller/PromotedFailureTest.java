@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.controller.planning.Planning;
 import org.systole.core.state.Entry;
 import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.OperationRecord.Ended;

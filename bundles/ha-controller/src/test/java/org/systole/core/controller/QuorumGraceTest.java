@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
+import org.systole.core.controller.event.Event;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Capabilities;
 

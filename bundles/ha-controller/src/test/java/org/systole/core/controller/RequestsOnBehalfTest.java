@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
+import org.systole.core.controller.event.Effect;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;

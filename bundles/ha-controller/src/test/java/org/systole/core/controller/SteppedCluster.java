@@ -4,17 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
+import org.systole.core.controller.planning.Planning;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.operation.Intent;
 
 /** Three members whose coordinator plans only when the test asks it to. */
-final class SteppedCluster {
-    final Members members;
-    final List<Intent> proposed = new ArrayList<>();
+public final class SteppedCluster {
+    public final Members members;
+    public final List<Intent> proposed = new ArrayList<>();
     private final Planning planning;
 
-    SteppedCluster(String resources, String constraints) {
+    public SteppedCluster(String resources, String constraints) {
         members = new Members(
                 "<crm_config/><nodes/><resources>" + resources
                         + "<primitive id='power' class='stonith' type='x'/></resources><constraints>" + constraints
@@ -26,21 +27,21 @@ final class SteppedCluster {
         planning = new Planning(members.known);
     }
 
-    static String primitive(String id, String content) {
+    public static String primitive(String id, String content) {
         return "<primitive id='" + id + "' class='ocf' provider='x' type='Y'>" + content + "</primitive>";
     }
 
-    static String meta(String id, String name, String value) {
+    public static String meta(String id, String name, String value) {
         return "<meta_attributes id='%s'><nvpair id='%s-v' name='%s' value='%s'/></meta_attributes>"
                 .formatted(id, id, name, value);
     }
 
-    void set(NodeId node, String attribute, String value) {
+    public void set(NodeId node, String attribute, String value) {
         members.apply(new Entry.SetAttribute(node, attribute, Optional.of(value), 100));
     }
 
     /** Plans once, and begins what is due. */
-    List<String> step() {
+    public List<String> step() {
         planning.askAgain();
         planning.made(members.plan(planning));
         List<Intent> due = planning.announced(planning.intents());
@@ -58,7 +59,7 @@ final class SteppedCluster {
     }
 
     /** Lets operations succeed one at a time, with a plan before each, until none is left. Returns what began. */
-    List<String> settle() {
+    public List<String> settle() {
         List<String> begun = new ArrayList<>();
         for (int round = 0; round < 100; round++) {
             begun.addAll(step());

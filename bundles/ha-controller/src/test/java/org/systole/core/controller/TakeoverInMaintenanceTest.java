@@ -8,6 +8,7 @@ import static org.systole.core.controller.OneOfTwo.ON;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.CibRequest;
+import org.systole.core.controller.event.Event;
 import org.systole.core.request.Verb;
 
 class TakeoverInMaintenanceTest {

@@ -9,8 +9,8 @@ import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.ClusterEvent.Kind;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
-import org.systole.core.controller.Effect.Say;
-import org.systole.core.controller.Effect.Say.Level;
+import org.systole.core.controller.event.Effect.Say;
+import org.systole.core.controller.event.Effect.Say.Level;
 import org.systole.core.state.ResourceFacts;
 
 /** A group that comes or goes is told in one line, whatever it has in it. */

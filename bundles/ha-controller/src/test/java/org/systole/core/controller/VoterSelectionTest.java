@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.model.NodeId;
+import org.systole.core.controller.membership.ViewHistory;
 import org.systole.core.state.Entry;
 
 /** The selection as the coordinator, node3, applies it. */

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.ResourceId;
-import org.systole.core.controller.Event.Submission;
+import org.systole.core.controller.event.Event.Submission;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;

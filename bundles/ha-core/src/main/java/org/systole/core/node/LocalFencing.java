@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.MailboxDriver.Message;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.MachineReset;
 import org.systole.core.fencing.MailboxWatcher;

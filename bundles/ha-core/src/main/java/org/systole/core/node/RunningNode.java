@@ -27,7 +27,7 @@ import org.systole.core.command.PluginJars;
 import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.node.alert.AlertRounds;
 import org.systole.core.node.alert.NetworkNews;

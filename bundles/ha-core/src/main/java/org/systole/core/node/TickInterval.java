@@ -2,8 +2,8 @@ package org.systole.core.node;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.systole.core.controller.Effect;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Event;
 
 /**
  * How often the controller gets a tick. Ticks only advance its timers, while failures arrive as events, so an idle node

@@ -13,7 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
-import org.systole.core.controller.Event.Submission;
+import org.systole.core.controller.event.Event.Submission;
 import org.systole.core.node.crash.PluginSupervisor;
 import org.systole.core.node.crash.WorkerCallReports;
 import org.systole.core.node.health.WorkerStatusReports;

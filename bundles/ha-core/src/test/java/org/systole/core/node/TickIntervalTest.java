@@ -8,8 +8,8 @@ import static org.systole.core.node.TickInterval.IDLE_AFTER;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.systole.core.controller.Effect;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Effect;
+import org.systole.core.controller.event.Event;
 
 class TickIntervalTest {
     private static final long DEADTIME = Duration.ofSeconds(3).toNanos();

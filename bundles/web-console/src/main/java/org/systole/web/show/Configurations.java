@@ -7,7 +7,7 @@ import org.systole.core.console.Insight.Change;
 import org.systole.core.console.Insight.Finding;
 import org.systole.core.console.Insight.Review;
 import org.systole.core.console.Insight.Text;
-import org.systole.core.controller.FencingReport;
+import org.systole.core.controller.fencing.FencingReport;
 import org.systole.support.Json;
 
 /** The configuration, its past and its fencing devices as JSON. */

@@ -11,7 +11,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange.Pace;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.model.Incarnation;
 import org.systole.core.settings.AuthKeys;
 import org.systole.core.settings.BadSettings;

@@ -12,7 +12,7 @@ import org.systole.api.fencing.FencingDriver;
 import org.systole.cib.change.NodesChange;
 import org.systole.core.command.FencingTools;
 import org.systole.core.controller.NodeController;
-import org.systole.core.controller.TakeoverStep;
+import org.systole.core.controller.event.TakeoverStep;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.model.Votes;

@@ -12,7 +12,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.load.InitialOptions;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.machine.BackupState;

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 
 /**
  * The client's part of {@code systole reboot}, which the script {@code bin/systole} has. It runs in the background,

@@ -22,7 +22,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.FencingTools;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.session.Session;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.model.Problem;
 import org.systole.core.model.Wait;
 import org.systole.core.node.RequestPath;

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.systole.api.model.NodeId;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.membership.MachineToken;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;

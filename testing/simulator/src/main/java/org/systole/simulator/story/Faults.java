@@ -8,7 +8,7 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.simulator.cluster.AgentFaults;
 import org.systole.simulator.cluster.FenceDevices;
 import org.systole.simulator.cluster.NodeProcess;

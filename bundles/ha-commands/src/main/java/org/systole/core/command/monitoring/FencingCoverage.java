@@ -10,7 +10,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
-import org.systole.core.controller.FencingReport;
+import org.systole.core.controller.fencing.FencingReport;
 import org.systole.core.request.Verb;
 import org.systole.core.state.DeviceReport;
 

@@ -29,7 +29,7 @@ import org.systole.core.console.Insight.Operation;
 import org.systole.core.console.Insight.Overview;
 import org.systole.core.console.Insight.Presence;
 import org.systole.core.console.Insight.Story;
-import org.systole.core.controller.FencingReport;
+import org.systole.core.controller.fencing.FencingReport;
 import org.systole.policy.Plan;
 
 /** What a snapshot tells beyond the view: the same that {@code systole status} and {@code systole why} print. */

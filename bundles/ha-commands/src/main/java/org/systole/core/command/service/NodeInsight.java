@@ -14,7 +14,7 @@ import org.systole.core.command.forecast.PlanForecast;
 import org.systole.core.command.monitoring.Insights;
 import org.systole.core.console.Insight;
 import org.systole.core.console.PluginView;
-import org.systole.core.controller.FencingReport;
+import org.systole.core.controller.fencing.FencingReport;
 
 /** Answers from the node's newest snapshot; made when the first bundle asks for it. */
 @Component(service = Insight.class)

@@ -9,7 +9,7 @@ import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Finding.Severity;
 import org.systole.core.command.session.Session;
 import org.systole.core.controller.FailoverReadiness;
-import org.systole.core.controller.FencingReport;
+import org.systole.core.controller.fencing.FencingReport;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.status.AssumedCluster;

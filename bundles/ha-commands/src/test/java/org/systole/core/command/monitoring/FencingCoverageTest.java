@@ -29,7 +29,7 @@ import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
 import org.systole.core.console.PluginView;
 import org.systole.core.controller.FailoverReadiness;
-import org.systole.core.controller.FencingReport;
+import org.systole.core.controller.fencing.FencingReport;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;

@@ -25,7 +25,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.load.InitialOptions;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.command.PlanRecords.Made;
 import org.systole.core.controller.PlanCause;
-import org.systole.core.controller.PlanRequest;
+import org.systole.core.controller.event.PlanRequest;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;

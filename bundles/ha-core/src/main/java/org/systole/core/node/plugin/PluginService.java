@@ -20,7 +20,7 @@ import org.systole.api.model.NodeId;
 import org.systole.boot.NodePlugins;
 import org.systole.cib.Element;
 import org.systole.core.command.PluginJars;
-import org.systole.core.controller.Event;
+import org.systole.core.controller.event.Event;
 import org.systole.core.host.Processors;
 import org.systole.core.model.Incarnation;
 import org.systole.core.node.rpc.Dispatch;

@@ -37,7 +37,7 @@ import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.Primitive;
 import org.systole.cib.view.RuleContext;
 import org.systole.cib.view.Score;
-import org.systole.core.controller.ConfigurationChangeRules;
+import org.systole.core.controller.event.ConfigurationChangeRules;
 import org.systole.core.node.operation.CallMeta;
 import org.systole.core.node.operation.LocalOperations;
 import org.systole.core.node.rpc.Dispatch;
