@@ -20,7 +20,7 @@ import org.systole.cib.Xml;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.legacy.LegacyImport;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.FencingTools;

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 
 /** What one step of a plan does. */
 public sealed interface Action {

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 
 /**
  * Everything a plan depends on.

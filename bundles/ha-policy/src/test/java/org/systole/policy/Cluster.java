@@ -16,9 +16,9 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Operation;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
+import org.systole.cib.view.resource.Operation;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
 
 /** A cluster on paper: a configuration, nodes and their histories; it can carry a plan out. */
 final class Cluster {

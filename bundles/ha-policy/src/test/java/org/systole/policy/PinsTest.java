@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.policy.placement.PinConditions;
 import org.systole.policy.placement.Pins;
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 
 /** The example in {@code docs/internals/policy.md} is true, and the classes it speaks of exist. */
 class PolicyDocumentTest {

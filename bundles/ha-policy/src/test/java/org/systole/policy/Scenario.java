@@ -15,8 +15,8 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.settings.Literals;
-import org.systole.cib.view.Digest;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Digest;
+import org.systole.cib.view.resource.Primitive;
 
 /**
  * Reads the text form of scenarios: one statement a line, {@code #} starts a comment. Primitives not said to be

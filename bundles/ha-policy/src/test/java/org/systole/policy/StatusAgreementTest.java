@@ -20,7 +20,7 @@ import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.Show;
 import org.systole.cib.report.TextReport;
-import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.policy.simulate.Moment;
 import org.systole.policy.simulate.SimulateReport;
 import org.systole.policy.state.ClusterReports;

@@ -12,7 +12,7 @@ import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.ClusterReport.Place;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 import org.systole.core.model.Votes;
 import org.systole.metrics.Reading.Copy;
 

@@ -13,8 +13,8 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.ClusterReport.ResourceHistory;
 import org.systole.cib.report.OperationLine;
-import org.systole.cib.view.Operation;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Operation;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.core.state.Capabilities;
 
 /**

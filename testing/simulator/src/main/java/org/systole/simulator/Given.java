@@ -4,8 +4,8 @@ import java.util.SortedMap;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Definition;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Definition;
+import org.systole.cib.view.resource.Primitive;
 
 /**
  * What an agent is called with.

@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.CloneSet;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
+import org.systole.cib.view.resource.CloneSet;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
 import org.systole.core.state.ClusterState;
 import org.systole.simulator.Options.Check;
 

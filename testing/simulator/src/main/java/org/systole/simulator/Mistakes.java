@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.controller.event.Event.Execution;
 import org.systole.core.controller.event.Event.MonitorKey;
 import org.systole.simulator.Options.Bug;

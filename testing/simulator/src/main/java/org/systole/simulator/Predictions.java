@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.controller.event.PlanRequest;
 import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.core.state.ClusterZone;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.controller.event.Brain;
 import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.policy.Action;

@@ -11,7 +11,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.controller.event.Brain;
 import org.systole.policy.Action;
 import org.systole.policy.Action.Operation;

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 
 /** Calls agents of the node that answers because an operator says so, past the cluster. Thread-safe. */
 public interface LocalAgents {

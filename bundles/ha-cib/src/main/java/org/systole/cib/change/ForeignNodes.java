@@ -7,8 +7,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.WorkerDeclarations;
+import org.systole.cib.view.rule.EvaluationTime;
 
 /**
  * Finds {@code <node>} elements that contradict the membership, and would block starts. The scheduler waits for the

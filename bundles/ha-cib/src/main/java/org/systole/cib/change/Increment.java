@@ -1,7 +1,7 @@
 package org.systole.cib.change;
 
 import java.util.Optional;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 
 /**
  * A relative update of an attribute, written {@code value++} or {@code value+=N}. It uses the arithmetic of scores.

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.systole.cib.Element;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 
 /**
  * Merges a payload into an element: attributes are set, children with the same name and id are merged in turn, others

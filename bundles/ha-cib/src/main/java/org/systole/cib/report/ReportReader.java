@@ -19,7 +19,7 @@ import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.ClusterReport.Summary;
 import org.systole.cib.view.AttributeLookup;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.support.Booleans;
 
 /** Reads the parts of a {@link ClusterReport} that do not depend on the states of resources. */

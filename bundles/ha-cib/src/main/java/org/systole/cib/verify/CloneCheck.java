@@ -2,7 +2,7 @@ package org.systole.cib.verify;
 
 import java.util.List;
 import org.systole.cib.verify.MountAndAddressRule.Use;
-import org.systole.cib.view.CloneSet;
+import org.systole.cib.view.resource.CloneSet;
 import org.systole.support.Booleans;
 import org.systole.support.FileSystemTypes;
 

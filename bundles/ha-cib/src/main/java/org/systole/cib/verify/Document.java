@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.rule.EvaluationTime;
 
 /** A CIB laid out for the rules: every occurrence below {@code <configuration>}, and the resources by id. */
 final class Document {

@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.systole.cib.settings.Literals;
-import org.systole.cib.view.IsoTime;
+import org.systole.cib.view.rule.IsoTime;
 
 /** Dates and patterns can be evaluated. Otherwise a ban or a fencing level would silently not apply, or never end. */
 final class ExpressionRule implements Rule {

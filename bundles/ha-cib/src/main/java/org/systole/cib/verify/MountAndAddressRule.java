@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.Node;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
-import org.systole.cib.view.RuleContext;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.rule.EvaluationTime;
+import org.systole.cib.view.rule.RuleContext;
 
 /**
  * Finds the file systems and addresses that the structure of the configuration would put on several nodes at once. No

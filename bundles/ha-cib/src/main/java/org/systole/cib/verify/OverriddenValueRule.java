@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.systole.cib.Element;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 
 /** Finds options, defaults and attributes that never apply, because a set without a rule takes precedence. */
 final class OverriddenValueRule implements Rule {

@@ -4,7 +4,7 @@ import java.util.Set;
 import org.systole.cib.Derived;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Resource;
+import org.systole.cib.view.resource.Resource;
 
 /** Every probe leaves a record in the state of every node, so too many exhaust the heap. */
 final class ProbeCountRule implements Rule {

@@ -13,7 +13,7 @@ import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.Setting;
 import org.systole.cib.settings.SettingsTable;
 import org.systole.cib.settings.ValueType;
-import org.systole.cib.view.IsoTime;
+import org.systole.cib.view.rule.IsoTime;
 import org.systole.support.Nearest;
 
 /** Checks every configured setting against the table of settings: its name, its value, and that it has an effect. */

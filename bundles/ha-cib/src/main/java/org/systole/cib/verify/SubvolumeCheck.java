@@ -12,9 +12,9 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.verify.MountAndAddressRule.Use;
 import org.systole.cib.view.Colocation;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Group;
 import org.systole.cib.view.Order;
-import org.systole.cib.view.Resource;
+import org.systole.cib.view.resource.Group;
+import org.systole.cib.view.resource.Resource;
 
 /**
  * Finds btrfs subvolumes of one disk that may be mounted on two nodes at once, even if only during a move. Each is a

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.cib.Element;
+import org.systole.cib.view.rule.RuleContext;
 
 /**
  * An {@code <alert>} with its rules, scores and references resolved.

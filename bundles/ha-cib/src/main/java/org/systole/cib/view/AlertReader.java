@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.systole.cib.Element;
 import org.systole.cib.settings.Literals;
+import org.systole.cib.view.rule.AttributeSets;
+import org.systole.cib.view.rule.IdIndex;
+import org.systole.cib.view.rule.RuleContext;
 import org.systole.support.Booleans;
 
 /** Reads the {@code <alerts>} section. */

@@ -5,6 +5,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.cib.Element;
+import org.systole.cib.view.resource.ResourceReader;
+import org.systole.cib.view.rule.AttributeSets;
+import org.systole.cib.view.rule.EvaluationTime;
+import org.systole.cib.view.rule.IdIndex;
+import org.systole.cib.view.rule.RuleContext;
 
 /**
  * Resolves the attributes of single resources and nodes exactly as {@link Configuration} does, for callers that walk

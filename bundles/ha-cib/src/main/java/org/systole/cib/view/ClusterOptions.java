@@ -11,6 +11,10 @@ import org.systole.cib.settings.Literals;
 import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.Setting;
 import org.systole.cib.settings.SettingsTable;
+import org.systole.cib.view.rule.AttributeSets;
+import org.systole.cib.view.rule.EvaluationTime;
+import org.systole.cib.view.rule.IdIndex;
+import org.systole.cib.view.rule.Score;
 import org.systole.support.Booleans;
 
 /**

@@ -1,6 +1,8 @@
 package org.systole.cib.view;
 
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.resource.TargetRole;
+import org.systole.cib.view.rule.Score;
 
 /**
  * A wish that one resource be placed where another is, or is not.

@@ -11,6 +11,16 @@ import java.util.function.Consumer;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.RemoteNode;
+import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.resource.ResourceReader;
+import org.systole.cib.view.rule.AttributeSets;
+import org.systole.cib.view.rule.EvaluationTime;
+import org.systole.cib.view.rule.IdIndex;
+import org.systole.cib.view.rule.RuleContext;
+import org.systole.cib.view.rule.RuleZone;
+import org.systole.cib.view.rule.Score;
 
 /**
  * A CIB's configuration with everything resolved: defaults, templates, inheritance, rules, references. Immutable, and

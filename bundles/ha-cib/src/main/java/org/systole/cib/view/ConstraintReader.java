@@ -11,6 +11,9 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.rule.Score;
 import org.systole.support.Booleans;
 
 /**

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.rule.RuleContext;
+import org.systole.cib.view.rule.Rules;
 
 /**
  * The nodes on which {@code resource-discovery} lets each primitive be probed. Only the configuration counts: a rule

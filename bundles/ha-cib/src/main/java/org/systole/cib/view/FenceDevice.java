@@ -5,6 +5,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.TargetRole;
 
 /**
  * A fence device with its template, references and rules resolved. Get one from {@link FenceDevices}.

@@ -21,6 +21,13 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.rule.AttributeSets;
+import org.systole.cib.view.rule.RuleContext;
+import org.systole.cib.view.rule.RuleZone;
+import org.systole.cib.view.rule.Rules;
+import org.systole.cib.view.rule.Score;
 
 /**
  * The fence devices of a CIB at one moment: the one reader for the node, the commands and verification. Immutable.

@@ -3,6 +3,7 @@ package org.systole.cib.view;
 import java.util.List;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.resource.TargetRole;
 
 /**
  * A preference of one resource for nodes: either one node with a score, or rules that give scores. A constraint that

@@ -4,6 +4,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
+import org.systole.cib.view.resource.Bundle;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.rule.RuleZone;
 
 /**
  * Reads a configuration as Systole runs it. Registered workers are ordinary nodes. Other remote nodes and guest nodes

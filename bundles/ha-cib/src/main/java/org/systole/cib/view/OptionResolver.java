@@ -13,6 +13,8 @@ import org.systole.cib.settings.Literals;
 import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.Setting;
 import org.systole.cib.settings.SettingsTable;
+import org.systole.cib.view.rule.AttributeSets;
+import org.systole.cib.view.rule.RuleContext;
 import org.systole.support.Booleans;
 
 /**

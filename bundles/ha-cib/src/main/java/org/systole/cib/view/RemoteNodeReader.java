@@ -10,6 +10,13 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.resource.Bundle;
+import org.systole.cib.view.resource.BundleReader;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.RemoteNode;
+import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.resource.ResourceReader;
+import org.systole.cib.view.rule.Score;
 
 /**
  * Finds the nodes that exist because of resources: an {@code ocf:pacemaker:remote} primitive is a remote node of its

@@ -17,6 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.resource.Group;
+import org.systole.cib.view.resource.OnFail;
+import org.systole.cib.view.resource.Operation;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
 import org.systole.support.Booleans;
 
 /** What the last configuration of each deleted primitive specified about its stop, kept until it has stopped. */

@@ -4,6 +4,8 @@ import java.util.BitSet;
 import java.util.List;
 import org.systole.cib.Derived;
 import org.systole.cib.Element;
+import org.systole.cib.view.rule.DateRules;
+import org.systole.cib.view.rule.EvaluationTime;
 
 /**
  * One version of a configuration, to be read at changing times. It is resolved again only when one of its date

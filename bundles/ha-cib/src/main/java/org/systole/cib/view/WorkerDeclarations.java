@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.cib.view.resource.RemoteNode;
 
 /**
  * Translates Pacemaker's remote nodes into workers. A worker connects by itself, so the scheduler sees an ordinary node

@@ -1,6 +1,6 @@
 /**
- * The typed view of a CIB: options, nodes, resources with their inherited settings, operations, constraints, rules.
- * Pure values over {@link org.systole.cib.Element}; nothing is written back, and nothing here decides anything.
- * Start reading at {@link org.systole.cib.view.Configuration}.
+ * The typed view of a CIB: options, nodes, constraints, fence devices and alerts. Pure values over the packages
+ * {@code rule} and {@code resource}; nothing is written back, and nothing here decides anything. Start reading at
+ * {@code Configuration}.
  */
 package org.systole.cib.view;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Xml;
 import org.systole.cib.view.Alert;
-import org.systole.cib.view.RuleContext;
+import org.systole.cib.view.rule.RuleContext;
 
 class AlertFaultTest {
     @Test

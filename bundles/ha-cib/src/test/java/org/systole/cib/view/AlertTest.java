@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Xml;
+import org.systole.cib.view.rule.RuleContext;
 
 class AlertTest {
     private static final String CONFIGURATION =

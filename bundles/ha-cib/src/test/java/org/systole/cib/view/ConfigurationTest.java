@@ -11,6 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Xml;
+import org.systole.cib.view.resource.OnFail;
+import org.systole.cib.view.resource.Operation;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.rule.RuleContext;
 
 class ConfigurationTest {
     private static Configuration configuration(String resources, String rest) throws Xml.Malformed {

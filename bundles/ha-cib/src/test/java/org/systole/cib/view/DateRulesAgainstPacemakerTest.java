@@ -13,6 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.cib.Element;
 import org.systole.cib.PacemakerTools;
 import org.systole.cib.Xml;
+import org.systole.cib.view.rule.RuleContext;
+import org.systole.cib.view.rule.RuleZone;
+import org.systole.cib.view.rule.Rules;
 
 /**
  * Date rules hold where crm_simulate says so, whatever the time zone of the machine. A date without an offset it takes

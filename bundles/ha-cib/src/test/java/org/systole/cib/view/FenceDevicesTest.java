@@ -11,6 +11,9 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Samples;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.TargetRole;
+import org.systole.cib.view.rule.RuleZone;
 
 class FenceDevicesTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");

@@ -10,6 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.systole.cib.view.rule.IsoTime;
 
 class IntervalOriginTest {
     private static final ZonedDateTime NOW = ZonedDateTime.parse("2030-05-05T12:00+02:00");

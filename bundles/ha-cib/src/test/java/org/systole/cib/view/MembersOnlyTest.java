@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Samples;
+import org.systole.cib.view.resource.Bundle;
+import org.systole.cib.view.rule.RuleZone;
 
 class MembersOnlyTest {
     private static final String SERVICE = "<primitive id='web' class='ocf' provider='x' type='Y'/>";

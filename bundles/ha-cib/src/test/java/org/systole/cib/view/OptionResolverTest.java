@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.cib.Xml;
+import org.systole.cib.view.rule.EvaluationTime;
+import org.systole.cib.view.rule.RuleZone;
 
 class OptionResolverTest {
     private static ClusterOptions read(String sets) throws Xml.Malformed {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.view.RemovedResources.Removed;
+import org.systole.cib.view.resource.Primitive;
 
 class RemovedResourcesTest {
     private static final String CIB =

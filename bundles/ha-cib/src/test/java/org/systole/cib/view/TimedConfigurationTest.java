@@ -6,6 +6,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Xml;
+import org.systole.cib.view.rule.EvaluationTime;
+import org.systole.cib.view.rule.RuleZone;
 
 class TimedConfigurationTest {
     private static final String NIGHT =

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.systole.cib.Element;
 import org.systole.cib.legacy.LegacyImport;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 import org.systole.policy.simulate.Moment;
 import org.systole.policy.simulate.SimulateReport;
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Primitive;
 
 /**
  * Runs the monitor of the built-in agent for each active address, on its node. Unlike the script, that agent does not

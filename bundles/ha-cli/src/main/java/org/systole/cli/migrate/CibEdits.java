@@ -11,7 +11,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 import org.systole.cli.comparison.SimulationOutput;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.SnapshotInput;

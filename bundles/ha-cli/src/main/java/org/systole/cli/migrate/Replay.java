@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.legacy.LegacyImport;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 import org.systole.cli.comparison.NoPlanException;
 import org.systole.cli.comparison.PacemakerSimulator;
 import org.systole.cli.comparison.Schedulers;

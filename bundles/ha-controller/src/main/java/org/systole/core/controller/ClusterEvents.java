@@ -12,7 +12,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
 import org.systole.cib.report.OperationLine;
-import org.systole.cib.view.TargetRole;
+import org.systole.cib.view.resource.TargetRole;
 import org.systole.core.controller.event.NodeAttributes;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;

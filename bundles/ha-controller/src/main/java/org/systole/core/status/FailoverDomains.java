@@ -9,12 +9,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.CloneSet;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Node;
 import org.systole.cib.view.Order;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
+import org.systole.cib.view.resource.CloneSet;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
 
 /**
  * Partitions the nodes so that no resource and no constraint spans two domains. A failure affects only its own domain,

@@ -16,7 +16,7 @@ import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.OperationLine;
 import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.Turns;
-import org.systole.cib.view.Validity;
+import org.systole.cib.view.rule.Validity;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.operation.Intent;

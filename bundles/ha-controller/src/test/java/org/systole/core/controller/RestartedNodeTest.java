@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.controller.event.ControllerSettings;
 import org.systole.core.controller.event.Effect;
 import org.systole.core.controller.event.Event;

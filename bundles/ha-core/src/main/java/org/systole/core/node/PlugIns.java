@@ -12,7 +12,7 @@ import org.systole.api.agent.ResourceAgent;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.Notifier;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.alert.AlertWorker;
 import org.systole.core.executor.OperationLedger;
 import org.systole.core.executor.OperationRunner;

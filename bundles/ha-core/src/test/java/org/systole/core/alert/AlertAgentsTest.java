@@ -20,7 +20,7 @@ import org.systole.api.notify.Notifier;
 import org.systole.api.process.Command;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.command.TestMessages.Told;
 import org.systole.core.registry.Offers;
 

@@ -11,7 +11,7 @@ import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.ClusterEvent.Kind;
 import org.systole.cib.Xml;
 import org.systole.cib.view.Alert;
-import org.systole.cib.view.RuleContext;
+import org.systole.cib.view.rule.RuleContext;
 
 class SelectionTest {
     private static Selection of(String content) throws Xml.Malformed {

@@ -31,7 +31,7 @@ import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.change.TicketChange;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.command.LocalAgents;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PlanRecords.Made;

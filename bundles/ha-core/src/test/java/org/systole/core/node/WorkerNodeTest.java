@@ -22,7 +22,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.api.notify.Notifier;
 import org.systole.cib.change.NodesChange;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.TestPorts;
 import org.systole.core.command.LocalAgents.Call;
 import org.systole.core.executor.OperationLedger;

@@ -21,7 +21,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Xml;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.node.rpc.Dispatch;

@@ -3,11 +3,11 @@ package org.systole.policy.placement;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.CloneSet;
 import org.systole.cib.view.Colocation;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Order;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.resource.CloneSet;
+import org.systole.cib.view.rule.Score;
 
 /**
  * An instance of an interleaved clone can run only beside an instance of the clone that it is ordered after. The

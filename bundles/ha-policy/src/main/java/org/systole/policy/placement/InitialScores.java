@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RuntimeResource;

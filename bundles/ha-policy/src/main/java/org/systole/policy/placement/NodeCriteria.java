@@ -3,7 +3,7 @@ package org.systole.policy.placement;
 import java.util.Arrays;
 import java.util.List;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeHealthScore;

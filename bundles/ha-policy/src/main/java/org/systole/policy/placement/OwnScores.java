@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;

@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
-import org.systole.cib.view.EvaluationTime;
 import org.systole.cib.view.TimedConfiguration;
+import org.systole.cib.view.rule.EvaluationTime;
 
 /**
  * The inputs of a placement, apart from what runs. A {@link Pins pin} holds only while they stay as they are, so

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.Instances;

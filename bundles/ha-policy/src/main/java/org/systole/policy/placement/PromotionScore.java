@@ -3,7 +3,7 @@ package org.systole.policy.placement;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.ResourceState;

@@ -1,7 +1,7 @@
 package org.systole.policy.placement;
 
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.RuntimeResource;
 

@@ -1,8 +1,8 @@
 package org.systole.policy.placement;
 
 import java.util.Optional;
-import org.systole.cib.view.OnFail;
-import org.systole.cib.view.TargetRole;
+import org.systole.cib.view.resource.OnFail;
+import org.systole.cib.view.resource.TargetRole;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.Instances;

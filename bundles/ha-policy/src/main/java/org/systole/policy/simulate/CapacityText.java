@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 import org.systole.policy.Scheduler;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;

@@ -8,8 +8,8 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.rule.Score;
 
 /** Writes a pretended result into the status, and if it is a failure, counts it as the cluster would. */
 final class InjectedResult {

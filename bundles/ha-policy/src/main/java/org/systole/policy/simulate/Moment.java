@@ -5,7 +5,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Objects;
 import org.systole.cib.Element;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 
 /**
  * The time a simulation takes place at.

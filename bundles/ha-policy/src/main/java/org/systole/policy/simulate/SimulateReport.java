@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.TargetRole;
+import org.systole.cib.view.resource.TargetRole;
 import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
 import org.systole.policy.state.Instance;

@@ -10,8 +10,8 @@ import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.Show;
 import org.systole.cib.report.TextReport;
 import org.systole.cib.report.XmlReport;
-import org.systole.cib.view.EvaluationTime;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.EvaluationTime;
+import org.systole.cib.view.rule.RuleZone;
 import org.systole.policy.state.ClusterReports;
 
 /** What a status shows beside nodes and resources, as {@code crm_mon} shows it. */

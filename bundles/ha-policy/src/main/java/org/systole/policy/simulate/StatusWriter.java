@@ -14,8 +14,8 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Node;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.rule.Score;
 import org.systole.policy.Action;
 
 /** Writes results of operations into the status of a document. */

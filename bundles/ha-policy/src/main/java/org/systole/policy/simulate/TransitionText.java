@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.RemoteNode;
+import org.systole.cib.view.resource.RemoteNode;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;

@@ -12,11 +12,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Bundle;
-import org.systole.cib.view.CloneSet;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.RemoteNode;
-import org.systole.cib.view.Resource;
+import org.systole.cib.view.resource.Bundle;
+import org.systole.cib.view.resource.CloneSet;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.RemoteNode;
+import org.systole.cib.view.resource.Resource;
 import org.systole.policy.ClusterSnapshot;
 
 /**

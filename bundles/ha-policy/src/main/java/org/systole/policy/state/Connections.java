@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.settings.Literals;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.policy.ClusterSnapshot;
 
 /** What the future of its connection means for a remote node (Pacemaker Remote, Remote Nodes and Guest Nodes). */

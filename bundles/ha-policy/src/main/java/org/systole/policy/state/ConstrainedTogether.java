@@ -10,11 +10,11 @@ import java.util.stream.IntStream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Group;
 import org.systole.cib.view.Location;
 import org.systole.cib.view.Order;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
+import org.systole.cib.view.resource.Group;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
 
 /**
  * Which resources of the top level matter to each other: those that colocations, orders or containers bind, be it over

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.systole.cib.view.Definition;
-import org.systole.cib.view.Digest;
-import org.systole.cib.view.Operation;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.RuleContext;
+import org.systole.cib.view.resource.Definition;
+import org.systole.cib.view.resource.Digest;
+import org.systole.cib.view.resource.Operation;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.rule.RuleContext;
 import org.systole.policy.ClusterSnapshot;
 
 /**

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Location;
-import org.systole.cib.view.RuleContext;
-import org.systole.cib.view.Rules;
+import org.systole.cib.view.rule.RuleContext;
+import org.systole.cib.view.rule.Rules;
 import org.systole.policy.ClusterSnapshot;
 
 /** Which nodes may be asked for a resource (Pacemaker Explained, Resource Constraints, resource-discovery). */

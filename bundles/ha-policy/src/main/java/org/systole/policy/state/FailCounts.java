@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.settings.Literals;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.rule.Score;
 
 /**
  * Failures of a resource on a node, from the node's transient attributes {@code fail-count-RES#OP_INTERVAL} and

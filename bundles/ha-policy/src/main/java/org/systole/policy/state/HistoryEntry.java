@@ -2,7 +2,7 @@ package org.systole.policy.state;
 
 import java.time.Duration;
 import org.systole.cib.Element;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 
 /**
  * One operation of a resource's history on a node ({@code lrm_rsc_op}).

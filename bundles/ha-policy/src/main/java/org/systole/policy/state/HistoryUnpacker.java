@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.OnFail;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.OnFail;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Origin;
 

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Primitive;
 
 /**
  * One primitive that runs at most once: a primitive, or one instance of a cloned one. No record, so that the few

@@ -3,8 +3,8 @@ package org.systole.policy.state;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.OnFail;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.OnFail;
+import org.systole.cib.view.resource.Primitive;
 
 /**
  * Whether the cluster may start and stop an instance (Pacemaker Explained, Resources, is-managed and maintenance;

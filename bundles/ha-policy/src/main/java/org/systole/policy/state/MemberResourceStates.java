@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.OnFail;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.OnFail;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.policy.ClusterSnapshot;
 
 /**

@@ -3,7 +3,7 @@ package org.systole.policy.state;
 import java.util.List;
 import java.util.Locale;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 
 /**
  * How well a node is by its {@code #health} attributes, and what that is worth (Pacemaker Explained, Cluster Nodes,

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions.QuorumPolicy;
-import org.systole.cib.view.OnFail;
+import org.systole.cib.view.resource.OnFail;
 import org.systole.policy.ClusterSnapshot;
 
 /** Who may run things, and who must be fenced and why. */

@@ -1,7 +1,7 @@
 package org.systole.policy.state;
 
 import org.systole.api.model.NodeId;
-import org.systole.cib.view.RemoteNode;
+import org.systole.cib.view.resource.RemoteNode;
 
 /**
  * What is known of a remote or guest node from its connection and, for a guest, from what contains it (Pacemaker

@@ -9,8 +9,8 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.RemoteNode;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.RemoteNode;
 
 /** Tells how remote nodes stand, from the states of their connections on the cluster's own nodes. */
 final class RemoteNodeStates {

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Group;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
+import org.systole.cib.view.resource.Group;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
 import org.systole.policy.ClusterSnapshot;
 
 /** What has to be made anew where the histories of a few resources have changed and nothing else. */

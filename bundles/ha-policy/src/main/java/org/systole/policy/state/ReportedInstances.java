@@ -12,8 +12,8 @@ import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Instance.Flag;
 import org.systole.cib.report.ClusterReport.Place;
 import org.systole.cib.report.OperationLine;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.TargetRole;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.TargetRole;
 import org.systole.policy.ClusterSnapshot;
 
 /** Translates the scheduler's instances into those of a report. It does not interpret operation histories itself. */

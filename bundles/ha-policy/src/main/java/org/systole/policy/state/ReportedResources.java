@@ -13,10 +13,10 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.Place;
-import org.systole.cib.view.Bundle;
-import org.systole.cib.view.CloneSet;
-import org.systole.cib.view.Resource;
-import org.systole.cib.view.TargetRole;
+import org.systole.cib.view.resource.Bundle;
+import org.systole.cib.view.resource.CloneSet;
+import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.resource.TargetRole;
 import org.systole.policy.ClusterSnapshot;
 
 /** Translates the scheduler's groups, clones and bundles into those of a report. */
@@ -103,7 +103,7 @@ public final class ReportedResources {
         return new ClusterReport.Clone(
                 clone.id().value(),
                 clone.child().id().value(),
-                clone.child() instanceof org.systole.cib.view.Group,
+                clone.child() instanceof org.systole.cib.view.resource.Group,
                 clone.promotable(),
                 clone.unique(),
                 isManaged(clone),

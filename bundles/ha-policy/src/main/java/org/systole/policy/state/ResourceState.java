@@ -5,8 +5,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.systole.api.model.NodeId;
-import org.systole.cib.view.OnFail;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.OnFail;
+import org.systole.cib.view.resource.Primitive;
 
 /**
  * What a resource's history on one node comes to.

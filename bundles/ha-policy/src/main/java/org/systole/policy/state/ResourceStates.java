@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.RemoteNode;
+import org.systole.cib.view.resource.RemoteNode;
 import org.systole.policy.ClusterSnapshot;
 
 /**

@@ -3,7 +3,7 @@ package org.systole.policy.state;
 import java.util.List;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.CloneSet;
+import org.systole.cib.view.resource.CloneSet;
 
 /** A resource at run time: instances, and groups and clones of them. */
 public sealed interface RuntimeResource {
@@ -36,7 +36,8 @@ public sealed interface RuntimeResource {
     }
 
     /** A group, or one instance of a cloned group. */
-    record Group(ResourceId id, org.systole.cib.view.Group group, List<Single> members) implements RuntimeResource {
+    record Group(ResourceId id, org.systole.cib.view.resource.Group group, List<Single> members)
+            implements RuntimeResource {
         public Group {
             members = List.copyOf(members);
         }

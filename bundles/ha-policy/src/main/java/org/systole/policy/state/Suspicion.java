@@ -2,7 +2,7 @@ package org.systole.policy.state;
 
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.policy.ClusterSnapshot;
 
 /**

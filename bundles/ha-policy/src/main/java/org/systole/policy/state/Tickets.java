@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.TargetRole;
 import org.systole.cib.view.TicketConstraint;
 import org.systole.cib.view.TicketLease;
+import org.systole.cib.view.resource.TargetRole;
 import org.systole.support.Booleans;
 
 /**

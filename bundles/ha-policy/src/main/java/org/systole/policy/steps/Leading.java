@@ -235,6 +235,6 @@ public final class Leading {
 
     /** Among causes of one rank the one that counts more comes first. */
     private static int weight(Cause cause) {
-        return Math.abs(org.systole.cib.view.Score.of(cause.score(), 0));
+        return Math.abs(org.systole.cib.view.rule.Score.of(cause.score(), 0));
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Operation;
+import org.systole.cib.view.resource.Operation;
 import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Definitions;

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Location;
-import org.systole.cib.view.RemoteNode;
+import org.systole.cib.view.resource.RemoteNode;
 import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Definitions;

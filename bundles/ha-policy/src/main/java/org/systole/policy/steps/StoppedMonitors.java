@@ -2,7 +2,7 @@ package org.systole.policy.steps;
 
 import java.util.List;
 import java.util.Map;
-import org.systole.cib.view.Operation;
+import org.systole.cib.view.resource.Operation;
 import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.HistoryEntry;

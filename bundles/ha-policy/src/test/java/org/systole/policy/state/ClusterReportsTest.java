@@ -15,7 +15,7 @@ import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.Show;
 import org.systole.cib.report.TextReport;
-import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.rule.EvaluationTime;
 
 class ClusterReportsTest {
     private static final String CIB =

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
-import org.systole.cib.view.EvaluationTime;
+import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ResourceFacts;
 

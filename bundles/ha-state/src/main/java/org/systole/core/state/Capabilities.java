@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import org.systole.api.fencing.FencingDriver.Trait;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.change.NodesChange.Pace;
-import org.systole.cib.view.Definition;
-import org.systole.cib.view.Operation;
+import org.systole.cib.view.resource.Definition;
+import org.systole.cib.view.resource.Operation;
 
 /**
  * What a node has published in {@link Entry.Agents}, decoded. Only the words are stored, so those of a later version

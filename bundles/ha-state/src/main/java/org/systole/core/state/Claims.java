@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Definition;
-import org.systole.cib.view.Digest;
+import org.systole.cib.view.resource.Definition;
+import org.systole.cib.view.resource.Digest;
 import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.ResourceRecord;
 

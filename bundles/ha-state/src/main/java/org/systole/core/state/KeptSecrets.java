@@ -13,7 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
-import org.systole.cib.view.Digest;
+import org.systole.cib.view.resource.Digest;
 
 /**
  * Values of parameters for which the configuration only has a reference: known to every node through the log, and never

@@ -11,8 +11,8 @@ import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.settings.Literals;
-import org.systole.cib.view.OnFail;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.OnFail;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.core.state.operation.OperationRecord;
 import org.systole.core.state.operation.ResourceRecord;
 

@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
-import org.systole.cib.view.CloneSet;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Definition;
-import org.systole.cib.view.EvaluationTime;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
-import org.systole.cib.view.RuleZone;
 import org.systole.cib.view.TimedConfiguration;
+import org.systole.cib.view.resource.CloneSet;
+import org.systole.cib.view.resource.Definition;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.rule.EvaluationTime;
+import org.systole.cib.view.rule.RuleZone;
 
 /**
  * The few facts of the configured resources that safety depends on: which exist, and which may be active in several

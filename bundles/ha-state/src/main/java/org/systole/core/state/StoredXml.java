@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 
 /** Writes and reads the values in the XML of entries, snapshots and backups. */
 public final class StoredXml {

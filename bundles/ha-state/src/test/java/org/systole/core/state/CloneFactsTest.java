@@ -9,7 +9,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport;
-import org.systole.cib.view.CloneSet;
+import org.systole.cib.view.resource.CloneSet;
 import org.systole.core.model.Position;
 import org.systole.core.replay.Replay;
 import org.systole.core.state.codec.CibRendering;

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Primitive;
 
 /**
  * A made-up cluster of any size: groups of an address, a file system and a daemon, each with two nodes it prefers,

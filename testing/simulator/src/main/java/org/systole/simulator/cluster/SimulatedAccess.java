@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.command.AuditTrail;
 import org.systole.core.command.AuditTrail.Change;
 import org.systole.core.command.AuditTrail.Kept;

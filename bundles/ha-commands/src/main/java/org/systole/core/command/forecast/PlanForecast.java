@@ -21,7 +21,7 @@ import org.systole.cib.change.Outcome;
 import org.systole.cib.verify.Secrets;
 import org.systole.cib.verify.Verifier;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;

@@ -14,7 +14,7 @@ import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Place;
-import org.systole.cib.view.Validity;
+import org.systole.cib.view.rule.Validity;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;

@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.systole.cib.view.IsoTime;
+import org.systole.cib.view.rule.IsoTime;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;

@@ -12,7 +12,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Pvfs2Server;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.operation.PlannedMove;
 import org.systole.core.command.operation.ResourceMoves;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Pvfs2Server;
-import org.systole.cib.view.TargetRole;
+import org.systole.cib.view.resource.TargetRole;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.pvfs2.file.Pvfs2File;

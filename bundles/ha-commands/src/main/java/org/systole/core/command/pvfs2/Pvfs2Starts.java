@@ -13,7 +13,7 @@ import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.check.ProposedChange;
 import org.systole.core.command.edit.Draft;

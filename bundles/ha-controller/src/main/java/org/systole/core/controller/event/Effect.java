@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.api.notify.ClusterEvent;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.request.Answer;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
-import org.systole.cib.view.Operation;
+import org.systole.cib.view.resource.Operation;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Outsider;

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;

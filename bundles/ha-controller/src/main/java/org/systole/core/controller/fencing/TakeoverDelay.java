@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Resource;
+import org.systole.cib.view.resource.Resource;
 import org.systole.core.controller.event.NodeAttributes;
 import org.systole.core.fencing.config.DeviceOptions;
 import org.systole.core.fencing.config.FencingDevices.Device;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.systole.cib.view.Operation;
+import org.systole.cib.view.resource.Operation;
 import org.systole.core.controller.event.Event;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;

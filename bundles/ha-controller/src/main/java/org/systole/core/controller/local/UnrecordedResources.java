@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.controller.event.Effect;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;

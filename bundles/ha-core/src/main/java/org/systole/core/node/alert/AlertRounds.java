@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
-import org.systole.cib.view.RuleZone;
+import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.alert.AlertWorker;
 import org.systole.core.controller.AlertAgentEvents;
 import org.systole.core.controller.ClusterEvents;

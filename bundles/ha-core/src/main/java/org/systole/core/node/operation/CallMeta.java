@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.CloneSet;
 import org.systole.cib.view.Configuration;
+import org.systole.cib.view.resource.CloneSet;
 
 /**
  * What agents are told beside their parameters, under the names that OCF scripts know behind {@code

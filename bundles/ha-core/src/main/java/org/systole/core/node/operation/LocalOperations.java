@@ -18,8 +18,8 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.verify.Secrets;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Definition;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Definition;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.core.controller.event.Event.Execution;
 import org.systole.core.controller.event.Event.MonitorKey;
 import org.systole.core.executor.OperationRunner;
@@ -88,7 +88,7 @@ public final class LocalOperations {
             boolean probe,
             String peer,
             Optional<Notice> notice,
-            Optional<org.systole.cib.view.Operation> monitor,
+            Optional<org.systole.cib.view.resource.Operation> monitor,
             Map<String, String> meta) {
         /** What is no recurring monitor. */
         public Call(
@@ -117,7 +117,7 @@ public final class LocalOperations {
         }
 
         /** The operation as it is configured; empty for a resource that was deleted. */
-        Optional<org.systole.cib.view.Operation> settings(Configuration configuration) {
+        Optional<org.systole.cib.view.resource.Operation> settings(Configuration configuration) {
             return monitor.or(() -> configuration
                     .primitive(resource)
                     .map(p -> p.operation(operation, Duration.ofMillis(intervalMillis))));

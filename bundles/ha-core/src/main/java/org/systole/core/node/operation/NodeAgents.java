@@ -13,7 +13,7 @@ import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.cib.verify.Secrets;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.command.LocalAgents;
 import org.systole.core.executor.OperationRunner;
 import org.systole.core.node.rpc.Requester;

@@ -13,7 +13,7 @@ import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.verify.Secrets;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.executor.OperationRunner;
 import org.systole.core.executor.SignsOfLife;
 import org.systole.core.node.operation.CallMeta;

@@ -23,8 +23,8 @@ import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Order;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
 
 /**
  * Decides whether a validation may have failed only because another resource, such as a shared disk, is not active on

@@ -15,7 +15,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.patch.CibPatch;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.command.LocalAgents.Call;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;

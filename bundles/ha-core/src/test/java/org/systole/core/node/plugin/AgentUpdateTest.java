@@ -20,7 +20,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.api.notify.Notifier;
 import org.systole.boot.NodePlugins.Service;
 import org.systole.cib.Xml;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.executor.OperationLedger;
 import org.systole.core.executor.OperationRunner;
 import org.systole.core.fencing.FencingWorker;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.cib.Xml;
 import org.systole.cib.view.Alert;
-import org.systole.cib.view.RuleContext;
+import org.systole.cib.view.rule.RuleContext;
 
 class AlertParametersTest {
     private static final List<Parameter> DECLARED = List.of(Parameter.required("server", "the mail server"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Primitive;
 
 /** In all texts, {@code @} stands for a directory of the test, in which {@code san} is an empty mount point. */
 class MissingDependenciesTest {

@@ -2,7 +2,7 @@ package org.systole.policy.steps.actions;
 
 import java.util.List;
 import org.systole.cib.view.Order;
-import org.systole.cib.view.RemoteNode;
+import org.systole.cib.view.resource.RemoteNode;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.RuntimeResource;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.Role;

@@ -2,7 +2,7 @@ package org.systole.policy.steps.actions;
 
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions;
-import org.systole.cib.view.OnFail;
+import org.systole.cib.view.resource.OnFail;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Definitions;
 import org.systole.policy.state.HistoryEntry;

@@ -2,7 +2,7 @@ package org.systole.policy.steps.actions;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.systole.cib.view.OnFail;
+import org.systole.cib.view.resource.OnFail;
 import org.systole.policy.placement.Assignment;
 import org.systole.policy.placement.Cause;
 import org.systole.policy.state.Instance;

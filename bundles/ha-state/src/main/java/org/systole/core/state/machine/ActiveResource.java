@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.state.StoredXml;
 
 /**

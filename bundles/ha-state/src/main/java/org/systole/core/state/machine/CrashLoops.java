@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.view.Score;
+import org.systole.cib.view.rule.Score;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LastFailures;

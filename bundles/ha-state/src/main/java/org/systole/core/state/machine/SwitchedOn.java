@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.verify.Secrets;
-import org.systole.cib.view.Digest;
+import org.systole.cib.view.resource.Digest;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.systole.cib.view.Digest;
+import org.systole.cib.view.resource.Digest;
 
 /**
  * What of a resource's parameters only a restart takes up, as the operation history keeps it for an agent that can

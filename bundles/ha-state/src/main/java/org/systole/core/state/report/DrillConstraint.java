@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
-import org.systole.cib.view.IsoTime;
 import org.systole.cib.view.Turns;
+import org.systole.cib.view.rule.IsoTime;
 
 /**
  * A running drill. One location constraint is all that the cluster stores of it (decision 0057).

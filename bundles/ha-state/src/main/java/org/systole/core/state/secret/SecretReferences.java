@@ -9,7 +9,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Renames;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.operation.ResourceRecord;

@@ -16,7 +16,7 @@ import org.systole.cib.Element;
 import org.systole.cib.XmlCharacters;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
-import org.systole.cib.view.Definition;
+import org.systole.cib.view.resource.Definition;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Role;
 import org.systole.core.plugin.PluginChange;

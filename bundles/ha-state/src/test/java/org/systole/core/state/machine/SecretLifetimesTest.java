@@ -13,7 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
-import org.systole.cib.view.Primitive;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.Entry;

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Finding.Severity;
-import org.systole.cib.view.Primitive;
-import org.systole.cib.view.Resource;
-import org.systole.cib.view.TargetRole;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.resource.TargetRole;
 import org.systole.support.CommandLines;
 
 /**

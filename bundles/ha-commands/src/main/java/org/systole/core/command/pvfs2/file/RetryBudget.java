@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Finding.Severity;
 import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Primitive;
 import org.systole.cib.view.Pvfs2Server;
+import org.systole.cib.view.resource.Primitive;
 
 /**
  * Judges the timers of a PVFS2 file system's clients. They must retry for as long as the cluster may take to bring a
