@@ -32,8 +32,9 @@ final class Purity extends TreeScanner<Void, Void> {
                 Pattern.compile("java\\.io\\.(File|Random).*|java\\.nio\\.(file|channels).*|java\\.net\\..*"),
                 "no I/O here");
         IMPORTS.put(
-                Pattern.compile("org\\.systole\\.support\\.(?!SecretNames|SecretRule|Redaction|Nearest|XmlParsers"
-                        + "|Booleans|FileSystemTypes|Pvfs2Configuration|CommandLines|Json\\b).*"),
+                Pattern.compile(
+                        "org\\.systole\\.support\\.(?!SecretNames|SecretRule|Redaction|Nearest|NameSeries|XmlParsers"
+                                + "|Booleans|FileSystemTypes|Pvfs2Configuration|CommandLines|Json\\b).*"),
                 "no threads or I/O here");
         IMPORTS.put(Pattern.compile("java\\.util\\.concurrent\\..*"), "no threads here; return an effect");
         IMPORTS.put(

@@ -149,7 +149,7 @@ public final class MemberDeadlines {
         }
 
         /**
-         * Lets time pass. Any result restarts the wait for all operations, because they may be queued behind each other.
+         * Lets time pass. Any result restarts the wait for all operations, because they may be in one queue.
          *
          * @param cause why the member does not take part, if it does not
          */
