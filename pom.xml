@@ -60,18 +60,18 @@
   <properties>
     <!-- The version of Systole. -->
     <revision>0.4.0</revision>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
 
-    <bnd.version>7.3.0</bnd.version>
-    <felix.framework.version>7.0.5</felix.framework.version>
-    <felix.scr.version>2.2.18</felix.scr.version>
+    <bnd.version>7.5.0</bnd.version>
+    <felix.framework.version>8.1.0</felix.framework.version>
+    <felix.scr.version>2.3.0</felix.scr.version>
     <jgroups.version>5.5.9.Final</jgroups.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
+    <jgroups-raft.version>1.1.6.Final</jgroups-raft.version>
     <snmp4j.version>3.13.2</snmp4j.version>
-    <snmp4j-agent.version>3.8.3</snmp4j-agent.version>
+    <snmp4j-agent.version>3.10.1</snmp4j-agent.version>
     <sshj.version>0.41.2</sshj.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jolokia.version>2.6.5</jolokia.version>
@@ -89,14 +89,14 @@
     <long.test.jvm.options>-XX:+UseSerialGC -Xmn256m -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</long.test.jvm.options>
     <!-- The default is the order of the file system, which differs between clones. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
-    <!-- The last Error Prone that runs on Java 17, and the dataflow library that it is built with. -->
-    <error-prone.version>2.42.0</error-prone.version>
+    <!-- Error Prone, and the dataflow library that it is built with. -->
+    <error-prone.version>2.54.0</error-prone.version>
     <error-prone-dataflow.version>3.41.0-eisop1</error-prone-dataflow.version>
-    <jacoco.version>0.8.13</jacoco.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <pax-exam.version>4.14.0</pax-exam.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <junit.version>5.14.1</junit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <junit.version>6.1.3</junit.version>
   </properties>
 
   <dependencyManagement>
@@ -154,7 +154,7 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>org.snmp4j</groupId><artifactId>snmp4j</artifactId><version>${snmp4j.version}</version></dependency>
       <dependency><groupId>org.snmp4j</groupId><artifactId>snmp4j-agent</artifactId><version>${snmp4j-agent.version}</version></dependency>
-      <dependency><groupId>com.hierynomus</groupId><artifactId>asn-one</artifactId><version>0.6.0</version></dependency>
+      <dependency><groupId>com.hierynomus</groupId><artifactId>asn-one</artifactId><version>0.8.0</version></dependency>
       <dependency><groupId>com.hierynomus</groupId><artifactId>sshj</artifactId><version>${sshj.version}</version>
         <!-- Only for kinds of keys that no power strip has; the Java platform knows the rest. -->
         <exclusions>
@@ -176,12 +176,12 @@
 
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
-      <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><version>2.15.0</version></dependency>
-      <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>2.1.13</version></dependency>
+      <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><version>2.21.0</version></dependency>
+      <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>2.1.19</version></dependency>
       <dependency><groupId>org.ops4j.pax.exam</groupId><artifactId>pax-exam-container-native</artifactId><version>${pax-exam.version}</version></dependency>
       <dependency><groupId>org.ops4j.pax.exam</groupId><artifactId>pax-exam-junit4</artifactId><version>${pax-exam.version}</version></dependency>
       <dependency><groupId>org.ops4j.pax.exam</groupId><artifactId>pax-exam-link-mvn</artifactId><version>${pax-exam.version}</version></dependency>
-      <dependency><groupId>org.ops4j.pax.url</groupId><artifactId>pax-url-aether</artifactId><version>3.0.2</version></dependency>
+      <dependency><groupId>org.ops4j.pax.url</groupId><artifactId>pax-url-aether</artifactId><version>3.0.3</version></dependency>
       <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version></dependency>
       <dependency><groupId>javax.inject</groupId><artifactId>javax.inject</artifactId><version>1</version></dependency>
     </dependencies>
@@ -200,15 +200,15 @@
   <build>
     <pluginManagement>
       <plugins>
-        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.4.0</version></plugin>
-        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.3</version></plugin>
-        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.3</version></plugin>
-        <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
-        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
+        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.2</version>
+          <version>3.7.0</version>
           <configuration>
             <environmentVariables><LC_ALL>C.UTF-8</LC_ALL></environmentVariables>
           </configuration>
@@ -275,7 +275,7 @@ Bundle-License: Apache-2.0
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.13.0</version>
+        <version>3.16.0</version>
         <configuration>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
@@ -300,7 +300,7 @@ Bundle-License: Apache-2.0
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.2</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${test.jvm.options} ${test.module.options}</argLine>
           <excludedGroups>${excluded.groups}</excludedGroups>
@@ -314,7 +314,7 @@ Bundle-License: Apache-2.0
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <configuration>
           <skipIfEmpty>false</skipIfEmpty>
           <archive>
@@ -336,14 +336,14 @@ Bundle-License: Apache-2.0
       </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireJavaVersion><version>[17,)</version></requireJavaVersion>
-                <requireMavenVersion><version>[3.8.1,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
                 <banDuplicatePomDependencyVersions/>
                 <requireReleaseDeps/>
               </rules>
@@ -353,7 +353,7 @@ Bundle-License: Apache-2.0
       </plugin>
       <!-- Writes the version into the poms that "mvn install" stores. -->
       <plugin>
-        <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.6.0</version>
+        <groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.10.2</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <updatePomFile>true</updatePomFile>
@@ -364,10 +364,10 @@ Bundle-License: Apache-2.0
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
-            <palantirJavaFormat><version>2.50.0</version></palantirJavaFormat>
+            <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>
             <removeUnusedImports/>
           </java>
         </configuration>
@@ -447,7 +447,7 @@ Bundle-License: Apache-2.0
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <inherited>false</inherited>
             <executions>
               <execution>

@@ -19,7 +19,7 @@
 
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.scr</artifactId></dependency>
     <dependency>
-      <groupId>org.apache.felix</groupId><artifactId>org.apache.felix.configadmin</artifactId><version>1.9.26</version>
+      <groupId>org.apache.felix</groupId><artifactId>org.apache.felix.configadmin</artifactId><version>1.10.0</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component</artifactId></dependency>
@@ -88,7 +88,6 @@
           <finalName>systole-${project.version}</finalName>
           <appendAssemblyId>false</appendAssemblyId>
           <attach>false</attach>
-              <skipPOMs>false</skipPOMs>
         </configuration>
         <executions>
           <execution>
@@ -109,7 +108,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>manual</id>
@@ -131,14 +130,14 @@
       <plugin>
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
-        <version>1.14</version>
+        <version>1.15</version>
         <executions>
           <execution>
             <id>debian</id>
             <phase>package</phase>
             <goals><goal>jdeb</goal></goals>
             <configuration>
-              <controlDir>${project.basedir}/src/deb/control</controlDir>
+              <controlDir>${project.build.directory}/made/control</controlDir>
               <deb>${project.build.directory}/systole_${project.version}_all.deb</deb>
               <attach>false</attach>
               <skipPOMs>false</skipPOMs>
@@ -198,7 +197,7 @@
       <plugin>
         <groupId>de.dentrassi.maven</groupId>
         <artifactId>rpm</artifactId>
-        <version>1.11.0</version>
+        <version>1.13.0</version>
         <executions>
           <execution>
             <id>rpm</id>
@@ -216,9 +215,9 @@
               <license>Apache-2.0</license>
               <vendor>Systole</vendor>
               <requires>
-                <!-- RHEL 8 and SUSE do not provide the first. Without its epoch, Java 8 would satisfy it. -->
+                <!-- SUSE does not provide the first. Without its epoch, Java 8 would satisfy it. -->
                 <require>
-                  <name>(java-headless &gt;= 1:17 or java-17-openjdk-headless or java-21-openjdk-headless or java-25-openjdk-headless)</name>
+                  <name>(java-headless &gt;= 1:25 or java-25-openjdk-headless or temurin-25-jre or temurin-25-jdk)</name>
                 </require>
                 <require>/usr/bin/perl</require>
                 <!-- Red Hat packages Perl's standard modules separately. -->

@@ -45,7 +45,7 @@
     <dependency>
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>selenium</artifactId>
-      <version>4.11.1</version>
+      <version>4.14.1</version>
       <scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
@@ -62,11 +62,11 @@
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
     <!-- The example of docs/reference/plugin-api.md is built from the local repository. -->
-    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version><scope>test</scope></dependency>
+    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version><scope>test</scope></dependency>
     <!-- So is the plug-in of PluginLibrariesIT, with a JDBC driver and a provider for ServiceLoader. -->
-    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.3.232</version><scope>test</scope></dependency>
+    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>2.6.260</version><scope>test</scope></dependency>
     <dependency><groupId>jakarta.json</groupId><artifactId>jakarta.json-api</artifactId><version>2.1.3</version><scope>test</scope></dependency>
-    <dependency><groupId>org.apache.johnzon</groupId><artifactId>johnzon-core</artifactId><version>2.0.2</version><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.johnzon</groupId><artifactId>johnzon-core</artifactId><version>2.2.0</version><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -75,7 +75,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>archive</id>
@@ -106,7 +106,7 @@
                 <artifactItem><groupId>org.apache.aries.jmx</groupId><artifactId>org.apache.aries.jmx.api</artifactId><version>1.1.5</version></artifactItem>
                 <artifactItem><groupId>org.apache.aries.jmx</groupId><artifactId>org.apache.aries.jmx.whiteboard</artifactId><version>1.2.0</version></artifactItem>
                 <artifactItem><groupId>org.apache.aries</groupId><artifactId>org.apache.aries.util</artifactId><version>1.1.3</version></artifactItem>
-                <artifactItem><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.13.2</version></artifactItem>
+                <artifactItem><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/third-party</outputDirectory>
               <stripVersion>true</stripVersion>

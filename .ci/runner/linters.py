@@ -78,7 +78,7 @@ def _error_prone(root: Path, paths: list[str]) -> str:
             files[-1].write_text("\n".join(json.dumps(text, ensure_ascii=False) for text in arguments), "utf-8")
         return _findings(
             root,
-            *("java", "-XX:TieredStopAtLevel=1", "-XX:+UseParallelGC", "-Dfile.encoding=UTF-8"),
+            *("java", "-XX:TieredStopAtLevel=1", "-XX:+UseParallelGC"),
             *(f"--add-opens=jdk.compiler/com.sun.tools.javac.{name}=ALL-UNNAMED" for name in _JAVAC_PACKAGES),
             *("-classpath", f"{ROOT}/target/error-prone/*", str(Path(__file__).with_name("JavacBatch.java"))),
             *map(str, files),
@@ -132,7 +132,8 @@ def _install_eslint() -> str:
     installed = _ESLINT / "node_modules/.installed-lock"
     if installed.is_file() and installed.read_bytes() == lock:
         return ""
-    failure = _findings(_ESLINT, "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline")
+    options = ("--engine-strict", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline")
+    failure = _findings(_ESLINT, "npm", "ci", *options)
     if not failure:
         installed.write_bytes(lock)
     return failure

@@ -5,7 +5,7 @@ import re
 from runner.selection import Selection, TestClass
 
 GIT = "git=git"
-LINTERS = (GIT, "shellcheck=shellcheck", "flake8=flake8", "mypy=mypy", "npm=npm")
+LINTERS = (GIT, "shellcheck=shellcheck", "flake8=flake8", "mypy=mypy")
 
 
 def uses_releases(test: TestClass) -> bool:

@@ -161,6 +161,11 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>src/bin/find-java.sh</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+    <file>
       <source>src/bin/clients.sh</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0755</fileMode>

@@ -13,44 +13,13 @@ name=$1
 shift
 home=$(cd "${0%/*}/.." && pwd -P) || exit 70
 
-# Succeeds if the program $1 is Java 17 or later, and sets $version. Reading the runtime's release file avoids starting
-# a JVM; only a wrapper script, or a runtime without that file, is asked.
-is_suitable_java() {
-    [ -f "$1" ] && [ -x "$1" ] || return 1
-    program=$1
-    [ ! -L "$program" ] || program=$(readlink -f "$program")
-    version=
-    if [ -r "${program%/bin/java}/release" ]; then
-        while IFS='="' read -r key _ value _; do
-            [ "$key" != JAVA_VERSION ] || { version=$value && break; }
-        done <"${program%/bin/java}/release"
-    fi
-    [ -n "$version" ] || version=$("$1" -version 2>&1 </dev/null | sed -n 's/^[a-z]* version "\([0-9]*\).*/\1/p')
-    version=${version%%[!0-9]*}
-    [ "${version:-0}" -ge 17 ]
-}
-
-# The system's default may be an older Java. Of the others, the oldest suitable one is used, so that installing a newer
-# one for another program changes nothing here.
-java=$JAVA_HOME/bin/java
-if [ -z "$JAVA_HOME" ] || ! is_suitable_java "$java"; then
-    java=$(command -v java)
-    if ! is_suitable_java "$java"; then
-        java=
-        for candidate in /usr/lib/jvm/*/bin/java /usr/lib64/jvm/*/bin/java; do
-            if is_suitable_java "$candidate" && { [ -z "$java" ] || [ "$version" -lt "$chosen_version" ]; }; then
-                java=$candidate chosen_version=$version
-            fi
-        done
-    fi
-    if [ -z "$java" ]; then
-        echo "systole: Java 17 or later was not found in JAVA_HOME, on the PATH or in /usr/lib/jvm; install it" \
-            "(Debian: apt-get install default-jre-headless; RHEL: dnf install java-21-openjdk-headless)," \
-            "or set JAVA_HOME, for the node in /etc/default/systole" >&2
-        exit 69
-    elif [ -n "$JAVA_HOME" ] && [ "$name $1" = "systole node" ]; then
-        echo "systole: JAVA_HOME=$JAVA_HOME is not Java 17 or later; using $java instead" >&2
-    fi
+# shellcheck source=distribution/src/bin/find-java.sh
+. "$home/lib/find-java.sh"
+if ! find_java; then
+    echo "systole: $java_missing" >&2
+    exit 69
+elif [ -n "$JAVA_HOME" ] && [ "$java" != "$JAVA_HOME/bin/java" ] && [ "$name $1" = "systole node" ]; then
+    echo "systole: JAVA_HOME=$JAVA_HOME is not Java $oldest_java or later; using $java instead" >&2
 fi
 
 # Java encodes file names, arguments and environment variables by its locale, and the configuration is UTF-8. Agents
@@ -63,9 +32,9 @@ fi
 export LC_ALL="$utf8"
 
 # Small and quick to start; a node that runs out of memory ends, so that the others notice.
-common="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xshare:auto -Dfile.encoding=UTF-8"
-# Felix calls sun.misc.Unsafe, of which Java 24 and later warn. Unlike the option, older versions ignore the property.
-common="$common -Dsun.misc.unsafe.memory.access=allow"
+common="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
+# Libraries call sun.misc.Unsafe, of which Java would warn.
+common="$common --sun-misc-unsafe-memory-access=allow"
 core=$home/bundle/20-core
 client=$home/lib/ha-cli.jar
 for bundle in "$core"/*.jar; do

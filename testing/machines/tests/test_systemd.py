@@ -56,7 +56,9 @@ class SystemdTest(unittest.TestCase):
 
     def test_3_the_node_survives_updates_and_asks_for_a_restart(self):
         daemon = self.start()
-        self.node.run("dpkg --force-unsafe-io --no-triggers --force-depends -i java-update.deb systole.deb")
+        # A Java update replaces the files, and its jspawnhelper refuses the running JVM.
+        self.node.run("cd /usr/lib/jvm/java/lib; cp modules new; mv new modules; ln -sf /bin/false jspawnhelper")
+        self.node.run("dpkg --force-unsafe-io --no-triggers -i systole.deb")
         self.node.run(": >operations")
         self.node.wait_for("cat operations", "monitor", seconds=60)
         self.node.wait_for("systole status", "restart node1 to use the updated Java and Systole")

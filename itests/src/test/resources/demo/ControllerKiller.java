@@ -32,9 +32,6 @@ public final class ControllerKiller {
     }
 
     private static Object taskOf(Thread thread) throws ReflectiveOperationException {
-        if (Runtime.version().feature() < 19) {
-            return readJdkField(thread, Thread.class.getDeclaredField("target"));
-        }
         Object holder = readJdkField(thread, Thread.class.getDeclaredField("holder"));
         return readJdkField(holder, holder.getClass().getDeclaredField("task"));
     }

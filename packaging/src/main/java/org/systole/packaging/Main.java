@@ -13,7 +13,7 @@ import org.systole.core.command.words.Syntax;
 /**
  * Called while the distribution is built: {@code Main VERSION DATE SOURCES TARGET}. Makes {@code TARGET/share}, which
  * lies beside the commands, {@code TARGET/maven}, the sources and Javadoc of the plug-in API,
- * and {@code TARGET/system}, what packages put elsewhere.
+ * {@code TARGET/system}, what packages put elsewhere, and {@code TARGET/control}, the Debian package's scripts.
  */
 public final class Main {
     private Main() {}
@@ -25,6 +25,7 @@ public final class Main {
         Path target = Path.of(arguments[3]);
         share(target.resolve("share"), version, date);
         system(target.resolve("system"), sources, version, date);
+        control(target.resolve("control"), sources.resolve("distribution/src"));
         template(sources.resolve("docs/how-to/plugins.md"), target.resolve("share/plugin-template"));
         template(sources.resolve("docs/reference/plugin-api.md"), target.resolve("share/notifier-template"));
         Path api = sources.resolve("bundles/ha-api/src/main/java");
@@ -36,6 +37,15 @@ public final class Main {
         write(
                 target.resolve(artifact.formatted("testkit", "sources")),
                 ApiArchives.jar(sources.resolve("testing/testkit/src/main/java")));
+    }
+
+    /** The preinst runs before the package's files exist, so it gets a copy of the script that it sources. */
+    private static void control(Path control, Path sources) throws IOException {
+        String findJava = Files.readString(sources.resolve("bin/find-java.sh"));
+        for (String name : List.of("control", "preinst", "postinst", "prerm", "postrm")) {
+            String text = Files.readString(sources.resolve("deb/control").resolve(name));
+            write(control.resolve(name), text.replace("\n. find-java.sh\n", "\n" + findJava));
+        }
     }
 
     private static void template(Path page, Path directory) throws IOException {

@@ -80,7 +80,7 @@ class JConsoleTest {
         assertThat(memory.getHeapMemoryUsage().getUsed()).isPositive();
 
         ThreadMXBean threads = (ThreadMXBean) ask("getThreadMXBean");
-        long self = Thread.currentThread().getId();
+        long self = Thread.currentThread().threadId();
         assertThat(threads.getAllThreadIds()).contains(self);
         assertThat(threads.getThreadInfo(self, Integer.MAX_VALUE).getStackTrace())
                 .isNotEmpty();

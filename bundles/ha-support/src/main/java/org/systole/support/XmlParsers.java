@@ -17,9 +17,6 @@ import javax.xml.stream.XMLStreamReader;
  * limits on entities would only count escaped characters such as quotation marks. Callers limit the size of the input.
  */
 public final class XmlParsers {
-    /** Not 0, for which Java 17 refuses every namespace. */
-    private static final int UNLIMITED_NAME = Integer.MAX_VALUE;
-
     private static final int UNLIMITED = 0;
 
     private static final Map<String, Integer> LIMITS = Map.of(
@@ -31,7 +28,7 @@ public final class XmlParsers {
             "jdk.xml.maxOccurLimit", UNLIMITED,
             "jdk.xml.maxElementDepth", UNLIMITED,
             "jdk.xml.elementAttributeLimit", UNLIMITED,
-            "jdk.xml.maxXMLNameLimit", UNLIMITED_NAME);
+            "jdk.xml.maxXMLNameLimit", UNLIMITED);
 
     /** The parser needs quadratic time for the attributes of one element. */
     private static final Map<String, Integer> INPUT_LIMITS =

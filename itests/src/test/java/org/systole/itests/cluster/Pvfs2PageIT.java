@@ -34,7 +34,7 @@ class Pvfs2PageIT {
 
     /** Blocks, by their first command, that cannot be typed here, and why. */
     private static final Map<String, String> NOT_HERE = Map.of(
-            "apt-get install openjdk-17-jre-headless iproute2 iputils-arping e2fsprogs psmisc",
+            "apt-get install iproute2 iputils-arping e2fsprogs psmisc",
             "the nodes share this machine's programs; .ci/setup has installed them",
             "mount -t pvfs2 tcp://virtual1:3334/pvfs2-fs /mnt/pvfs2",
             "there is no kernel module of PVFS2 here");
@@ -90,9 +90,10 @@ class Pvfs2PageIT {
 
     @Test
     void everyBlockSaysWhereItIsTypedAndNoListIsStale() {
-        assertThat(BLOCKS).allSatisfy(block -> assertThat(block.where())
-                .as("first line of: %s", block.commands())
-                .matches("every host|node[1-5]|a client"));
+        assertThat(BLOCKS)
+                .allSatisfy(block -> assertThat(block.where())
+                        .as("first line of: %s", block.commands())
+                        .matches("every host|node[1-5]|a client"));
         List<String> known = BLOCKS.stream().map(Block::first).toList();
         assertThat(known).containsAll(NOT_HERE.keySet()).containsAll(OTHERWISE.keySet());
         assertThat(known).containsAll(BEFORE.keySet()).containsAll(AFTER.keySet());

@@ -48,7 +48,7 @@ class DebianPackageIT {
     @Test
     void saysWhatItIsAndNeeds() {
         assertThat(run("dpkg-deb", "-I", deb.toString()))
-                .contains("Package: systole", "Architecture: all", "openjdk-17-jre-headless", "iproute2");
+                .contains("Package: systole", "Architecture: all", "openjdk-25-jre-headless", "iproute2");
         assertThat(run("dpkg-deb", "--contents", deb.toString()).lines())
                 .anyMatch(line ->
                         line.startsWith("-rwxr-xr-x root/root") && line.endsWith("./usr/share/systole/bin/crm_mon"))

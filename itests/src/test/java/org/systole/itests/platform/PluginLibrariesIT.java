@@ -31,13 +31,12 @@ class PluginLibrariesIT {
     private static final Page PAGE = Page.of("how-to/plugins.md");
 
     /** Jakarta JSON finds Johnzon only through {@code ServiceLoader} and the context class loader. */
-    private static final String JSON_PROVIDER =
-            """
+    private static final String JSON_PROVIDER = """
             <dependency>
               <groupId>jakarta.json</groupId><artifactId>jakarta.json-api</artifactId><version>2.1.3</version>
             </dependency>
             <dependency>
-              <groupId>org.apache.johnzon</groupId><artifactId>johnzon-core</artifactId><version>2.0.2</version>
+              <groupId>org.apache.johnzon</groupId><artifactId>johnzon-core</artifactId><version>2.2.0</version>
               <scope>runtime</scope>
             </dependency>
             """;
@@ -98,8 +97,7 @@ class PluginLibrariesIT {
 
     /** A notifier that needs the provider during its activation. */
     private void component(String name, String attributes, String members) throws IOException {
-        String source =
-                """
+        String source = """
                 package org.example;
                 import org.osgi.service.component.annotations.*;
                 import org.systole.api.notify.Notifier;
@@ -185,7 +183,7 @@ class PluginLibrariesIT {
 
         node.drop(Path.of("target/third-party/gson.jar"), "gson.jar");
 
-        awaitInspection("com.google.gson +2.13.2 +com.google.gson 2.13.2");
+        awaitInspection("com.google.gson +2.15.0 +com.google.gson 2.15.0");
         createAlert();
         aTestMessageIsStoredAsRow(1);
     }

@@ -31,20 +31,18 @@ import org.systole.testbed.Programs;
 @Tag("slow")
 @Timeout(value = 25, unit = TimeUnit.MINUTES)
 class SupportedPlatformsIT {
-    private static final int OLDEST_JAVA = 17;
+    private static final int OLDEST_JAVA = 25;
     private static final Pattern JAVA_VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
     private static final Pattern JVM_WARNING = Pattern.compile("WARNING|VM warning|\\[(warning|error) *]|Exception");
 
-    private static final String FROM_ARCHIVE =
-            """
+    private static final String FROM_ARCHIVE = """
             cp -a "$1" systole
             mkdir work
             JAVA_HOME=$2 PATH=$PWD/systole/bin:$PATH bash first-use.sh work
             """;
 
     /** The overlay keeps the cached root directory unchanged. Without /sys, Java finds no transparent huge pages. */
-    private static final String FROM_PACKAGE =
-            """
+    private static final String FROM_PACKAGE = """
             mkdir overlay root
             mount -t tmpfs overlay overlay
             mkdir overlay/upper overlay/work
@@ -100,7 +98,7 @@ class SupportedPlatformsIT {
         String name = Shipped.home().getFileName().toString().replace("systole-", "systole_") + "_all.deb";
 
         assertCleanRun(
-                21,
+                OLDEST_JAVA,
                 FROM_PACKAGE,
                 Debian13.buildWithJava().root(),
                 Shipped.home().resolveSibling(name));

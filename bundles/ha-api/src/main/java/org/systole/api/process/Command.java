@@ -119,7 +119,7 @@ public final class Command {
             int exit = ended ? process.exitValue() : Completed.KILLED;
             String output = out.text(graceEnds);
             String errors = err.text(graceEnds);
-            if (QuitSignal.couldNotExecute(words.get(0), exit, errors)) {
+            if (Ordinary.couldNotExecute(words.get(0), exit, errors)) {
                 return new Completed(words, Completed.NOT_STARTED, "", errors.strip(), false, 0, since(start));
             }
             return new Completed(words, exit, output, errors, !ended, abandoned, since(start), evidence);

@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Lets programs run like any others although they inherit what a node has before them: the nice value of the thread
- * that starts them, the protection from the kernel's out-of-memory killer, and a blocked SIGQUIT.
+ * that starts them, and the protection from the kernel's out-of-memory killer.
  */
 final class Ordinary {
     /** Field 19 of {@code stat} in proc(5), counted from behind the name, which may hold anything. */
@@ -37,17 +38,18 @@ final class Ordinary {
     List<String> words(List<String> words) {
         int nice = nice();
         boolean isProtected = isProtected();
-        // A tool named without a path is looked up on this process's PATH only if it is started directly.
-        boolean direct = nice >= 0 && !isProtected && !words.get(0).contains("/");
         // What is not there is not started, and its caller is to hear that from the system.
-        if (direct || !isThere(words.get(0))) {
+        if ((nice >= 0 && !isProtected) || !isThere(words.get(0))) {
             return words;
         }
         Stream<String> before = isProtected ? Stream.of("/bin/sh", "-c", SCRIPT, "sh") : Stream.empty();
-        Stream<String> nicer = nice < 0 ? Stream.of("nice", "-n", String.valueOf(-nice)) : Stream.empty();
-        return Stream.of(before, nicer, QuitSignal.prefix(words.get(0)).stream(), words.stream())
-                .flatMap(all -> all)
-                .toList();
+        Stream<String> nicer = Stream.of("nice", "-n", String.valueOf(Math.max(0, -nice)));
+        return Stream.of(before, nicer, words.stream()).flatMap(all -> all).toList();
+    }
+
+    /** Whether {@code nice}, the last of the words before the program, ended because it could not execute it. */
+    static boolean couldNotExecute(String program, int exit, String errors) {
+        return (exit == 126 || exit == 127) && errors.matches("nice: ." + Pattern.quote(program) + ".: .*\\R?");
     }
 
     private int nice() {

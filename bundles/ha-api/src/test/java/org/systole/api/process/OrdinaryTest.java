@@ -42,7 +42,7 @@ class OrdinaryTest {
     void aProgramIsGivenTheOrdinaryNiceValue() throws IOException {
         assertThat(words(-15, 0, WORDS)).startsWith("nice", "-n", "15").endsWith(WORDS.toArray(String[]::new));
         assertThat(words(-15, -900, WORDS)).startsWith("/bin/sh").containsSequence("nice", "-n", "15");
-        assertThat(words(0, -900, WORDS)).doesNotContain("nice").endsWith(WORDS.toArray(String[]::new));
+        assertThat(words(0, -900, WORDS)).containsSequence("nice", "-n", "0").endsWith(WORDS.toArray(String[]::new));
     }
 
     @Test

@@ -31,12 +31,6 @@ public final class Selector {
     private static final String PLACE = "place";
     private static final Pattern STEP = Pattern.compile("/([A-Za-z_][\\w-]*)(?:\\[@id='([^']*)'])?");
 
-    static {
-        // The defaults of 100 and 10 refuse ordinary ACLs. Java 17 can change them only for the whole process.
-        System.setProperty("jdk.xml.xpathExprOpLimit", "2000");
-        System.setProperty("jdk.xml.xpathExprGrpLimit", "200");
-    }
-
     private Selector() {}
 
     /** What an expression selects. */
@@ -163,6 +157,9 @@ public final class Selector {
         try {
             XPathFactory factory = XPathFactory.newDefaultInstance();
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+            // The defaults of 100 and 10 refuse ordinary ACLs.
+            factory.setProperty("jdk.xml.xpathExprOpLimit", "2000");
+            factory.setProperty("jdk.xml.xpathExprGrpLimit", "200");
             return factory;
         } catch (XPathFactoryConfigurationException e) {
             throw new IllegalStateException("this JDK has no secure XPath", e);

@@ -203,6 +203,8 @@ public final class StackDesign {
     private TP configure(ClusterTransport transport) throws IOException {
         transport.setBindPort(settings.transport().port());
         transport.setBindAddress(bind);
+        // A virtual thread that computes is not preempted, so it could delay heartbeats. Thread dumps also omit it.
+        transport.useVirtualThreads(false);
         transport.setTimer(new ProtocolTimer(transport));
         transport.getThreadPool().setMinThreads(2).setMaxThreads(64).setKeepAliveTime(30_000);
         try {

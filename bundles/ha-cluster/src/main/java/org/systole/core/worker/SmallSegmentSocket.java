@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Opens sockets whose TCP segments, in both directions, are no larger than the cluster's datagrams. Otherwise a switch
- * with too small an MTU would stall all workers. Java 17 has no API for {@code TCP_MAXSEG}, so the start script opens
+ * with too small an MTU would stall all workers. Java has no API for {@code TCP_MAXSEG}, so the start script opens
  * {@code sun.nio.ch}.
  */
 final class SmallSegmentSocket {

@@ -96,7 +96,7 @@ public final class Machine {
             for (int i = 0; i < Math.min(DEEPEST, trace.length); i++) {
                 lines.add("    at " + trace[i]);
             }
-            all.put(thread.getName() + " " + thread.getId(), String.join("\n", lines));
+            all.put(thread.getName() + " " + thread.threadId(), String.join("\n", lines));
         });
         return String.join("\n\n", all.values()) + "\n";
     }

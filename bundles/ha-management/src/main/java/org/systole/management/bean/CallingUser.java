@@ -1,8 +1,5 @@
 package org.systole.management.bean;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.security.AccessController;
 import java.security.Principal;
 import java.util.Optional;
 import java.util.Set;
@@ -11,8 +8,6 @@ import javax.security.auth.Subject;
 
 /** Who called the MBean: the subject that remote JMX or Jolokia put on the thread; none means this process itself. */
 public final class CallingUser {
-    private static final Optional<Method> CURRENT = current();
-
     private static final ThreadLocal<Subject> SERVED = new ThreadLocal<>();
 
     private CallingUser() {}
@@ -65,24 +60,7 @@ public final class CallingUser {
                 .findFirst();
     }
 
-    /** {@code Subject.current()} of Java 18 and later, which replaces the older way that Java 24 refuses. */
-    private static Optional<Method> current() {
-        try {
-            return Optional.of(Subject.class.getMethod("current"));
-        } catch (NoSuchMethodException e) {
-            return Optional.empty();
-        }
-    }
-
-    @SuppressWarnings("removal")
     private static Optional<Subject> subject() {
-        if (CURRENT.isEmpty()) {
-            return Optional.ofNullable(Subject.getSubject(AccessController.getContext()));
-        }
-        try {
-            return Optional.ofNullable((Subject) CURRENT.get().invoke(null));
-        } catch (IllegalAccessException | InvocationTargetException e) {
-            throw new IllegalStateException("Subject.current() cannot be called", e);
-        }
+        return Optional.ofNullable(Subject.current());
     }
 }

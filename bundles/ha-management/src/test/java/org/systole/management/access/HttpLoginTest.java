@@ -12,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.PrivilegedAction;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -44,10 +43,9 @@ class HttpLoginTest {
         http.createContext("/", exchange -> {
                     both.arriveAndAwaitAdvance();
                     // As Jolokia calls a bean.
-                    PrivilegedAction<String> bean = CallingUser::name;
                     String user = exchange.getAttribute("org.jolokia.jaasSubject") instanceof Subject subject
-                            ? Subject.doAs(subject, bean)
-                            : bean.run();
+                            ? Subject.callAs(subject, CallingUser::name)
+                            : CallingUser.name();
                     exchange.sendResponseHeaders(200, 0);
                     exchange.getResponseBody().write(user.getBytes(StandardCharsets.UTF_8));
                     exchange.close();

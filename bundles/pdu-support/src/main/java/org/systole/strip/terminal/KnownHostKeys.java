@@ -98,7 +98,7 @@ public final class KnownHostKeys {
         Files.createDirectories(directory);
         // Several drivers share the directory.
         Path temporary =
-                directory.resolve(name + ".new" + Thread.currentThread().getId());
+                directory.resolve(name + ".new" + Thread.currentThread().threadId());
         byte[] content = (fingerprint + "\n").getBytes(ISO_8859_1);
         // Readable for a node that does not run as root, because systole fence-device uses the same files.
         AtomicFile.write(directory.resolve(name), temporary, content, AtomicFile.Durability.DATA);

@@ -1,12 +1,12 @@
 package org.systole.stonith.sbd;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -25,6 +25,8 @@ final class DirectBlockAccess implements BlockAccess {
 
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(30);
 
+    private static final OpenOption DIRECT = directOption();
+
     /** Reused, because only a garbage collection frees direct memory. */
     private final Queue<ByteBuffer> buffers = new ConcurrentLinkedQueue<>();
 
@@ -32,8 +34,7 @@ final class DirectBlockAccess implements BlockAccess {
     public ByteBuffer read(String disk, int length) throws IOException {
         ByteBuffer block = Objects.requireNonNullElseGet(
                 buffers.poll(), () -> ByteBuffer.allocateDirect(2 * ALIGNMENT).alignedSlice(ALIGNMENT));
-        try (FileChannel channel =
-                FileChannel.open(blockDevice(disk), StandardOpenOption.READ, ExtendedOpenOption.DIRECT)) {
+        try (FileChannel channel = FileChannel.open(blockDevice(disk), StandardOpenOption.READ, DIRECT)) {
             ByteBuffer result = ByteBuffer.allocate(length);
             int count = ALIGNMENT;
             while (result.hasRemaining() && count == ALIGNMENT) {
@@ -47,6 +48,17 @@ final class DirectBlockAccess implements BlockAccess {
             throw new IOException("permission denied", e);
         } finally {
             buffers.add(block);
+        }
+    }
+
+    /** Looked up by name, because the compiler's warning about this class cannot be suppressed. */
+    private static OpenOption directOption() {
+        try {
+            return (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                    .getField("DIRECT")
+                    .get(null);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("This Java runtime has no direct I/O (module jdk.unsupported)", e);
         }
     }
 

@@ -6,10 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class QuitSignalTest {
+class ScriptStartTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     @TempDir
@@ -35,15 +36,26 @@ class QuitSignalTest {
     }
 
     @Test
+    void aMissingInterpreterIsRecognizedBehindTheWrappersOfANode() throws Exception {
+        script("agent", "#!/no/such/shell\n");
+        String agent = dir.resolve("agent").toString();
+        Files.writeString(Files.createDirectory(dir.resolve("self")).resolve("oom_score_adj"), "-900\n");
+        List<String> words = new Ordinary(dir, "/usr/bin:/bin").words(List.of(agent));
+
+        Command.Completed ended = Command.of(
+                        words.getFirst(), words.subList(1, words.size()).toArray(String[]::new))
+                .run(LIMIT);
+
+        assertThat(Ordinary.couldNotExecute(agent, ended.exit(), ended.err())).isTrue();
+        assertThat(Ordinary.couldNotExecute("/usr/bin/env", ended.exit(), ended.err()))
+                .isFalse();
+    }
+
+    @Test
     void aScriptThatRanKeepsItsExitCode() throws Exception {
         assertThat(script("agent", "#!/bin/sh\n/usr/bin/env no-such-program\n")
                         .run(LIMIT)
                         .exit())
                 .isEqualTo(127);
-    }
-
-    @Test
-    void aPathIsNotMistakenForAnAssignment() throws Exception {
-        assertThat(script("a=b", "#!/bin/sh\necho ran\n").run(LIMIT).out()).isEqualTo("ran\n");
     }
 }
