@@ -11,8 +11,7 @@ import org.systole.packaging.Words.Source;
  * are only compared and never read by the shell.
  */
 final class BashCompletion {
-    private static final String FRAME =
-            """
+    private static final String FRAME = """
             # Completion of Systole's commands for bash, generated from their option definitions.
             # shellcheck shell=bash
 

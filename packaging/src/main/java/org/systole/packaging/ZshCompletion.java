@@ -8,8 +8,7 @@ import org.systole.core.command.words.Syntax;
 
 /** The completion of all commands for zsh, with what each option does. */
 final class ZshCompletion {
-    private static final String FRAME =
-            """
+    private static final String FRAME = """
             #compdef %s
             # Completion of Systole's commands for zsh, generated from their option definitions.
 

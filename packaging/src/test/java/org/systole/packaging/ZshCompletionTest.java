@@ -51,8 +51,7 @@ class ZshCompletionTest {
     @Test
     void theNodeCompletesParametersAndNeverGetsAValue() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/zsh")), "skipped: there is no zsh here");
-        String script = ZshCompletion.of(Main.commands())
-                + """
+        String script = ZshCompletion.of(Main.commands()) + """
         _systole_ask() { print -r -- "$*" >&2; print -l ip= op }
         compadd() { print -r -- "$*" }
         words=(systole stonith update pdu password=secret '') CURRENT=6

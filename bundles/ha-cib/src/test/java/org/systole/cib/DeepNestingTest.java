@@ -89,8 +89,9 @@ class DeepNestingTest {
 
         assertThat(addRules(cib, "r194", 56)).isInstanceOf(Outcome.Changed.class);
         assertThat(addRules(cib, "r194", 57))
-                .isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.sentence())
-                        .contains("[too-deep]", "257 levels"));
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.sentence()).contains("[too-deep]", "257 levels"));
     }
 
     @Test

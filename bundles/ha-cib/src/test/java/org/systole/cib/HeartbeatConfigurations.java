@@ -88,8 +88,7 @@ final class HeartbeatConfigurations {
                 <op id="%1$s-start" name="start" timeout="20s" prereq="nothing"/>
                 </operations>
                 %3$s</primitive>
-                """
-                .formatted(id, type, attributes(id, parameters));
+                """.formatted(id, type, attributes(id, parameters));
     }
 
     /** Each order is written twice, for the start and for the stop. */
@@ -104,8 +103,7 @@ final class HeartbeatConfigurations {
                 <rsc_order id="%1$s-2" from="%1$s_fs" action="start" type="before" to="%1$s_daemon"/>
                 <rsc_order id="%1$s-3" from="%1$s_daemon" action="stop" type="before" to="%1$s_fs"/>
                 <rsc_order id="%1$s-4" from="%1$s_daemon" action="stop" type="before" to="%1$s_address"/>
-                """
-                .formatted("server" + server, node(server));
+                """.formatted("server" + server, node(server));
     }
 
     private static String attributes(String owner, String... assignments) {

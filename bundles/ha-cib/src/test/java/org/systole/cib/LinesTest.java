@@ -7,8 +7,7 @@ import org.junit.jupiter.api.Test;
 class LinesTest {
     @Test
     void locatesEveryElementAtItsOwnAngleBracket() {
-        Element root = Samples.parse(
-                """
+        Element root = Samples.parse("""
                 <?xml version="1.0"?>
                 <!DOCTYPE cib [ <!ENTITY x "<a>"> ]>
                 <!-- <ignored> -->

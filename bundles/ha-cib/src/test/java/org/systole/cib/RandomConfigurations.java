@@ -114,11 +114,13 @@ public final class RandomConfigurations {
 
     private String resource() {
         return switch (random.nextInt(30)) {
-            case 0 -> "<template id='" + name() + "' class='ocf' provider='heartbeat' type='IPaddr2'>"
-                    + set("instance_attributes", pair("ip", "192.0.2.1")) + "</template>";
+            case 0 ->
+                "<template id='" + name() + "' class='ocf' provider='heartbeat' type='IPaddr2'>"
+                        + set("instance_attributes", pair("ip", "192.0.2.1")) + "</template>";
             case 1 -> "<primitive id='" + name() + "' template='" + name() + "'/>";
-            case 2 -> "<primitive id='" + name() + "' class='stonith' type='fence_ipmilan'>"
-                    + set("instance_attributes", pair("pcmk_host_list", any("n1", "n2"))) + "</primitive>";
+            case 2 ->
+                "<primitive id='" + name() + "' class='stonith' type='fence_ipmilan'>"
+                        + set("instance_attributes", pair("pcmk_host_list", any("n1", "n2"))) + "</primitive>";
             case 3 -> "<primitive id='n3' class='ocf' provider='pacemaker' type='remote'/>";
             case 4, 5, 6, 7 -> "<group id='" + name() + "'>" + meta() + primitive() + primitive() + "</group>";
             case 8, 9, 10 -> "<clone id='" + name() + "'>" + meta() + primitive() + "</clone>";
@@ -129,13 +131,12 @@ public final class RandomConfigurations {
     private String primitive() {
         String type = any("Dummy", "Dummy", "IPaddr2", "Filesystem");
         String device = any("/dev/sda", "/dev/sdb", "LABEL=a", "/dev/disk/by-label/a", "/dev/sdc", "/dev/sdd", "");
-        String parameters =
-                switch (type) {
-                    case "IPaddr2" -> pair("ip", "192.0.2." + random.nextInt(6) + any("", "/24"))
-                            + pair("nic", any("lo", "eth0", "eth1"));
-                    case "Filesystem" -> pair("device", device) + pair("options", any("subvol=a", "ro"));
-                    default -> pair(any("fake", "password"), "x");
-                };
+        String parameters = switch (type) {
+            case "IPaddr2" ->
+                pair("ip", "192.0.2." + random.nextInt(6) + any("", "/24")) + pair("nic", any("lo", "eth0", "eth1"));
+            case "Filesystem" -> pair("device", device) + pair("options", any("subvol=a", "ro"));
+            default -> pair(any("fake", "password"), "x");
+        };
         return "<primitive id='" + name() + "' class='ocf' provider='heartbeat' type='" + type + "'>"
                 + set("instance_attributes", parameters) + (random.nextBoolean() ? meta() : "")
                 + "<operations><op id='" + id() + "' name='monitor' interval='" + any("10s", "0") + "'/></operations>"
@@ -143,15 +144,15 @@ public final class RandomConfigurations {
     }
 
     private String constraint() {
-        String constraint =
-                switch (random.nextInt(7)) {
-                    case 0 -> "<rsc_location id='%s' rsc='%s' score='1' node='" + any("n1", "n3") + "'/>";
-                    case 1 -> "<rsc_location id='%s' rsc='%s'>" + rule() + "</rsc_location>";
-                    case 2, 3 -> "<rsc_order id='%s' first='%s' then='%s'/>";
-                    case 4 -> "<rsc_order id='%s'><resource_set id='" + id()
-                            + "'><resource_ref id='%s'/><resource_ref id='%s'/></resource_set></rsc_order>";
-                    default -> "<rsc_colocation id='%s' rsc='%s' with-rsc='%s' score='" + any("", "-") + "INFINITY'/>";
-                };
+        String constraint = switch (random.nextInt(7)) {
+            case 0 -> "<rsc_location id='%s' rsc='%s' score='1' node='" + any("n1", "n3") + "'/>";
+            case 1 -> "<rsc_location id='%s' rsc='%s'>" + rule() + "</rsc_location>";
+            case 2, 3 -> "<rsc_order id='%s' first='%s' then='%s'/>";
+            case 4 ->
+                "<rsc_order id='%s'><resource_set id='" + id()
+                        + "'><resource_ref id='%s'/><resource_ref id='%s'/></resource_set></rsc_order>";
+            default -> "<rsc_colocation id='%s' rsc='%s' with-rsc='%s' score='" + any("", "-") + "INFINITY'/>";
+        };
         // Constraints among few names make loops.
         int names = random.nextBoolean() ? 5 : NAMES;
         return constraint.formatted(id(), "r" + random.nextInt(names), "r" + random.nextInt(names));

@@ -15,8 +15,7 @@ public final class Samples {
 
     /** A whole CIB with this inside its sections; the other sections are empty. */
     public static Element cib(String crmConfig, String nodes, String resources, String constraints, String more) {
-        return parse(
-                """
+        return parse("""
                 <cib admin_epoch="0" epoch="7" num_updates="3" validate-with="pacemaker-3.9">
                   <configuration>
                     <crm_config>%s</crm_config>
@@ -27,8 +26,7 @@ public final class Samples {
                   </configuration>
                   <status/>
                 </cib>
-                """
-                        .formatted(crmConfig, nodes, resources, constraints, more));
+                """.formatted(crmConfig, nodes, resources, constraints, more));
     }
 
     public static Element resources(String resources) {
@@ -37,8 +35,7 @@ public final class Samples {
 
     /** Three nodes, two groups of address and file system, a fence device, a preference, a status. */
     public static Element pair() {
-        return parse(
-                """
+        return parse("""
                 <cib admin_epoch="0" epoch="7" num_updates="3" validate-with="pacemaker-3.9" have-quorum="1" dc-uuid="1">
                   <configuration>
                     <crm_config>

@@ -155,10 +155,11 @@ public final class Main {
             case "crm_verify" -> line.stream().noneMatch(w -> w.equals("--live-check") || w.matches("-[VQ]*L[VQ]*"));
             case "crm_simulate" -> line.stream().anyMatch(w -> w.matches(FILE_TO_SIMULATE));
             case "cibadmin" -> !Collections.disjoint(line, WITHOUT_NODE);
-            case "systole" -> line.size() == 1
-                    || line.get(1).matches("-h|help")
-                    || (line.get(1).matches("verify|simulate")
-                            && line.stream().anyMatch(w -> w.matches("(-V*f|--file).*")));
+            case "systole" ->
+                line.size() == 1
+                        || line.get(1).matches("-h|help")
+                        || (line.get(1).matches("verify|simulate")
+                                && line.stream().anyMatch(w -> w.matches("(-V*f|--file).*")));
             case "crm_diff", "crm_error", "iso8601" -> true;
             case "crm_rule" -> line.stream().anyMatch(w -> w.matches("-[cV]*X.*|--xml-text(=.*)?"));
             default -> false;

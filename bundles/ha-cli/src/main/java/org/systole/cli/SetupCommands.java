@@ -65,19 +65,19 @@ record SetupCommands(Path home, Path base, String self, LocalTerminal terminal) 
 
     private int execute(Subcommand subcommand, List<String> arguments, Terminal output) throws UsageError {
         return switch (subcommand.name()) {
-            case "configure" -> new Configure(
-                            LocalNetwork.system(), System.in, stream(output::out), stream(output::err))
-                    .run(arguments);
-            case "join" -> new Join(LocalNetwork.system(), System.in, stream(output::out), stream(output::err))
-                    .run(arguments);
-            case "migrate" -> new MigrateCommand(home, base, self, output)
-                    .run(arguments)
-                    .number();
-            default -> new BackupCommand(base, output)
-                    .run(
-                            subcommand.name(),
-                            Path.of(subcommand.parse(arguments).operand(0, "the file"))
-                                    .toAbsolutePath());
+            case "configure" ->
+                new Configure(LocalNetwork.system(), System.in, stream(output::out), stream(output::err))
+                        .run(arguments);
+            case "join" ->
+                new Join(LocalNetwork.system(), System.in, stream(output::out), stream(output::err)).run(arguments);
+            case "migrate" ->
+                new MigrateCommand(home, base, self, output).run(arguments).number();
+            default ->
+                new BackupCommand(base, output)
+                        .run(
+                                subcommand.name(),
+                                Path.of(subcommand.parse(arguments).operand(0, "the file"))
+                                        .toAbsolutePath());
         };
     }
 

@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What people and programs get wrong is refused in one sentence, and the configuration stays as it was. */
 class BadInputTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib validate-with="pacemaker-3.9" epoch="5" num_updates="0" admin_epoch="0">
               <configuration>
                 <crm_config/>

@@ -69,13 +69,16 @@ final class DeliberateDifferences {
                                     result.ours().output()))) {
                 return "the output of 0.1.0 is kept";
             }
-            boolean inTwoSets = result.before().descendants().anyMatch(owner -> owner.children().stream()
-                    .flatMap(set -> set.children("nvpair"))
-                    .filter(pair -> pair.attribute("name", "").equals(name(line)))
-                    .map(pair -> pair.attribute("value", ""))
-                    .dropWhile(value -> !value.equals(result.ours().output().strip()))
-                    .skip(1)
-                    .anyMatch(theirs::equals));
+            boolean inTwoSets = result.before()
+                    .descendants()
+                    .anyMatch(owner -> owner.children().stream()
+                            .flatMap(set -> set.children("nvpair"))
+                            .filter(pair -> pair.attribute("name", "").equals(name(line)))
+                            .map(pair -> pair.attribute("value", ""))
+                            .dropWhile(value ->
+                                    !value.equals(result.ours().output().strip()))
+                            .skip(1)
+                            .anyMatch(theirs::equals));
             return inTwoSets ? "the first of two sets with equal scores applies" : "";
         }
         return "";

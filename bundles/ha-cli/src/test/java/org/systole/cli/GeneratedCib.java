@@ -67,13 +67,11 @@ final class GeneratedCib {
     private String nodeState(int id) {
         String history = Stream.of("web", "m1", "m2", "copy")
                 .filter(resource -> id == 1 || resource.equals("copy"))
-                .map(resource ->
-                        """
+                .map(resource -> """
     <lrm_resource id='%1$s' class='ocf' provider='pacemaker' type='Dummy'>
     <lrm_rsc_op id='%1$s_last_0' operation_key='%1$s_start_0' operation='start' call-id='5' rc-code='0'
      op-status='0' interval='0' transition-key='1:1:0:%2$s' transition-magic='0:0;1:1:0:%2$s'/>
-    </lrm_resource>"""
-                                .formatted(resource, new UUID(0, 0)))
+    </lrm_resource>""".formatted(resource, new UUID(0, 0)))
                 .collect(Collectors.joining());
         return "<node_state id='%d' uname='node%d' in_ccm='true' crmd='online' join='member' expected='member'>"
                         .formatted(id, id)

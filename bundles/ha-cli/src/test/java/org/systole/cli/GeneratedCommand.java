@@ -181,24 +181,27 @@ final class GeneratedCommand {
         add("cibadmin");
         switch (random.nextInt(7)) {
             case 0 -> add(change, "-X", nvpair);
-            case 1 -> add(
-                    change,
-                    "-o",
-                    "resources",
-                    "-X",
-                    "<meta_attributes id='" + set + "'>" + nvpair + "</meta_attributes>");
-            case 2 -> add(
-                    change + "|-C|-C|-Mc",
-                    "-o|--scope",
-                    "constraints",
-                    "-X",
-                    "<rsc_location id='place' rsc='web' node='node2' score='" + random.nextInt(2) + "'/>");
-            case 3 -> add(
-                    change + "|-C|-C|-Mc",
-                    "-o",
-                    "resources",
-                    "-X",
-                    "<primitive id='new' class='ocf' provider='pacemaker' type='Dummy'/>");
+            case 1 ->
+                add(
+                        change,
+                        "-o",
+                        "resources",
+                        "-X",
+                        "<meta_attributes id='" + set + "'>" + nvpair + "</meta_attributes>");
+            case 2 ->
+                add(
+                        change + "|-C|-C|-Mc",
+                        "-o|--scope",
+                        "constraints",
+                        "-X",
+                        "<rsc_location id='place' rsc='web' node='node2' score='" + random.nextInt(2) + "'/>");
+            case 3 ->
+                add(
+                        change + "|-C|-C|-Mc",
+                        "-o",
+                        "resources",
+                        "-X",
+                        "<primitive id='new' class='ocf' provider='pacemaker' type='Dummy'/>");
             case 4 -> add("-D|-df", "-A|--xpath", "//*[@id='" + resource + "']//nvpair[@name='" + pair[0] + "']");
             case 5 -> add("-Q", "-A", "//*[@id='" + resource + "']/meta_attributes", "|-n|-e");
             default -> add("-Q|--query|-Ql", "-o", "nodes|constraints|rsc_defaults|op_defaults|crm_config");

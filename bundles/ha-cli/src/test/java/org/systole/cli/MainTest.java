@@ -30,8 +30,7 @@ import org.systole.core.command.socket.CommandServer;
 import org.systole.core.command.socket.Conversation;
 
 class MainTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib admin_epoch="0" epoch="3" num_updates="0" validate-with="pacemaker-3.9" have-quorum="1">
               <configuration>
                 <crm_config/>
@@ -207,9 +206,7 @@ class MainTest {
 
     @Test
     void editingAHeartbeatFileKeepsItsFencePluginUsable() throws IOException {
-        Files.writeString(
-                file,
-                """
+        Files.writeString(file, """
                 <cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/><resources>
                 <primitive id="strip" class="stonith" type="external/site"><instance_attributes id="i"><attributes>
                 <nvpair id="n" name="unit" value="1"/></attributes></instance_attributes></primitive>
@@ -226,8 +223,7 @@ class MainTest {
     /** What was saved of RHEL 7 or SLES 12 names a schema below pacemaker-3.0. */
     @Test
     void aSavedClusterOfAnOlderSchemaKeepsItsStatus() throws IOException {
-        String saved =
-                """
+        String saved = """
                 <node_state id="1" uname="node1" in_ccm="true" crmd="online" join="member" expected="member">
                   <lrm id="1"><lrm_resources>
                     <lrm_resource id="mail" class="ocf" provider="heartbeat" type="MailTo">

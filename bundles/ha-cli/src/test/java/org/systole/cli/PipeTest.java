@@ -41,9 +41,7 @@ class PipeTest {
 
     @Test
     void whatOneCommandPrintsAnotherReads() throws Exception {
-        Files.writeString(
-                directory.resolve("cib.xml"),
-                """
+        Files.writeString(directory.resolve("cib.xml"), """
                 <cib admin_epoch="0" epoch="3" num_updates="0" validate-with="pacemaker-3.9">
                   <configuration>
                     <crm_config/>

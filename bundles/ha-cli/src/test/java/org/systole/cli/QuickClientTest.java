@@ -45,8 +45,7 @@ import org.systole.core.command.socket.Frame.Kind;
 /** The script that every command is, {@code distribution/src/bin/systole}, beside the client in Java. */
 class QuickClientTest {
     private static final long LIMIT = 100;
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib admin_epoch="0" epoch="3" num_updates="0" validate-with="pacemaker-3.9" have-quorum="1">
               <configuration>
                 <crm_config/>

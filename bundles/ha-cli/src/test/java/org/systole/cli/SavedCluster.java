@@ -62,17 +62,13 @@ final class SavedCluster {
     }
 
     SavedCluster lastOperation(String id, String node, String result) {
-        histories.merge(
-                node,
-                """
+        histories.merge(node, """
                 <lrm_resource id='%1$s' class='ocf' provider='pacemaker' type='Dummy'>
                 <lrm_rsc_op id='%1$s_last_0' %2$s interval='0' crm_feature_set='3.16.1' last-rc-change='1699999000'
                   transition-key='1:1:0:00000000-0000-0000-0000-000000000000'
                   transition-magic='0:0;1:1:0:00000000-0000-0000-0000-000000000000'
                   op-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' exit-reason='%3$s'/></lrm_resource>
-                """
-                        .formatted(id, result, SECRET),
-                String::concat);
+                """.formatted(id, result, SECRET), String::concat);
         return resource("<primitive id='" + id + "' class='ocf' provider='pacemaker' type='Dummy'/>");
     }
 
@@ -97,7 +93,6 @@ final class SavedCluster {
                   <instance_attributes id='login'><nvpair id='pw' name='password' value='%s'/></instance_attributes>
                   <meta_attributes id='meta'><nvpair id='role' name='target-role' value='Stopped'/></meta_attributes>
                 </primitive>%s</resources><constraints>%s</constraints></configuration><status>%s</status></cib>
-                """
-                .formatted(updates, quorum ? 1 : 0, time, pairs, members, SECRET, resources, constraints, status);
+                """.formatted(updates, quorum ? 1 : 0, time, pairs, members, SECRET, resources, constraints, status);
     }
 }

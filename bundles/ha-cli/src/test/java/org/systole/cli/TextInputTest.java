@@ -22,8 +22,7 @@ import org.systole.core.host.Packed;
 
 /** Files in another encoding, compressed files and pasted text, as the commands read them. */
 class TextInputTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0">
               <configuration><crm_config/><nodes/><resources/><constraints/></configuration>
               <status/>
@@ -64,10 +63,11 @@ class TextInputTest {
         return switch (format) {
             case "batch" -> List.of("", "property set cluster-name=" + value);
             case "yaml" -> List.of("properties:", "  cluster-name: " + value);
-            default -> List.of(
-                    "<crm_config><cluster_property_set id='cib-bootstrap-options'>",
-                    "<nvpair id='name' name='cluster-name' value='" + value + "'/>",
-                    "</cluster_property_set></crm_config>");
+            default ->
+                List.of(
+                        "<crm_config><cluster_property_set id='cib-bootstrap-options'>",
+                        "<nvpair id='name' name='cluster-name' value='" + value + "'/>",
+                        "</cluster_property_set></crm_config>");
         };
     }
 

@@ -218,8 +218,7 @@ class YamlConfigurationTest {
 
     @Test
     void anchorsAndSeveralDocumentsAreRead() {
-        apply(
-                """
+        apply("""
                 ---
                 format: 1
                 x-usual: &usual [{name: monitor, interval: 17s}]

@@ -210,11 +210,9 @@ class ManagementTest {
     void jolokiaDoesNotConnectToTheTargetOfARequest() throws Exception {
         try (ServerSocket target = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String login = Base64.getEncoder().encodeToString("vic:correct horse".getBytes(StandardCharsets.UTF_8));
-            String body =
-                    """
+            String body = """
                     {"type": "read", "mbean": "org.systole:type=Cluster", "attribute": "HealthStatus",
-                     "target": {"url": "service:jmx:rmi:///jndi/rmi://127.0.0.1:%d/jmxrmi"}}"""
-                            .formatted(target.getLocalPort());
+                     "target": {"url": "service:jmx:rmi:///jndi/rmi://127.0.0.1:%d/jmxrmi"}}""".formatted(target.getLocalPort());
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + jolokiaPort + "/jolokia/"))
                     .header("Authorization", "Basic " + login)
                     .POST(HttpRequest.BodyPublishers.ofString(body))
@@ -297,8 +295,9 @@ class ManagementTest {
             MBeanServerConnection server = connector.getMBeanServerConnection();
             assertThat(server.getAttribute(NODE2, "State")).isEqualTo("online");
             server.invoke(NODE2, "standby", new Object[0], new String[0]);
-            assertThat(console.calls()).singleElement().satisfies(c -> assertThat(c.user())
-                    .isEqualTo("vic"));
+            assertThat(console.calls())
+                    .singleElement()
+                    .satisfies(c -> assertThat(c.user()).isEqualTo("vic"));
 
             accounts.remove("vic");
 
@@ -314,8 +313,9 @@ class ManagementTest {
             MBeanServerConnection server = connector.getMBeanServerConnection();
             assertThat(server.getAttribute(NODE2, "State")).isEqualTo("online");
             server.invoke(NODE2, "standby", new Object[0], new String[0]);
-            assertThat(console.calls()).singleElement().satisfies(c -> assertThat(c.user())
-                    .isEqualTo("admin"));
+            assertThat(console.calls())
+                    .singleElement()
+                    .satisfies(c -> assertThat(c.user()).isEqualTo("admin"));
 
             server.addNotificationListener(
                     name("org.systole:type=Events"), (notification, h) -> heard.add(notification), null, null);
@@ -372,8 +372,9 @@ class ManagementTest {
             MBeanServerConnection server = connector.getMBeanServerConnection();
             assertThat(server.isRegistered(hidden)).isFalse();
             assertThat(server.isRegistered(NODE2)).isTrue();
-            assertThat(server.queryNames(null, null)).contains(NODE2).noneMatch(n -> n.getDomain()
-                    .startsWith("com.sun"));
+            assertThat(server.queryNames(null, null))
+                    .contains(NODE2)
+                    .noneMatch(n -> n.getDomain().startsWith("com.sun"));
             List<ThrowingCallable> questions = List.of(
                     () -> server.getObjectInstance(hidden),
                     () -> server.getMBeanInfo(hidden),

@@ -242,8 +242,9 @@ public final class ClusterSnapshot {
         boolean configured =
                 configuration.resources().stream().flatMap(Resource::primitives).anyMatch(Primitive::fencing);
         return configured
-                || reports.stream().flatMap(r -> r.history().stream()).anyMatch(h -> h.agent()
-                        .startsWith("stonith:"));
+                || reports.stream()
+                        .flatMap(r -> r.history().stream())
+                        .anyMatch(h -> h.agent().startsWith("stonith:"));
     }
 
     public Instant now() {

@@ -46,8 +46,9 @@ public record Origin(boolean systole, List<Rule> adopted) {
         List<String> names =
                 List.of(cib.childOrEmpty("status").attribute(ADOPTED, "").split(" "));
         return new Origin(
-                cib.childOrEmpty("status").children("node_state").anyMatch(s -> s.attribute("crm-debug-origin", "")
-                        .equals(NAME)),
+                cib.childOrEmpty("status")
+                        .children("node_state")
+                        .anyMatch(s -> s.attribute("crm-debug-origin", "").equals(NAME)),
                 Stream.of(Rule.values())
                         .filter(rule -> names.contains(rule.name()))
                         .toList());

@@ -40,8 +40,7 @@ class BadInputTest {
 
     @Test
     void ordersInACircleAreNamedAndNothingOfThemIsBegun() {
-        Plan plan = plan(
-                """
+        Plan plan = plan("""
                 online n1
                 primitive a
                 primitive b
@@ -61,8 +60,7 @@ class BadInputTest {
 
     @Test
     void colocationsInACircleEndSomewhereAllTheSame() {
-        Plan plan = plan(
-                """
+        Plan plan = plan("""
                 online n1 n2
                 primitive a
                 primitive b
@@ -77,8 +75,7 @@ class BadInputTest {
 
     @Test
     void whatReferencesPointToNothingIsNamedAndTheRestGoesOn() {
-        Plan plan = plan(
-                """
+        Plan plan = plan("""
                 online n1
                 primitive a
                 constraint <rsc_order id="o1" first="ghost" then="a"/>
@@ -103,8 +100,7 @@ class BadInputTest {
 
     @Test
     void ofContradictingScoresTheForbiddingOneWins() {
-        Plan plan = plan(
-                """
+        Plan plan = plan("""
                 online n1
                 primitive a
                 primitive b

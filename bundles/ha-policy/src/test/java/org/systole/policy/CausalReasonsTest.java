@@ -151,42 +151,40 @@ class CausalReasonsTest {
 
     @Test
     void aFailureThatDrivesAResourceAwayIsNamed() {
-        Explanation why = explain(
-                """
+        Explanation why = explain("""
                 online n1 n2
                 primitive web monitor=10s migration-threshold=1
                 running web n1
                 failed 10s web n1 rc=7
                 failcount web n1 1
                 location web n1 100
-                """,
-                "web");
+                """, "web");
         assertThat(why.fate().words()).isEqualTo("move from n1 to n2");
-        assertThat(why.causes()).singleElement().satisfies(c -> assertThat(c.rule())
-                .isEqualTo("FAIL-COUNT"));
+        assertThat(why.causes())
+                .singleElement()
+                .satisfies(c -> assertThat(c.rule()).isEqualTo("FAIL-COUNT"));
         assertThat(why.otherwise().words()).isEqualTo("be left as it is");
     }
 
     @Test
     void theStopThatEndsALiveMigrationIsExplained() {
-        Explanation why = explain(
-                """
+        Explanation why = explain("""
                 online n1 n2
                 primitive vm allow-migrate=true
                 running vm n1
                 sent vm n1 n2
                 received vm n2
-                """,
-                "vm");
+                """, "vm");
         assertThat(why.fate().leaves()).contains("n1");
-        assertThat(why.causes()).singleElement().satisfies(c -> assertThat(c.sentence())
-                .isEqualTo("a live migration of vm still needs its stop on n1"));
+        assertThat(why.causes())
+                .singleElement()
+                .satisfies(
+                        c -> assertThat(c.sentence()).isEqualTo("a live migration of vm still needs its stop on n1"));
     }
 
     @Test
     void aWishThatWasDroppedForLackOfCapacityIsNoReason() {
-        String text =
-                """
+        String text = """
                 option placement-strategy=utilization
                 online n1 n2
                 capacity n1 cpu=8
@@ -205,14 +203,12 @@ class CausalReasonsTest {
 
     @Test
     void twoReasonsOfWhichEachIsEnoughAreNamedTogether() {
-        Explanation why = explain(
-                """
+        Explanation why = explain("""
                 online n1
                 option stop-all-resources=true
                 primitive web target-role=Stopped
                 running web n1
-                """,
-                "web");
+                """, "web");
         assertThat(why.causes())
                 .extracting(Plan.Reason::object)
                 .containsExactlyInAnyOrder("target-role", "stop-all-resources");
@@ -220,18 +216,17 @@ class CausalReasonsTest {
 
     @Test
     void whatStopsBecauseOfAnotherNamesTheOther() {
-        Explanation why = explain(
-                """
+        Explanation why = explain("""
                 online n1
                 primitive db target-role=Stopped
                 primitive web
                 group g = db web
                 running db n1
                 running web n1
-                """,
-                "web");
-        assertThat(why.causes()).singleElement().satisfies(c -> assertThat(c.object())
-                .isEqualTo("db"));
+                """, "web");
+        assertThat(why.causes())
+                .singleElement()
+                .satisfies(c -> assertThat(c.object()).isEqualTo("db"));
         assertThat(why.otherwise().words()).isEqualTo("be left as it is");
     }
 

@@ -11,8 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a cleanup, {@code base} is not known to run until its probes have ended. Its dependents keep running. */
 class CleanupKeepsDependentsTest {
-    private static final String CLEANED =
-            """
+    private static final String CLEANED = """
             online n1 n2
             defaults resource-stickiness=1
             unprobed base n1
@@ -22,8 +21,7 @@ class CleanupKeepsDependentsTest {
             primitive top
             """;
 
-    private static final String CHAIN =
-            """
+    private static final String CHAIN = """
             primitive base
             order base then app
             order app then top
@@ -32,8 +30,7 @@ class CleanupKeepsDependentsTest {
             """;
 
     /** The probe of {@code base} on a node that has just joined is slow. */
-    private static final String JOINED =
-            """
+    private static final String JOINED = """
             online n1 n2 n3
             defaults resource-stickiness=1
             attribute n1 master-db=10
@@ -45,8 +42,7 @@ class CleanupKeepsDependentsTest {
             under-way monitor base n3
             """;
 
-    private static final String DATABASE =
-            """
+    private static final String DATABASE = """
             primitive db
             primitive app
             primitive address
@@ -107,27 +103,23 @@ class CleanupKeepsDependentsTest {
 
     /** {@code app} stays on its node only because of the stickiness of {@code base}. */
     static Stream<String> colocated() {
-        return Stream.of(
-                """
+        return Stream.of("""
                 primitive base resource-stickiness=100
                 location app n2 50
                 colocation base with app INFINITY
-                running app n1""",
-                """
+                running app n1""", """
                 primitive base resource-stickiness=100
                 clone apps = app promotable=true
                 attribute n2 master-app=50
                 colocation base with apps INFINITY with-rsc-role=Promoted
                 promoted app n1
-                running app n2""",
-                """
+                running app n2""", """
                 primitive base resource-stickiness=100
                 location app n2 50
                 colocation top with app INFINITY
                 colocation base with top INFINITY
                 running app n1
-                running top n1""",
-                """
+                running top n1""", """
                 primitive base resource-stickiness=100
                 location base n1 50
                 colocation app with base -INFINITY
@@ -188,8 +180,7 @@ class CleanupKeepsDependentsTest {
 
     @Test
     void aStopThatMakesRoomForARecoveryDoesNotWait() {
-        String apart =
-                """
+        String apart = """
                 primitive db
                 primitive batch
                 location db n2 100
@@ -232,8 +223,7 @@ class CleanupKeepsDependentsTest {
                 running top n1 n2 n3
                 unprobed base n1
                 unprobed base n2
-                """
-                .formatted(options);
+                """.formatted(options);
     }
 
     static Stream<String> leavingOneNode() {
@@ -293,8 +283,7 @@ class CleanupKeepsDependentsTest {
                 "clone apps = app\nunprobed app n1\nagents n1 ocf:test:Dummy\nfailed 10s base n1 rc=1"
             })
     void noStopWaitsForADependentsProbeOnAnotherNodeOrWithoutItsAgent(String dependent) {
-        String base =
-                """
+        String base = """
                 online n1 n2
                 primitive base monitor=10s
                 primitive app agent=ocf:test:App

@@ -151,16 +151,15 @@ final class Cluster {
     }
 
     private Element state(Node node) {
-        String[] membership =
-                switch (node.state) {
-                    case "online" -> new String[] {"true", "online", "member", "member"};
-                    case "pending" -> new String[] {"true", "online", "pending", "member"};
-                    case "joining" -> new String[] {"1500000000", "0", "down", "member"};
-                    case "unclean" -> new String[] {"false", "offline", "down", "member"};
-                    case "hung" -> new String[] {"true", "offline", "member", "member"};
-                    case "remote", "offline" -> new String[] {"false", "offline", "down", "down"};
-                    default -> throw new IllegalArgumentException("no node state '" + node.state + "'");
-                };
+        String[] membership = switch (node.state) {
+            case "online" -> new String[] {"true", "online", "member", "member"};
+            case "pending" -> new String[] {"true", "online", "pending", "member"};
+            case "joining" -> new String[] {"1500000000", "0", "down", "member"};
+            case "unclean" -> new String[] {"false", "offline", "down", "member"};
+            case "hung" -> new String[] {"true", "offline", "member", "member"};
+            case "remote", "offline" -> new String[] {"false", "offline", "down", "down"};
+            default -> throw new IllegalArgumentException("no node state '" + node.state + "'");
+        };
         Element state = Element.of(
                 "node_state",
                 "id",
@@ -352,10 +351,11 @@ final class Cluster {
                 Node node = node(c.node().value());
                 switch (c.task()) {
                     case SHUTDOWN -> node.state = "offline";
-                    case FORGET_FAILURES -> node.transientAttributes
-                            .keySet()
-                            .removeIf(a -> a.startsWith("fail-count-" + c.resource())
-                                    || a.startsWith("last-failure-" + c.resource()));
+                    case FORGET_FAILURES ->
+                        node.transientAttributes
+                                .keySet()
+                                .removeIf(a -> a.startsWith("fail-count-" + c.resource())
+                                        || a.startsWith("last-failure-" + c.resource()));
                     case UNLOCK -> node.history.remove(c.resource().value());
                 }
                 return null;

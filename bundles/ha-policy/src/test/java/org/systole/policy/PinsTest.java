@@ -12,8 +12,7 @@ import org.systole.policy.placement.Pins;
 
 /** What a pin of {@code app} keeps in place, and what still moves it. */
 class PinsTest {
-    private static final String FULL =
-            """
+    private static final String FULL = """
             online n1
             option placement-strategy=utilization
             capacity n1 cpu=1
@@ -26,8 +25,7 @@ class PinsTest {
             colocation front with other 100
             """;
 
-    private static final String PROMOTED =
-            """
+    private static final String PROMOTED = """
             online n1 n2
             primitive app
             clone db = app promotable=true
@@ -59,8 +57,7 @@ class PinsTest {
 
     @Test
     void aPinCoversPrerequisitesButNoOtherResource() {
-        String scenario =
-                """
+        String scenario = """
                 online n1 n2
                 primitive base
                 primitive app
@@ -101,8 +98,7 @@ class PinsTest {
 
     @Test
     void thePromotedRoleFollowsABannedDependent() {
-        String scenario = PROMOTED
-                + """
+        String scenario = PROMOTED + """
                 primitive address
                 primitive backup
                 running address n1
@@ -144,8 +140,7 @@ class PinsTest {
     /** The pin alone would keep {@code app} on n1, and {@code front} would have no node. */
     @Test
     void aPinDoesNotHoldAfterAFailure() {
-        String scenario =
-                """
+        String scenario = """
                 online n1 n2
                 primitive disk migration-threshold=1
                 primitive app

@@ -129,8 +129,9 @@ class PlansAgainTest {
             }
             case 2 -> cluster.now = cluster.now.plusSeconds(20 + random.nextInt(60));
             case 3 -> cluster.record(node, resource, "stop", Duration.ZERO, 0, 0, -1);
-            case 4 -> cluster.node(node).state =
-                    List.of("online", "unclean", "offline", "pending").get(random.nextInt(4));
+            case 4 ->
+                cluster.node(node).state =
+                        List.of("online", "unclean", "offline", "pending").get(random.nextInt(4));
             case 5 -> cluster.node(node).attributes.merge("standby", "on", (a, b) -> a.equals("on") ? "off" : "on");
             case 6 -> cluster.node(node).transientAttributes.merge("load", "1", (a, b) -> a + b);
             case 7 -> cluster.node(node).history.remove(resource);
@@ -151,10 +152,11 @@ class PlansAgainTest {
             }
             case 11 -> cluster.options.merge("maintenance-mode", "true", (a, b) -> a.equals("true") ? "false" : "true");
             case 12 -> cluster.resourceDefaults.put("resource-stickiness", Integer.toString(random.nextInt(300)));
-            case 13 -> cluster.constraints.add(
-                    Element.of("rsc_location", "id", "new" + cluster.constraints.size(), "rsc", resource)
-                            .with("node", node)
-                            .with("score", random.nextBoolean() ? "-INFINITY" : "500"));
+            case 13 ->
+                cluster.constraints.add(
+                        Element.of("rsc_location", "id", "new" + cluster.constraints.size(), "rsc", resource)
+                                .with("node", node)
+                                .with("score", random.nextBoolean() ? "-INFINITY" : "500"));
             case 14 -> {
                 if (cluster.agents.remove(new NodeId(node)) == null) {
                     cluster.agents.put(new NodeId(node), new TreeSet<>(Set.of("ocf:test:Dummy")));
@@ -175,8 +177,7 @@ class PlansAgainTest {
     void aRuleThatDependsOnTheTimeIsReadAgain() {
         Cluster cluster =
                 Scenario.read("online n1 n2\nprimitive web\nrunning web n1\n").cluster();
-        Element dated = Cluster.xml(
-                """
+        Element dated = Cluster.xml("""
                 <meta_attributes id="at-night"><rule id="r" score="INFINITY"><date_expression id="d" operation="gt" start="2026-01-02"/></rule>
                 <nvpair id="off" name="target-role" value="Stopped"/></meta_attributes>
                 """);

@@ -243,8 +243,10 @@ class RandomWalkTest {
                 int rc = truth.get(id).contains(node) ? 0 : 7;
                 cluster.record(node, id, "monitor", Duration.ZERO, rc, 7, 0);
             } else {
-                cluster.node(node).history.get(id).removeIf(e -> e.attribute("op-status", "")
-                        .equals("-1"));
+                cluster.node(node)
+                        .history
+                        .get(id)
+                        .removeIf(e -> e.attribute("op-status", "").equals("-1"));
                 cluster.perform(o);
             }
         }

@@ -73,14 +73,14 @@ final class Scenario {
 
     private void statement(String line, String[] w) {
         switch (w[0]) {
-            case "online", "offline", "unclean", "pending", "joining", "hung", "unseen" -> names(w, 1)
-                    .forEach(n -> cluster.node(n).state = w[0]);
-            case "standby" -> names(w, 1)
-                    .forEach(n -> cluster.node(n).attributes.put("standby", "on"));
-            case "shutdown" -> names(w, 1)
-                    .forEach(n -> cluster.node(n).transientAttributes.put("shutdown", "1700000000"));
-            case "maintenance" -> names(w, 1)
-                    .forEach(n -> cluster.node(n).attributes.put("maintenance", "true"));
+            case "online", "offline", "unclean", "pending", "joining", "hung", "unseen" ->
+                names(w, 1).forEach(n -> cluster.node(n).state = w[0]);
+            case "standby" ->
+                names(w, 1).forEach(n -> cluster.node(n).attributes.put("standby", "on"));
+            case "shutdown" ->
+                names(w, 1).forEach(n -> cluster.node(n).transientAttributes.put("shutdown", "1700000000"));
+            case "maintenance" ->
+                names(w, 1).forEach(n -> cluster.node(n).attributes.put("maintenance", "true"));
             case "attribute" -> cluster.node(w[1]).transientAttributes.putAll(pairs(w, 2));
             case "fencing" -> names(w, 1).forEach(n -> cluster.beingFenced.add(new NodeId(n)));
             case "switching-on" -> names(w, 1).forEach(n -> cluster.beingSwitchedOn.add(new NodeId(n)));
@@ -95,8 +95,9 @@ final class Scenario {
             case "bundle" -> cluster.resources.add(Cluster.xml(line.substring("bundle".length())));
             case "group" -> loose.put(w[1], container("group", w));
             case "clone" -> loose.put(w[1], container("clone", w));
-            case "location" -> cluster.constraints.add(
-                    Element.of("rsc_location", "id", w[2] + "-" + w[3], "rsc", w[1], "node", w[2], "score", w[3]));
+            case "location" ->
+                cluster.constraints.add(
+                        Element.of("rsc_location", "id", w[2] + "-" + w[3], "rsc", w[1], "node", w[2], "score", w[3]));
             case "order" -> cluster.constraints.add(order(w));
             case "colocation" -> cluster.constraints.add(colocation(w));
             case "constraint" -> cluster.constraints.add(Cluster.xml(line.substring("constraint".length())));
@@ -236,12 +237,13 @@ final class Scenario {
             case "demoted" -> cluster.record(w[2], w[1], "demote", Duration.ZERO, 0, 0, 0);
             case "stopped" -> cluster.record(w[2], w[1], "stop", Duration.ZERO, 0, 0, 0);
             case "failed" -> failed(w);
-            case "outdated" -> cluster.node(w[2])
-                    .history
-                    .get(w[1])
-                    .replaceAll(o -> o.attribute("rc-code", "0").equals("1")
-                            ? o.with("id", w[1] + "_last_failure_0").with("op-digest", "0".repeat(32))
-                            : o);
+            case "outdated" ->
+                cluster.node(w[2])
+                        .history
+                        .get(w[1])
+                        .replaceAll(o -> o.attribute("rc-code", "0").equals("1")
+                                ? o.with("id", w[1] + "_last_failure_0").with("op-digest", "0".repeat(32))
+                                : o);
             case "foretold" -> cluster.record(w[3], w[2], w[1], Duration.ZERO, 1, 1, 0);
             case "found" -> found(w);
             case "sent" -> sent(w);
@@ -270,8 +272,10 @@ final class Scenario {
 
     private void start(String resource, String node) {
         cluster.record(node, resource, "start", Duration.ZERO, 0, 0, 0);
-        cluster.configuration().primitive(new ResourceId(resource)).ifPresent(p -> p.recurring()
-                .forEach(o -> cluster.record(node, resource, o.name(), o.interval(), 0, 0, 0)));
+        cluster.configuration()
+                .primitive(new ResourceId(resource))
+                .ifPresent(p ->
+                        p.recurring().forEach(o -> cluster.record(node, resource, o.name(), o.interval(), 0, 0, 0)));
     }
 
     /** {@code sent web n1 n2}: it was migrated from the one to the other, where nothing has been heard of it yet. */
@@ -302,9 +306,12 @@ final class Scenario {
      */
     private void reloadable(String[] w) {
         String restart = Digest.ofParameters(pairs(w, 4));
-        cluster.node(w[2]).history.get(w[1]).replaceAll(o -> o.with("op-digest", "0".repeat(32))
-                .with("op-force-restart", " " + w[3].replace(",", " ") + " ")
-                .with("op-restart-digest", restart));
+        cluster.node(w[2])
+                .history
+                .get(w[1])
+                .replaceAll(o -> o.with("op-digest", "0".repeat(32))
+                        .with("op-force-restart", " " + w[3].replace(",", " ") + " ")
+                        .with("op-restart-digest", restart));
     }
 
     /** {@code failed start web n1 [rc=1] [status=0] [ago=1h]}; a recurring monitor is {@code failed 10s web n1}. */
@@ -329,8 +336,9 @@ final class Scenario {
     /** The plan as an operator reads it. */
     static String print(Plan plan, List<String> questions) {
         StringBuilder out = new StringBuilder();
-        plan.steps().stream().filter(step -> !bracket(plan, step)).forEach(step -> out.append(line(plan, step))
-                .append('\n'));
+        plan.steps().stream()
+                .filter(step -> !bracket(plan, step))
+                .forEach(step -> out.append(line(plan, step)).append('\n'));
         if (plan.idle()) {
             out.append("nothing to do\n");
         }

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The brackets around what clones and bundles do as wholes. */
 class WholesTest {
-    private static final String BUNDLE =
-            """
+    private static final String BUNDLE = """
             of-pacemaker
             online n1 n2
             bundle <bundle id="store"><podman image="store:1" replicas="2" promoted-max="1"/>\
@@ -94,8 +93,7 @@ class WholesTest {
 
     @Test
     void enoughCopiesAreCountedAnewWhenSomeLeave() {
-        String clone =
-                """
+        String clone = """
                 of-pacemaker
                 online n1 n2 n3
                 standby n3
@@ -112,8 +110,7 @@ class WholesTest {
 
     @Test
     void noticesFrameAnActAndTheNextWaitsForTheirAnswers() {
-        Plan plan = plan(
-                """
+        Plan plan = plan("""
                 of-pacemaker
                 online n1 n2
                 shutdown n1
@@ -144,8 +141,7 @@ class WholesTest {
 
     @Test
     void aGroupBeginsInVainWhileAMemberWithAnotherDefinitionHasNoPlace() {
-        String group =
-                """
+        String group = """
                 of-pacemaker
                 online n1
                 primitive ip
@@ -162,8 +158,7 @@ class WholesTest {
 
     @Test
     void aStartUnderWayIsPartOfTheWhole() {
-        String clone =
-                """
+        String clone = """
                 online n1 n2 n3
                 primitive disk
                 clone disks = disk
@@ -176,8 +171,7 @@ class WholesTest {
 
     @Test
     void aGroupHasNotStoppedWhileAMemberIsKeptRunning() {
-        String group =
-                """
+        String group = """
                 of-pacemaker
                 online n1
                 primitive ip %s
@@ -193,8 +187,7 @@ class WholesTest {
 
     @Test
     void aGroupBeginsInVainForAMemberThatCannotStartAgainUnlessItIsHeldItself() {
-        String group =
-                """
+        String group = """
                 of-pacemaker
                 online n1
                 primitive base target-role=Stopped
@@ -211,8 +204,7 @@ class WholesTest {
 
     @Test
     void onlyWhatCanBePromotedIsDemotedAsAWhole() {
-        String clone =
-                """
+        String clone = """
                 of-pacemaker
                 online n1
                 primitive disk

@@ -83,9 +83,10 @@ public record Pvfs2Configuration(List<Pvfs2Setting> lines) {
 
     /** The alias with the {@code HostID} of a server's own file, which versions up to 2.6 have. */
     public Optional<Pvfs2Setting> aliasOf(Pvfs2Configuration own) {
-        return own.last("HostID").flatMap(id -> aliases().stream()
-                .filter(alias -> urls(alias).anyMatch(id::equals))
-                .findFirst());
+        return own.last("HostID")
+                .flatMap(id -> aliases().stream()
+                        .filter(alias -> urls(alias).anyMatch(id::equals))
+                        .findFirst());
     }
 
     /** The directories of {@link #STORAGE} for a server, whose own file takes precedence; empty unless both are set. */

@@ -85,9 +85,10 @@ public final class SecretRule {
             String secret = span.in(value);
             switch (span.label()) {
                 case Span.LOGIN -> secrets.addAll(List.of(secret, secret.substring(secret.indexOf(':') + 1)));
-                case Span.PATH -> Stream.concat(Stream.of(secret), Stream.of(secret.split("[/?&=]")))
-                        .filter(part -> part.length() >= SHORTEST_TOKEN_PATH)
-                        .forEach(secrets::add);
+                case Span.PATH ->
+                    Stream.concat(Stream.of(secret), Stream.of(secret.split("[/?&=]")))
+                            .filter(part -> part.length() >= SHORTEST_TOKEN_PATH)
+                            .forEach(secrets::add);
                 default -> secrets.add(secret);
             }
         }

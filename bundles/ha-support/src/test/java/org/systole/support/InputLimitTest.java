@@ -17,7 +17,8 @@ class InputLimitTest {
 
     @Test
     void refusesEndlessInput() {
-        assertThat(InputLimit.values()).allSatisfy(limit -> assertThatThrownBy(() -> limit.read(Path.of("/dev/zero")))
-                .hasMessageContaining("/dev/zero exceeds the limit of"));
+        assertThat(InputLimit.values())
+                .allSatisfy(limit -> assertThatThrownBy(() -> limit.read(Path.of("/dev/zero")))
+                        .hasMessageContaining("/dev/zero exceeds the limit of"));
     }
 }

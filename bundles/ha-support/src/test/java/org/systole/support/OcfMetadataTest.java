@@ -22,8 +22,7 @@ class OcfMetadataTest {
 
     @Test
     void aParameterIsRequiredOnlyWithoutADefaultOrAnotherName() throws XMLStreamException {
-        OcfMetadata metadata = OcfMetadata.parse(
-                """
+        OcfMetadata metadata = OcfMetadata.parse("""
                 <resource-agent><shortdesc> A
                   server </shortdesc><parameters>
                 <parameter name="ip" required="1"><shortdesc>Address</shortdesc></parameter>

@@ -6,8 +6,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class Pvfs2ParserTest {
-    private static final String TEXT =
-            """
+    private static final String TEXT = """
             <DEFAULTS>
             datastoragespace /srv/first
             DataStorageSpace "/srv/a b#c" # comment

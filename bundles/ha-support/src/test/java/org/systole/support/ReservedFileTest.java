@@ -86,8 +86,9 @@ class ReservedFileTest {
         assertThat(DiskSpace.explains(new IOException("Input/output error"), 1L << 30))
                 .isFalse();
         assertThatThrownBy(() -> Files.writeString(Path.of("/dev/full"), "x"))
-                .isInstanceOfSatisfying(IOException.class, e -> assertThat(DiskSpace.explains(e, 1L << 30))
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        IOException.class,
+                        e -> assertThat(DiskSpace.explains(e, 1L << 30)).isTrue());
         assertThat(DiskSpace.isFull(directory)).isFalse();
         assertThat(directory).isEmptyDirectory();
     }

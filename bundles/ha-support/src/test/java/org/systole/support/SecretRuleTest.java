@@ -86,11 +86,7 @@ class SecretRuleTest {
             "1");
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     passwd    | a b                                    | ***
                     options   | username=app,password=a,,b,ro          | username=app,password=***,ro
                     options   | password=a,noatime,ro                  | password=***,noatime,ro

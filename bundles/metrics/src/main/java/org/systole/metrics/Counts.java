@@ -40,9 +40,10 @@ final class Counts {
                 ended.add(f);
             }
         }
-        ended.stream().filter(f -> !known.contains(f)).forEach(f -> fencings.computeIfAbsent(
-                        f.target().value(), name -> new TreeMap<>())
-                .merge(f.outcome(), 1L, Long::sum));
+        ended.stream()
+                .filter(f -> !known.contains(f))
+                .forEach(f -> fencings.computeIfAbsent(f.target().value(), name -> new TreeMap<>())
+                        .merge(f.outcome(), 1L, Long::sum));
         known = ended;
         fencings.keySet().retainAll(nodes);
         long now = reading.snapshot().leadership().term();

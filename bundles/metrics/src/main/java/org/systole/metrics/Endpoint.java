@@ -31,8 +31,7 @@ final class Endpoint implements AutoCloseable {
     /** So many may read slowly before others are turned away. */
     private static final int THREADS = 16 + Logins.MAX_WAITING;
 
-    private static final String INDEX =
-            """
+    private static final String INDEX = """
             /metrics              for Prometheus
             /health/live          200 while this node is responsive
             /health/ready         200 while this node is online with quorum and may run services

@@ -141,8 +141,9 @@ final class FamiliarNames {
                 "name",
                 "node",
                 "value");
-        reading.report().nodes().forEach(n -> n.attributes()
-                .forEach((name, value) -> family.with(1, name, n.name(), value)));
+        reading.report()
+                .nodes()
+                .forEach(n -> n.attributes().forEach((name, value) -> family.with(1, name, n.name(), value)));
         return family.gauge();
     }
 

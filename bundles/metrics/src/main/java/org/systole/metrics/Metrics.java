@@ -98,9 +98,10 @@ public final class Metrics {
                             settings.address(),
                             settings.port(),
                             settings.listener().base()),
-                    settings.listener().tls(settings.asksForLogin(), () -> cluster.snapshot()
-                            .self()
-                            .value()),
+                    settings.listener()
+                            .tls(
+                                    settings.asksForLogin(),
+                                    () -> cluster.snapshot().self().value()),
                     settings.guests(),
                     () -> logins,
                     watch);

@@ -58,8 +58,9 @@ class MetricsTest {
     }
 
     private void awaitSeries(String series, double value) {
-        await().atMost(SOON).ignoreExceptionsInstanceOf(IOException.class).untilAsserted(() -> assertThat(scrape())
-                .containsEntry(series, value));
+        await().atMost(SOON)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> assertThat(scrape()).containsEntry(series, value));
     }
 
     @Test
@@ -134,9 +135,10 @@ class MetricsTest {
         awaitSeries("systole_networks_lost{node=\"node3\"}", 1);
         awaitSeries("systole_networks_lost{node=\"node2\"}", 0);
         awaitSeries("systole_clock_offset_seconds", 7);
-        await().atMost(SOON).untilAsserted(() -> assertThat(scrape().get("systole_maintenance_age_seconds"))
-                .as("it was there before this process, so it is as old as the last change")
-                .isGreaterThan(3_000_000));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(scrape().get("systole_maintenance_age_seconds"))
+                        .as("it was there before this process, so it is as old as the last change")
+                        .isGreaterThan(3_000_000));
     }
 
     @Test

@@ -177,7 +177,7 @@ public final class Switching {
                 && switch (reading.pending()) {
                     case NO -> true;
                     case YES -> false;
-                        // Then the strip must have agreed to forget what waits; for on, nothing depends on it.
+                    // Then the strip must have agreed to forget what waits; for on, nothing depends on it.
                     case ABSENT, UNREADABLE -> goal == PowerState.ON || nothingWaits.contains(outlet);
                 };
     }

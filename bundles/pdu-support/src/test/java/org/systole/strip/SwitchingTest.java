@@ -115,8 +115,9 @@ class SwitchingTest {
     @Test
     void anOddStateIsUnknown() throws Exception {
         assertThat(off(new MadeUp(question -> ODD)))
-                .isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                        .contains("odd"));
+                .isInstanceOfSatisfying(
+                        Outcome.Unknown.class,
+                        unknown -> assertThat(unknown.reason()).contains("odd"));
     }
 
     @Test
@@ -124,8 +125,9 @@ class SwitchingTest {
         MadeUp strip = new MadeUp(question -> ON);
         strip.refuses = "2";
         assertThat(off(strip, "1", "2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("refused 2", "already accepted for outlets [1"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("refused 2", "already accepted for outlets [1"));
     }
 
     @Test
@@ -138,8 +140,10 @@ class SwitchingTest {
     @Test
     void aStripThatFallsSilentAfterTheOrderLeavesItUnknownAndTellsWhatWasSeenLast() throws Exception {
         MadeUp strip = new MadeUp(question -> question < 5 ? ON : null);
-        assertThat(off(strip)).isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                .contains("ON (on)", "no longer be read: silence"));
+        assertThat(off(strip))
+                .isInstanceOfSatisfying(
+                        Outcome.Unknown.class,
+                        unknown -> assertThat(unknown.reason()).contains("ON (on)", "no longer be read: silence"));
     }
 
     @Test
@@ -148,8 +152,10 @@ class SwitchingTest {
             ticker.pause(Duration.ofMillis(700));
             return ticker.nanos() < Duration.ofSeconds(10).toNanos() ? ON : null;
         });
-        assertThat(off(strip)).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                .contains("ON (on)"));
+        assertThat(off(strip))
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("ON (on)"));
     }
 
     @Test

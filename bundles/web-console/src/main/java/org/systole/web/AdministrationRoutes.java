@@ -15,33 +15,41 @@ record AdministrationRoutes(Screens.Runner runner) {
     Optional<String> answer(String path, Map<String, String> form) {
         return switch (path) {
             case "/api/agents" -> Optional.of(lines("crm_resource", "--list-agents"));
-            case "/api/agent" -> Optional.of(
-                    AgentForm.json(output("crm_resource", "--show-metadata", name(form, "agent"))));
-            case "/api/definition" -> Optional.of(output(
-                    "systole", choice(form, "type", "resource|stonith"), "show", name(form, "id"), "--output-as=json"));
-            case "/api/objects" -> Optional.of(
-                    lines("systole", choice(form, "type", "constraint|clone|alert|property"), "list"));
-            case "/api/options" -> Optional.of(
-                    AgentForm.json(output("crm_attribute", "--list-options=cluster", "--output-as=xml")
-                            .replaceFirst("(?s).*(<resource-agent.*</resource-agent>).*", "$1")));
+            case "/api/agent" ->
+                Optional.of(AgentForm.json(output("crm_resource", "--show-metadata", name(form, "agent"))));
+            case "/api/definition" ->
+                Optional.of(output(
+                        "systole",
+                        choice(form, "type", "resource|stonith"),
+                        "show",
+                        name(form, "id"),
+                        "--output-as=json"));
+            case "/api/objects" ->
+                Optional.of(lines("systole", choice(form, "type", "constraint|clone|alert|property"), "list"));
+            case "/api/options" ->
+                Optional.of(AgentForm.json(output("crm_attribute", "--list-options=cluster", "--output-as=xml")
+                        .replaceFirst("(?s).*(<resource-agent.*</resource-agent>).*", "$1")));
             case "/api/audit" -> Optional.of(lines("systole", "history", "audit"));
             case "/api/audit-records" -> Optional.of(output("systole", "history", "audit", "--output-as=json"));
             case "/api/constraints" -> Optional.of(output("systole", "constraint", "show", "--output-as=json"));
             case "/api/users" -> Optional.of(lines("systole", "user", "list"));
             case "/api/user" -> Optional.of(user(form));
-            case "/api/plugin" -> Optional.of(output(
-                    "systole",
-                    "plugin",
-                    "inspect",
-                    name(form, "name"),
-                    "--node",
-                    name(form, "node"),
-                    "--output-as=json"));
-            case "/api/plugin-rollback" -> Optional.of(
-                    Screens.carry(List.of("systole", "plugin", "rollback", name(form, "name")), "", form, runner));
+            case "/api/plugin" ->
+                Optional.of(output(
+                        "systole",
+                        "plugin",
+                        "inspect",
+                        name(form, "name"),
+                        "--node",
+                        name(form, "node"),
+                        "--output-as=json"));
+            case "/api/plugin-rollback" ->
+                Optional.of(
+                        Screens.carry(List.of("systole", "plugin", "rollback", name(form, "name")), "", form, runner));
             case "/api/masked" -> Optional.of(masked(form));
-            case "/api/batch" -> Optional.of(
-                    Screens.carry(List.of("systole", "batch"), form.getOrDefault("text", "") + "\n", form, runner));
+            case "/api/batch" ->
+                Optional.of(
+                        Screens.carry(List.of("systole", "batch"), form.getOrDefault("text", "") + "\n", form, runner));
             default -> Optional.empty();
         };
     }

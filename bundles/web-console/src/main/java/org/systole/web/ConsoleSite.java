@@ -68,8 +68,9 @@ final class ConsoleSite implements WebServer.Site {
 
     private boolean isOwnName(String name) {
         return console.view().nodes().stream().anyMatch(n -> n.name().equalsIgnoreCase(name))
-                || settings.nodes().stream().anyMatch(n -> n.toLowerCase(Locale.ROOT)
-                        .matches("https?://\\Q" + name.toLowerCase(Locale.ROOT) + "\\E(:[0-9]+)?"));
+                || settings.nodes().stream()
+                        .anyMatch(n -> n.toLowerCase(Locale.ROOT)
+                                .matches("https?://\\Q" + name.toLowerCase(Locale.ROOT) + "\\E(:[0-9]+)?"));
     }
 
     /** Where browsers may find this and other nodes when this one is gone. */
@@ -135,15 +136,17 @@ final class ConsoleSite implements WebServer.Site {
             case "/api/outages" -> Response.json(OK, OutagesJson.timeline(insight.outages(), request.query("hours")));
             case "/api/log" -> Response.json(OK, Json.HTML_SAFE.write(LogTail.of(logFile)));
             case "/api/events" -> Response.json(OK, Stories.of(events.since(since(request))));
-            case "/api/events.csv" -> Response.of(
-                            OK,
-                            "text/csv; charset=utf-8",
-                            Stories.table(Stories.matching(events.since(0), request.query("find")))
-                                    .getBytes(StandardCharsets.UTF_8))
-                    .with("Content-Disposition", "attachment; filename=\"systole-events.csv\"");
-            default -> screens.read(path)
-                    .map(json -> Response.json(OK, json))
-                    .orElseGet(() -> says(NOT_FOUND, "Not found: " + path));
+            case "/api/events.csv" ->
+                Response.of(
+                                OK,
+                                "text/csv; charset=utf-8",
+                                Stories.table(Stories.matching(events.since(0), request.query("find")))
+                                        .getBytes(StandardCharsets.UTF_8))
+                        .with("Content-Disposition", "attachment; filename=\"systole-events.csv\"");
+            default ->
+                screens.read(path)
+                        .map(json -> Response.json(OK, json))
+                        .orElseGet(() -> says(NOT_FOUND, "Not found: " + path));
         };
     }
 

@@ -63,13 +63,15 @@ final class Screens {
         return switch (path) {
             case "/api/configuration" -> Optional.of(Configurations.of(insight.configuration()));
             case "/api/changes" -> Optional.of(Configurations.of(insight.changes()));
-            case "/api/fencing" -> Optional.of(Configurations.of(
-                    insight.fencing(), insight.overview().view().fencing()));
+            case "/api/fencing" ->
+                Optional.of(Configurations.of(
+                        insight.fencing(), insight.overview().view().fencing()));
             case "/api/plugins" -> Optional.of(PluginsJson.of(insight.plugins()));
             case "/api/failovers" -> Optional.of(OutagesJson.failovers(insight.outages()));
-            case "/api/nodes" -> Optional.of(Json.HTML_SAFE.write(insight.overview().view().nodes().stream()
-                    .map(Screens::node)
-                    .toList()));
+            case "/api/nodes" ->
+                Optional.of(Json.HTML_SAFE.write(insight.overview().view().nodes().stream()
+                        .map(Screens::node)
+                        .toList()));
             case "/api/failover" -> Optional.of(OutagesJson.lastFailover(insight.outages()));
             default -> Optional.empty();
         };
@@ -82,12 +84,12 @@ final class Screens {
     /** What needs a form; empty if there is nothing at this path. */
     Optional<String> ask(String path, Map<String, String> form, Runner runner) {
         return switch (path) {
-            case "/api/review" -> Optional.of(
-                    Configurations.of(insight.review(version(form), form.getOrDefault("text", ""))));
+            case "/api/review" ->
+                Optional.of(Configurations.of(insight.review(version(form), form.getOrDefault("text", ""))));
             case "/api/what-if" -> Optional.of(whatIf(form, runner));
             case "/api/apply" -> Optional.of(apply(form, runner));
-            case "/api/rollback" -> Optional.of(
-                    carry(List.of("systole", "config", "rollback", version(form)), "", form, runner));
+            case "/api/rollback" ->
+                Optional.of(carry(List.of("systole", "config", "rollback", version(form)), "", form, runner));
             case "/api/test-message" -> Optional.of(carry(List.of("systole", "notify", "test"), "", form, runner));
             case "/api/report" -> Optional.of(report(form, runner));
             case "/api/difference" -> {
@@ -152,8 +154,9 @@ final class Screens {
     /** Has the cluster's own scheduler plan for something that did not happen. */
     private static String whatIf(Map<String, String> form, Runner runner) {
         List<String> words = new ArrayList<>();
-        PRETENCES.keySet().stream().sorted().forEach(what -> lines(form, what)
-                .forEach(node -> words.addAll(List.of(PRETENCES.get(what), node))));
+        PRETENCES.keySet().stream()
+                .sorted()
+                .forEach(what -> lines(form, what).forEach(node -> words.addAll(List.of(PRETENCES.get(what), node))));
         lines(form, "fail").forEach(operation -> words.addAll(List.of("--op-inject", operation)));
         // The route answers with the JSON of crm_simulate, and shows the command that a person would type.
         String line = String.join(" ", "systole simulate", Order.line(words)).strip();

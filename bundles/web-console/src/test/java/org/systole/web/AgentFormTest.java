@@ -13,15 +13,13 @@ class AgentFormTest {
     @Test
     void describesTheCurrentParametersAndReadsNoExternalEntity(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "private");
-        String metadata =
-                """
+        String metadata = """
                 <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd" [<!ENTITY file SYSTEM "%s">]>
                 <resource-agent><shortdesc>A server&file;</shortdesc><parameters>
                 <parameter name="password" required="1"><shortdesc>For the login</shortdesc></parameter>
                 <parameter name="tls" required="1"><content type="boolean" default="true"/></parameter>
                 <parameter name="obsolete"><deprecated/></parameter>
-                </parameters></resource-agent> trailing text"""
-                        .formatted(file.toUri());
+                </parameters></resource-agent> trailing text""".formatted(file.toUri());
         assertThatThrownBy(() -> AgentForm.json(metadata))
                 .hasMessageContaining("not valid XML")
                 .hasMessageNotContaining("private");

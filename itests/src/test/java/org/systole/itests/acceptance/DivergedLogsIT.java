@@ -69,8 +69,9 @@ class DivergedLogsIT {
 
             assertThat(stored(cluster, "node1")).contains("mark-latest");
             assertThat(stored(cluster, "node2")).contains("mark-latest");
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(cluster.console("node2"))
-                    .anyMatch(line -> line.contains("has no change that the cluster lacks")));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(cluster.console("node2"))
+                            .anyMatch(line -> line.contains("has no change that the cluster lacks")));
             assertThat(cluster.run("node2", "systole status").text()).doesNotContain(PROBLEM);
         }
     }
@@ -81,8 +82,9 @@ class DivergedLogsIT {
             cluster.onEachNode(cluster::cutPower);
             startAndConfirm(cluster, "node2", "node1");
             start(cluster, "node1");
-            await().atMost(TestCluster.LIMIT).until(() -> cluster.console("node1").stream()
-                    .anyMatch(line -> line.contains("sets its Raft log aside")));
+            await().atMost(TestCluster.LIMIT)
+                    .until(() -> cluster.console("node1").stream()
+                            .anyMatch(line -> line.contains("sets its Raft log aside")));
             cluster.cutPower("node2");
 
             assertThat(awaitStatus(cluster, "node1", "critical diverged-logs:node1"))

@@ -103,9 +103,10 @@ class EmergencyCommandsIT {
         cluster.cutPower("node2");
         awaitStatus("node2 is UNCLEAN");
 
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                        cluster.run("node1", "systole fence node2 --dry-run").text())
-                .contains("The fencing may not succeed"));
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(() -> assertThat(cluster.run("node1", "systole fence node2 --dry-run")
+                                .text())
+                        .contains("The fencing may not succeed"));
         assertThat(systole("fence confirm node2 --dry-run")).contains("start address on ");
         assertThat(cluster.run("node1", "systole fence confirm node2").text()).contains("destroy data", "--is-off");
         awaitStatus("node2 is UNCLEAN");
@@ -119,9 +120,10 @@ class EmergencyCommandsIT {
     }
 
     private void awaitStatus(String text) {
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                        cluster.run("node1", "systole status").text())
-                .contains(text));
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(
+                        () -> assertThat(cluster.run("node1", "systole status").text())
+                                .contains(text));
     }
 
     private long addresses(String node) {

@@ -61,10 +61,12 @@ final class ServiceNetworkScenarios {
     }
 
     private static void awaitStatus(Incident incident, String text) {
-        await().atMost(TestCluster.LIMIT).pollDelay(Duration.ZERO).untilAsserted(() -> assertThat(incident.cluster
-                        .run(incident.active(), "systole status")
-                        .output())
-                .contains(text));
+        await().atMost(TestCluster.LIMIT)
+                .pollDelay(Duration.ZERO)
+                .untilAsserted(() -> assertThat(incident.cluster
+                                .run(incident.active(), "systole status")
+                                .output())
+                        .contains(text));
     }
 
     /** Of three voters, the standby node has no link either. Systole must also readmit the repaired nodes. */
@@ -89,8 +91,7 @@ final class ServiceNetworkScenarios {
     /** The switch answers the nodes for most addresses of the subnet, as the virtual networks of some clouds do. */
     private static void networkAnswersArp(Incident incident) {
         Bed bed = incident.cluster.bed();
-        String script =
-                """
+        String script = """
                 nft 'add table bridge proxy; add chain bridge proxy out { type filter hook output priority 0; };
                     add rule bridge proxy out oifname pc drop'
                 ip link set br0 address 02:00:00:00:00:99

@@ -155,8 +155,9 @@ public final class WorkerScaleRun {
         String leader = leader();
         for (List<String> lost : List.of(List.of(leader), VOTERS)) {
             lost.forEach(cluster::cutPower);
-            await().atMost(SETTLING).pollInterval(Duration.ofSeconds(1)).until(() -> !command("node3", "crm_node -p")
-                    .contains(leader));
+            await().atMost(SETTLING)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> !command("node3", "crm_node -p").contains(leader));
             lost.forEach(cluster::restorePower);
             awaitHealthy(leader);
             assertThat(startsOnWorkers()).isEqualTo(before);
@@ -248,8 +249,7 @@ public final class WorkerScaleRun {
                 <nvpair id='fence-%1$s-kind' name='fencing-kind' value='power'/>
               </meta_attributes>
               <operations><op id='fence-%1$s-m' name='monitor' interval='60s'/></operations>
-            </primitive>"""
-                .formatted(worker, RelayedFenceDevice.plug(worker));
+            </primitive>""".formatted(worker, RelayedFenceDevice.plug(worker));
     }
 
     private void add(CharSequence resources, CharSequence constraints) throws IOException {

@@ -12,8 +12,7 @@ import java.time.Duration;
 
 /** Operates the console by its visible labels. While a dialog is open, only that is searched. */
 public record ConsoleUser(Browser browser) {
-    private static final String SCOPE =
-            """
+    private static final String SCOPE = """
             const scope = document.querySelector('dialog[open]') ?? document.body;
             const find = (selector, text) => [...scope.querySelectorAll(selector)].find((e) =>
                 e.checkVisibility() && [e.firstChild?.textContent, e.ariaLabel].includes(text));
@@ -66,22 +65,19 @@ public record ConsoleUser(Browser browser) {
                 browser.ask(new String(axe.readAllBytes(), StandardCharsets.UTF_8) + "; return 0");
             }
         }
-        assertThat(
-                        browser.ask(
-                                """
+        assertThat(browser.ask("""
                 return (await axe.run()).violations.filter((v) => ['serious', 'critical'].includes(v.impact))
-                    .map((v) => v.id + ' ' + v.nodes.map((n) => n.target))"""))
-                .as(name)
-                .isEmpty();
+                    .map((v) => v.id + ' ' + v.nodes.map((n) => n.target))""")).as(name).isEmpty();
         assertThat(Integer.parseInt(browser.ask("return document.documentElement.scrollWidth")))
                 .as(name)
                 .isLessThanOrEqualTo(width);
     }
 
     private ConsoleUser until(String script) {
-        await().atMost(Duration.ofSeconds(40)).untilAsserted(() -> assertThat(browser.ask(SCOPE + script))
-                .as("%s in: %s", script, text())
-                .isEqualTo("true"));
+        await().atMost(Duration.ofSeconds(40))
+                .untilAsserted(() -> assertThat(browser.ask(SCOPE + script))
+                        .as("%s in: %s", script, text())
+                        .isEqualTo("true"));
         return this;
     }
 }

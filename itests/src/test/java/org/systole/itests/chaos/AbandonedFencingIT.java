@@ -23,8 +23,7 @@ import org.systole.testbed.Programs;
 @Tag("cluster")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class AbandonedFencingIT {
-    private static final String HANGING_FIRST_LEVEL =
-            """
+    private static final String HANGING_FIRST_LEVEL = """
             <configuration>
               <resources>
                 <primitive id="stuck" class="stonith" type="hanging">

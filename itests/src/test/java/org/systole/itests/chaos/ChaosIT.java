@@ -35,11 +35,12 @@ class ChaosIT {
     static List<ChaosSettings> clusters() {
         AtomicLong choice = new AtomicLong(SEED);
         return words("chaos.nodes", "3")
-                .flatMap(nodes -> words("chaos.fencing", "power").flatMap(fencing -> words("chaos.network", "any")
-                        .map(network -> new ChaosSettings(
-                                Integer.parseInt(nodes),
-                                Fencing.valueOf(fencing),
-                                layout(network, choice.getAndAdd(3))))))
+                .flatMap(nodes -> words("chaos.fencing", "power")
+                        .flatMap(fencing -> words("chaos.network", "any")
+                                .map(network -> new ChaosSettings(
+                                        Integer.parseInt(nodes),
+                                        Fencing.valueOf(fencing),
+                                        layout(network, choice.getAndAdd(3))))))
                 .toList();
     }
 

@@ -31,13 +31,12 @@ record Fault(FaultKind kind, int node, int peer, Optional<Duration> length) {
 
     @Override
     public String toString() {
-        String where =
-                switch (kind) {
-                    case RING, DISK_STALL, ESCAPE_SEQUENCE, MISSING_AGENT, PACKET_LOSS -> "";
-                    case LINK, FLAPPING_LINK, ONE_WAY_LINK, BRIDGE -> " " + nodeName() + "-node" + peer;
-                    case QUORUM_LOSS -> " from " + nodeName() + " on";
-                    default -> " " + nodeName();
-                };
+        String where = switch (kind) {
+            case RING, DISK_STALL, ESCAPE_SEQUENCE, MISSING_AGENT, PACKET_LOSS -> "";
+            case LINK, FLAPPING_LINK, ONE_WAY_LINK, BRIDGE -> " " + nodeName() + "-node" + peer;
+            case QUORUM_LOSS -> " from " + nodeName() + " on";
+            default -> " " + nodeName();
+        };
         return kind.name().toLowerCase(Locale.ROOT)
                 + where
                 + length.map(time -> " for " + time.toMillis() + " ms").orElse("");

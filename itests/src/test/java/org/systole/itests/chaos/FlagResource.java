@@ -15,8 +15,7 @@ import org.systole.testbed.Bed;
 
 /** A resource of the Java agent {@code ocf:demo:Flag}, which each node has in its own deploy directory. */
 final class FlagResource {
-    static final String XML =
-            """
+    static final String XML = """
             <primitive id="flag" class="ocf" provider="demo" type="Flag">
               <meta_attributes id="flag-m"><nvpair id="flag-m-t" name="failure-timeout" value="5s"/></meta_attributes>
               <operations><op id="flag-o" name="monitor" interval="1s" timeout="20s"/></operations>

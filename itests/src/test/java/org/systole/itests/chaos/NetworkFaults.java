@@ -49,8 +49,10 @@ final class NetworkFaults {
         cuts.only((from, to) -> active.stream()
                 .filter(fault -> fault.kind() != FaultKind.FLAPPING_LINK || !flappingLinkUp)
                 .anyMatch(fault -> fault.cuts(from, to, nodes)));
-        cuts.largerThan(LARGEST_PACKET, (from, to) -> active.stream()
-                .anyMatch(fault -> fault.kind() == FaultKind.LARGE_PACKET_LOSS && fault.node() == to));
+        cuts.largerThan(
+                LARGEST_PACKET,
+                (from, to) -> active.stream()
+                        .anyMatch(fault -> fault.kind() == FaultKind.LARGE_PACKET_LOSS && fault.node() == to));
         Optional<Fault> degraded = active.stream()
                 .filter(fault -> fault.kind() == FaultKind.DEGRADED_NETWORK)
                 .findFirst();

@@ -48,8 +48,10 @@ final class RegisterClients {
     void start(BackgroundTasks tasks, long seed) {
         for (int client = 0; client < CLIENTS; client++) {
             Random random = new Random(seed * CLIENTS + client);
-            tasks.repeat(Duration.ofMillis(900 + 170L * client), () -> read(anyNode(random), random.nextBoolean())
-                    .ifPresent(document -> compareAndSet(anyNode(random), document)));
+            tasks.repeat(
+                    Duration.ofMillis(900 + 170L * client),
+                    () -> read(anyNode(random), random.nextBoolean())
+                            .ifPresent(document -> compareAndSet(anyNode(random), document)));
         }
     }
 
@@ -87,12 +89,11 @@ final class RegisterClients {
         String value = "v" + sequence.incrementAndGet();
         String xml = CHANGE.formatted(read.epoch(), value);
         long start = System.nanoTime();
-        OperationType type =
-                switch (run(node, "cibadmin", "-M", "-X", xml).exit()) {
-                    case 0 -> OperationType.WRITE;
-                    case OUTDATED -> OperationType.REFUSED_WRITE;
-                    default -> OperationType.UNKNOWN_WRITE;
-                };
+        OperationType type = switch (run(node, "cibadmin", "-M", "-X", xml).exit()) {
+            case 0 -> OperationType.WRITE;
+            case OUTDATED -> OperationType.REFUSED_WRITE;
+            default -> OperationType.UNKNOWN_WRITE;
+        };
         history.add(new RegisterOperation(type, start, System.nanoTime(), read.value(), value));
     }
 

@@ -62,15 +62,14 @@ final class RoundPlanner {
             return fault(kind, main);
         }
         Optional<Duration> brief = Optional.of(Duration.ofMillis(300 + random.nextInt(9000)));
-        Optional<Duration> length =
-                switch (kind) {
-                    case DISK_STALL -> Optional.of(Duration.ofSeconds(5));
-                    case QUORUM_LOSS -> Optional.of(Duration.ofSeconds(25));
-                    case NO_THREADS -> brief.map(time -> time.plusSeconds(3));
-                    case RESTORE -> brief;
-                    case THREAD_DEATH -> Optional.empty();
-                    default -> kind.scope() == Scope.NODE && !main && random.nextBoolean() ? brief : Optional.empty();
-                };
+        Optional<Duration> length = switch (kind) {
+            case DISK_STALL -> Optional.of(Duration.ofSeconds(5));
+            case QUORUM_LOSS -> Optional.of(Duration.ofSeconds(25));
+            case NO_THREADS -> brief.map(time -> time.plusSeconds(3));
+            case RESTORE -> brief;
+            case THREAD_DEATH -> Optional.empty();
+            default -> kind.scope() == Scope.NODE && !main && random.nextBoolean() ? brief : Optional.empty();
+        };
         return new Fault(kind, node, peer, length);
     }
 

@@ -47,10 +47,13 @@ class SingleFaultIT {
             run.finish();
             assertThat(cluster.fencings("node" + follower)).isPositive();
             if (fencing == Fencing.POWER) {
-                assertThat(cluster.bed().nodes()).anySatisfy(node -> assertThat(
-                                cluster.bed().nodeProcess(node).orElseThrow().console())
-                        .content()
-                        .contains("node" + follower + " is unclean: it does not keep up"));
+                assertThat(cluster.bed().nodes())
+                        .anySatisfy(node -> assertThat(cluster.bed()
+                                        .nodeProcess(node)
+                                        .orElseThrow()
+                                        .console())
+                                .content()
+                                .contains("node" + follower + " is unclean: it does not keep up"));
             }
         }
     }

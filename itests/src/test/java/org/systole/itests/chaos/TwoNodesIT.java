@@ -132,8 +132,9 @@ class TwoNodesIT {
                 .orElseThrow()
                 .console();
         terminate("node2");
-        await().atMost(LIMIT).pollInterval(Duration.ofMillis(2)).until(() -> Files.readString(log)
-                .contains(step));
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(2))
+                .until(() -> Files.readString(log).contains(step));
         cluster.machine(victim).powerCut();
 
         await().atMost(LIMIT).until(() -> !leaving.isAlive());

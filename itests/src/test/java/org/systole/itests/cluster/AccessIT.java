@@ -23,16 +23,14 @@ class AccessIT {
     private static final int NO_PERMISSION = 77;
 
     /** ana and ben are members, eve is none. */
-    private static final String USERS =
-            """
+    private static final String USERS = """
             getent group haclient || groupadd --system haclient
             useradd --no-create-home --groups haclient ana
             useradd --no-create-home --groups haclient ben
             useradd --no-create-home eve
             """;
 
-    private static final String ACLS =
-            """
+    private static final String ACLS = """
             <acls>
               <acl_role id="lamplighter">
                 <acl_permission id="p1" kind="read" xpath="/cib"/>
@@ -126,9 +124,10 @@ class AccessIT {
         for (String user : new String[] {"ola operator", "vic viewer"}) {
             cluster.require("node2", "printf 'correct horse' | systole user add " + user);
         }
-        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(jolokia("node3", "ola", LAMP + "why"))
-                .contains("node1")
-                .endsWith(" 200"));
+        await().atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(jolokia("node3", "ola", LAMP + "why"))
+                        .contains("node1")
+                        .endsWith(" 200"));
 
         assertThat(jolokia("node3", "vic", LAMP + "stop")).contains("has the viewer role, which is read-only");
         assertThat(jolokia(
@@ -143,17 +142,20 @@ class AccessIT {
         lamps.awaitActive("node1:lamp.red");
 
         await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(() -> assertThat(cluster.bed().nodes()).allSatisfy(node -> assertThat(cluster.bed()
-                                .exec(node, "systole", "history", "audit", "--all")
-                                .output())
-                        .containsPattern("node2 +root +socket +- +systole user add ola operator")
-                        .containsPattern("node3 +vic +jmx +127.0.0.1 +crm_resource .* refused: permission denied: vic")
-                        .containsPattern("node3 +ola +jmx +127.0.0.1 +crm_resource .* done: ")
-                        .doesNotContain("correct horse")));
+                .untilAsserted(() -> assertThat(cluster.bed().nodes())
+                        .allSatisfy(node -> assertThat(cluster.bed()
+                                        .exec(node, "systole", "history", "audit", "--all")
+                                        .output())
+                                .containsPattern("node2 +root +socket +- +systole user add ola operator")
+                                .containsPattern(
+                                        "node3 +vic +jmx +127.0.0.1 +crm_resource .* refused: permission denied: vic")
+                                .containsPattern("node3 +ola +jmx +127.0.0.1 +crm_resource .* done: ")
+                                .doesNotContain("correct horse")));
         aLoginIsGoodEverywhere();
         cluster.require("node2", "systole user remove vic");
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(jolokia("node1", "vic", "version"))
-                .endsWith(" 401"));
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(
+                        () -> assertThat(jolokia("node1", "vic", "version")).endsWith(" 401"));
     }
 
     private void aLoginIsGoodEverywhere() {
@@ -204,15 +206,16 @@ class AccessIT {
         assertThat(may("ben", "cibsecret", "get", "lamp", "color")).isEqualTo("ultramarine\n");
         mayNot(FORBIDDEN, "ana", "cibsecret", "get", "lamp", "color");
         assertThat(cluster.require("node2", "cibadmin -Q")).contains("lrm://").doesNotContain("ultramarine");
-        assertThat(cluster.bed().nodes()).allSatisfy(node -> assertThat(cluster.bed()
-                        .exec(
-                                node,
-                                "grep",
-                                "-rlI",
-                                "ultramarine",
-                                "/var/lib/systole/var/log",
-                                "/var/lib/systole/var/cib.xml")
-                        .output())
-                .isEmpty());
+        assertThat(cluster.bed().nodes())
+                .allSatisfy(node -> assertThat(cluster.bed()
+                                .exec(
+                                        node,
+                                        "grep",
+                                        "-rlI",
+                                        "ultramarine",
+                                        "/var/lib/systole/var/log",
+                                        "/var/lib/systole/var/cib.xml")
+                                .output())
+                        .isEmpty());
     }
 }

@@ -20,8 +20,7 @@ import org.systole.itests.fixture.TestCluster;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class AgentDefaultsIT {
     /** Its daemon is a copy of sleep, and its stop takes 25 s. */
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             case $1 in
             meta-data) echo '<resource-agent name="Slow"><shortdesc>Stops slowly</shortdesc><parameters/><actions>'

@@ -27,8 +27,7 @@ class AgentsComeAndGoIT {
     private static final String FILE = "/var/tmp/hello";
 
     /** Prefers node3, as far as it can be there. */
-    private static final String RESOURCE =
-            """
+    private static final String RESOURCE = """
             <primitive id="hello" class="ocf" provider="demo" type="Hello">
               <meta_attributes id="hello-m"><nvpair id="hello-m-s" name="resource-stickiness" value="0"/></meta_attributes>
               <instance_attributes id="hello-a"><nvpair id="hello-a-f" name="file" value="/var/tmp/hello"/></instance_attributes>
@@ -69,8 +68,9 @@ class AgentsComeAndGoIT {
             // it is taken away under the running resource
             Files.delete(bed.inside("node3", "/var/lib/systole/deploy/hello.jar"));
             await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(why(bed)).contains("agent missing on node3"));
-            await().during(Duration.ofSeconds(4)).atMost(LONG_LIMIT).untilAsserted(() -> assertThat(where(bed))
-                    .containsExactly("node3"));
+            await().during(Duration.ofSeconds(4))
+                    .atMost(LONG_LIMIT)
+                    .untilAsserted(() -> assertThat(where(bed)).containsExactly("node3"));
             String status = ask(bed, "crm_mon", "-1", "-r", "-f");
             assertThat(status).contains("Started node3").doesNotContain("FAILED", "fail-count=", "UNCLEAN");
             assertThat(bed.powerEvents()).noneMatch(event -> !event.on());

@@ -27,8 +27,7 @@ class AlertsIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 
     /** It reads a body only to hand it on, so it hands it to itself. */
-    private static final String NGINX =
-            """
+    private static final String NGINX = """
             daemon off; master_process off; pid nginx.pid; events {}
             http {
               log_format told escape=none '$request_body';
@@ -42,8 +41,7 @@ class AlertsIT {
             }
             """;
 
-    private static final String ALERTS =
-            """
+    private static final String ALERTS = """
             <alert id='mail' path='email'><instance_attributes id='m'><nvpair id='m-h' name='smtp_host' value='HOST'/>
               </instance_attributes><recipient id='m-r' value='ops@example.org'/></alert>
             <alert id='traps' path='snmp'><recipient id='t-r' value='HOST'/></alert>
@@ -69,8 +67,9 @@ class AlertsIT {
                     bed.nodes().stream().filter(n -> !n.equals(first)).toList();
 
             // The moment between an event and its message lasts, as the coordinator cannot reach the servers.
-            await().atMost(SOON).until(() -> cluster.require(first, "ss -Htn state established dport = :25")
-                    .isBlank());
+            await().atMost(SOON)
+                    .until(() -> cluster.require(first, "ss -Htn state established dport = :25")
+                            .isBlank());
             cluster.require(first, "ip route add blackhole " + bed.addresses().client());
             cluster.require(first, "crm_resource -r r0 --meta -p target-role -v Stopped && crm_resource --wait");
             bed.powerCut(first);
@@ -82,8 +81,9 @@ class AlertsIT {
                     .get(0);
             others.stream().filter(node -> !node.equals(next)).forEach(bed::powerCut);
             allAreTold(servers, next + " has no quorum");
-            await().atMost(SOON).untilAsserted(() -> assertThat(servers.printed("digest"))
-                    .contains("r0 has started on", "r0 has stopped on", "has no quorum"));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(servers.printed("digest"))
+                            .contains("r0 has started on", "r0 has stopped on", "has no quorum"));
 
             // No node is left, and those that come again read the whole log once more.
             bed.powerCut(next);

@@ -35,9 +35,7 @@ class BackupAndAccessIT {
     static void start(@TempDir Path directory) throws Exception {
         cluster = TestCluster.start("backup-access", ClusterSpec.ofNodes(3), SystoleStack::new);
         Files.copy(new SiteBundles(directory).build(1, "", ""), cluster.bed().inside("node1", "/var/tmp/site.jar"));
-        require(
-                "node1",
-                """
+        require("node1", """
                 echo 'token = XYZZY-setting ' > demo.site.cfg
                 systole plugin install demo.site.cfg; systole plugin install site.jar
                 echo 'XYZZY login' | systole user add vic viewer
@@ -105,9 +103,7 @@ class BackupAndAccessIT {
 
     @Test
     void secretsAppearInNoOutputOfAViewerAndInNoLogOrReport() {
-        require(
-                "node1",
-                """
+        require("node1", """
                 crm_attribute -N node1 -n db_password -v XYZZY-attribute
                 attrd_updater -n api_token -U XYZZY-transient
                 systole resource create idle ocf:pacemaker:Dummy --disabled
@@ -187,9 +183,10 @@ class BackupAndAccessIT {
         awaitOutput("node1", "systole status", "demo.other.cfg differ between node1, node3 (no file) and node2");
         require("node2", "mv $B/deploy/demo.other.cfg $B/deploy/cluster/");
         awaitOutput("node1", "systole plugin list | grep -c 'demo.other.cfg.*cluster *active *all'", "1");
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(output("node1", "systole status"))
-                .contains("no active plug-in reads the settings demo.other.cfg")
-                .doesNotContain("differ between", "rollout"));
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(() -> assertThat(output("node1", "systole status"))
+                        .contains("no active plug-in reads the settings demo.other.cfg")
+                        .doesNotContain("differ between", "rollout"));
         require("node1", "systole plugin remove demo.other.cfg");
         awaitOutput("node1", "systole status", "HEALTHY");
     }
@@ -197,16 +194,12 @@ class BackupAndAccessIT {
     @Test
     void inputOfManyTimesTheUsualSizeIsProcessed() {
         long pid = cluster.pid("node1", "java");
-        assertThat(
-                        require(
-                                "node1",
-                                """
+        assertThat(require("node1", """
                 seq -f 'resource create r%.0f ocf:pacemaker:Dummy' 100 | systole batch --dry-run
                 printf %02000d 1 | cibsecret set site pin - --dry-run
                 mkdir padded; cp -p $B/{ha.cf,authkeys} padded; seq -f '# note %.0f' 50000 >> padded/ha.cf
                 systole configure imported --import padded
-                """))
-                .contains("r100");
+                """)).contains("r100");
         assertThat(output("node1", "yes '1 2 3 4' | head -c 1000000 > near; systole pvfs2 setup $PWD/near a=LABEL=a"))
                 .contains("Alias lines");
         assertThat(output(
@@ -224,9 +217,7 @@ class BackupAndAccessIT {
     @Test
     void oversizedInputIsRefusedInOneLineAndTheNodeContinues() {
         long pid = cluster.pid("node1", "java");
-        require(
-                "node1",
-                """
+        require("node1", """
                 yes '1 2 3 4 5 6 7 8' | head -n 1040000 > table.cfg; truncate -s 300M huge
                 (echo '<cib>'; yes '<a/>' | head -n 3000000 | tr -d '\\n'; echo '</cib>') > tags.xml
                 mkdir old keys; ln huge old/corosync.conf; (echo 'totem {'; seq -f 'k%.0f: 1' 50000) > keys/corosync.conf

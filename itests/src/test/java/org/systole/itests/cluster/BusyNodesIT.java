@@ -33,8 +33,7 @@ class BusyNodesIT {
      * A service that runs wild for twenty seconds. Started by the node, it shares the node's part of the processors,
      * however the kernel divides them among sessions and control groups.
      */
-    private static final String WILD =
-            """
+    private static final String WILD = """
             #!/bin/bash
             f=/var/lib/systole/wild
             case $1 in
@@ -79,9 +78,10 @@ class BusyNodesIT {
     private void loadAtOnce(int count) throws IOException {
         List<String> before = cluster.status().views();
         IdleResources.load(cluster, count);
-        await().atMost(SOON.multipliedBy(2)).pollInterval(Duration.ofSeconds(3)).untilAsserted(() -> assertThat(
-                        IdleResources.started(cluster, "node1"))
-                .hasSize(count));
+        await().atMost(SOON.multipliedBy(2))
+                .pollInterval(Duration.ofSeconds(3))
+                .untilAsserted(() ->
+                        assertThat(IdleResources.started(cluster, "node1")).hasSize(count));
         nobodyLeft(before);
     }
 
@@ -133,8 +133,9 @@ class BusyNodesIT {
 
     private void besideBusyProcesses(Duration time) throws IOException {
         IdleResources.load(cluster, 20);
-        await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node1"))
-                .hasSize(20));
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(IdleResources.started(cluster, "node1")).hasSize(20));
         List<String> before = cluster.status().views();
 
         String busy =
@@ -152,19 +153,22 @@ class BusyNodesIT {
     @Test
     void aNodeThatDidNotRunForAWhileComesBackInTheSameProcess() throws IOException {
         IdleResources.load(cluster, 20);
-        await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node1"))
-                .hasSize(20));
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(IdleResources.started(cluster, "node1")).hasSize(20));
         List<Long> process = cluster.pids("node3", "java");
 
         cluster.bed().pause("node3");
         await().atMost(SOON).until(() -> !cluster.status().online("node1").contains("node3"));
-        await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node1"))
-                .hasSize(20));
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(IdleResources.started(cluster, "node1")).hasSize(20));
         cluster.bed().resume("node3");
 
         await().atMost(BACK).until(() -> cluster.status().online("node1").contains("node3"));
         assertThat(cluster.pids("node3", "java")).isEqualTo(process);
-        await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node3"))
-                .hasSize(20));
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(IdleResources.started(cluster, "node3")).hasSize(20));
     }
 }

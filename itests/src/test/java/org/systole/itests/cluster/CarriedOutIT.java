@@ -21,8 +21,7 @@ import org.systole.testbed.Programs;
 @Tag("gate")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class CarriedOutIT {
-    private static final String LAMPS =
-            """
+    private static final String LAMPS = """
             <clone id="lamps"><meta_attributes id="lamps-m"><nvpair id="lamps-p" name="promotable" value="true"/>
             <nvpair id="lamps-n" name="notify" value="true"/><nvpair id="lamps-x" name="clone-max" value="2"/>
             </meta_attributes><primitive id="lamp" class="ocf" provider="test" type="Marker"><operations>
@@ -30,8 +29,7 @@ class CarriedOutIT {
             </operations></primitive></clone>
             """;
 
-    private static final String ROAMERS =
-            """
+    private static final String ROAMERS = """
             <clone id="roamers"><meta_attributes id="roamers-m"><nvpair id="roamers-x" name="clone-max" value="1"/>
             </meta_attributes><primitive id="roamer" class="ocf" provider="test" type="Marker">
             <meta_attributes id="roamer-m"><nvpair id="roamer-g" name="allow-migrate" value="true"/></meta_attributes>
@@ -102,8 +100,9 @@ class CarriedOutIT {
      */
     private void whatIsPredictedIsDone() {
         // A prediction holds only while nothing else changes.
-        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(cluster.require("node1", "crm_mon -1"))
-                .contains("Online: [ node1 node2 node3 ]"));
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() ->
+                        assertThat(cluster.require("node1", "crm_mon -1")).contains("Online: [ node1 node2 node3 ]"));
         cluster.require("node1", "crm_resource --wait");
         String saved = "/var/lib/systole/saved.xml";
         await().atMost(LONG_LIMIT)
@@ -128,8 +127,9 @@ class CarriedOutIT {
         markers.awaitOn("roamer", "node3");
         create("", likes("r-2", "roamers", "node2", "score='10000'"));
         // the stop that ended an earlier journey may come late
-        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(markers.order("roamer"))
-                .endsWith("node3 migrate_to", "node2 migrate_from", "node3 stop"));
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(markers.order("roamer"))
+                        .endsWith("node3 migrate_to", "node2 migrate_from", "node3 stop"));
         markers.awaitOn("roamer", "node2");
     }
 
@@ -143,8 +143,9 @@ class CarriedOutIT {
         }
         markers.awaitMonitors("ignore", "node3");
         markers.awaitMonitors("block", "node3");
-        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(markers.order("restart"))
-                .containsExactly("node3 start", "node3 stop", "node3 start"));
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(markers.order("restart"))
+                        .containsExactly("node3 start", "node3 stop", "node3 start"));
         markers.awaitOn("stop");
         assertThat(markers.order("stop")).containsExactly("node3 start", "node3 stop");
         assertThat(markers.order("ignore")).containsExactly("node3 start");
@@ -195,10 +196,11 @@ class CarriedOutIT {
         create("standby", "node3", "standby", "");
         markers.awaitOn("standby", "node3");
         markers.breakOn("standby", "node3");
-        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(markers.where("found"))
-                .as("all that can leaves the node")
-                .hasSize(1)
-                .doesNotContain("node3"));
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(markers.where("found"))
+                        .as("all that can leaves the node")
+                        .hasSize(1)
+                        .doesNotContain("node3"));
         assertThat(cluster.require("node1", "crm_mon -1"))
                 .contains("Node node3: standby (on-fail)", "FAILED node3 (disabled, blocked)");
         assertThat(cluster.bed().powerEvents()).noneMatch(e -> !e.on());
@@ -206,8 +208,9 @@ class CarriedOutIT {
         create("fence", "node2", "fence", "");
         markers.awaitOn("fence", "node2");
         markers.breakOn("fence", "node2");
-        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(cluster.bed().powerEvents())
-                .anyMatch(e -> !e.on() && e.node().equals("node2")));
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(cluster.bed().powerEvents())
+                        .anyMatch(e -> !e.on() && e.node().equals("node2")));
         assertThat(markers.calls("node2", "fence")).doesNotContain("stop");
     }
 }

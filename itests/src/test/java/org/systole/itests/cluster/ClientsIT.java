@@ -31,8 +31,7 @@ class ClientsIT {
     private static final int NO_SUCH_OBJECT = 105;
 
     /** The node's own directories as the packages make them, and a /usr/sbin of which it can change what it sees. */
-    private static final String INSTALLED =
-            """
+    private static final String INSTALLED = """
             mkdir -p /run/usr/new /run/usr/work /var/log/crmsh /var/lib/pcsd /var/tmp/session
             mount -t overlay overlay -o lowerdir=/usr/sbin,upperdir=/run/usr/new,workdir=/run/usr/work /usr/sbin
             """;
@@ -97,8 +96,9 @@ class ClientsIT {
         type(cluster, INSTALLED);
         String before = type(cluster, INVENTORY);
         type(cluster, "systole clients");
-        await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(type(cluster, "crm_mon -1"))
-                .contains("[ node1 node2 node3 node4 node5 ]"));
+        await().atMost(TestCluster.LONG_LIMIT)
+                .untilAsserted(
+                        () -> assertThat(type(cluster, "crm_mon -1")).contains("[ node1 node2 node3 node4 node5 ]"));
 
         List<String> wrong = new ArrayList<>();
         for (Line line : session(release)) {
@@ -138,8 +138,9 @@ class ClientsIT {
         return switch (word) {
             case "has" -> found(cluster, rest) == 0;
             case "lacks" -> found(cluster, rest) == NO_SUCH_OBJECT;
-            case "fenced" -> cluster.bed().powerEvents().stream()
-                    .anyMatch(event -> !event.on() && event.node().equals(rest));
+            case "fenced" ->
+                cluster.bed().powerEvents().stream()
+                        .anyMatch(event -> !event.on() && event.node().equals(rest));
             default -> isRun(cluster, word, rest);
         };
     }
@@ -159,9 +160,10 @@ class ClientsIT {
         return switch (place) {
             case "anywhere" -> where.size() == 1;
             case "nowhere" -> where.isEmpty();
-            default -> place.startsWith("off ")
-                    ? where.size() == 1 && !where.contains(place.substring(4))
-                    : where.equals(List.of(place.substring(3).split(" ")));
+            default ->
+                place.startsWith("off ")
+                        ? where.size() == 1 && !where.contains(place.substring(4))
+                        : where.equals(List.of(place.substring(3).split(" ")));
         };
     }
 

@@ -42,16 +42,19 @@ class ClonedMachineIT {
                     .findFirst()
                     .orElseThrow();
             bed.powerCut(spare);
-            await("the spare is fenced").atMost(LIMIT).until(() -> cluster.status(observer)
-                    .contains("OFFLINE: [ " + spare));
-            await("the spare is powered on").atMost(LIMIT).until(() -> bed.pid1(spare)
-                    .isPresent());
+            await("the spare is fenced")
+                    .atMost(LIMIT)
+                    .until(() -> cluster.status(observer).contains("OFFLINE: [ " + spare));
+            await("the spare is powered on")
+                    .atMost(LIMIT)
+                    .until(() -> bed.pid1(spare).isPresent());
 
             bed.nodes().forEach(bed::detachSecondPort);
             bed.pause(original);
             NodeProcess clone = startClone(bed, original, spare);
-            await("the clone has quorum").atMost(LIMIT).until(() -> cluster.status(spare)
-                    .contains("partition with quorum"));
+            await("the clone has quorum")
+                    .atMost(LIMIT)
+                    .until(() -> cluster.status(spare).contains("partition with quorum"));
 
             await("nothing runs twice while the power strip is unreachable")
                     .during(PAST_A_JOIN)
@@ -60,11 +63,16 @@ class ClonedMachineIT {
             assertThat(Files.readString(clone.console())).contains("SY-1221");
 
             bed.heal();
-            await("the original is fenced").atMost(LIMIT).until(() -> bed.powerEvents().stream()
-                    .anyMatch(event -> event.node().equals(original) && !event.on()));
-            await("the group is recovered").atMost(LIMIT).until(() -> bed.nodes().stream()
-                    .filter(machine -> !machine.equals(original))
-                    .anyMatch(machine -> bed.exec(machine, "findmnt", "/san/0").exit() == 0));
+            await("the original is fenced")
+                    .atMost(LIMIT)
+                    .until(() -> bed.powerEvents().stream()
+                            .anyMatch(event -> event.node().equals(original) && !event.on()));
+            await("the group is recovered")
+                    .atMost(LIMIT)
+                    .until(() -> bed.nodes().stream()
+                            .filter(machine -> !machine.equals(original))
+                            .anyMatch(machine ->
+                                    bed.exec(machine, "findmnt", "/san/0").exit() == 0));
             assertThat(cluster.doublings()).isEmpty();
         }
     }

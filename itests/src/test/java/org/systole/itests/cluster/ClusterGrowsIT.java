@@ -140,10 +140,11 @@ class ClusterGrowsIT {
         await().atMost(SOON).until(() -> holder(watcher).isPresent());
         taken += holder(watcher).filter(node::equals).isPresent() ? 1 : 0;
         cluster.require(asked, "systole drain " + node);
-        await().atMost(SOON).until(() -> cluster.bed()
-                .nodeProcess(node)
-                .filter(NodeProcess::isAlive)
-                .isEmpty());
+        await().atMost(SOON)
+                .until(() -> cluster.bed()
+                        .nodeProcess(node)
+                        .filter(NodeProcess::isAlive)
+                        .isEmpty());
         members.remove(node);
         await().atMost(SOON)
                 .until(() ->

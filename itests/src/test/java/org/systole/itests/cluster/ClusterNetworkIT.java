@@ -104,8 +104,9 @@ class ClusterNetworkIT {
     }
 
     private void awaitStatus(String text) {
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                        cluster.run("node1", "systole status").text())
-                .contains(text));
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(
+                        () -> assertThat(cluster.run("node1", "systole status").text())
+                                .contains(text));
     }
 }

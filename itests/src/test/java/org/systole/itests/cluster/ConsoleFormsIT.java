@@ -44,8 +44,9 @@ class ConsoleFormsIT {
             try (Browser browser = Browser.start(work, ConsoleFormsIT::withoutOtherHosts, Map.of())) {
                 user = new ConsoleUser(browser);
                 browser.open(access.console());
-                await().atMost(QuickstartSteps.LIMIT).ignoreExceptions().until(() -> user.text()
-                        .contains("Nodes online"));
+                await().atMost(QuickstartSteps.LIMIT)
+                        .ignoreExceptions()
+                        .until(() -> user.text().contains("Nodes online"));
                 user.logIn(DemoAccess.USER, access.password()).sees("demo (administrator)");
                 anEmptyClusterBeginsWithFencing();
                 build(390);
@@ -349,12 +350,8 @@ class ConsoleFormsIT {
                 .click("Overview")
                 .cannotClick("Fence")
                 .cannotClick("Create report");
-        assertThat(
-                        user.browser()
-                                .ask(
-                                        """
+        assertThat(user.browser().ask("""
                 const { post } = await import('./orders.js');
-                return (await post('api/batch', { text: 'resource disable web', run: 'yes' })).exit"""))
-                .isEqualTo("4");
+                return (await post('api/batch', { text: 'resource disable web', run: 'yes' })).exit""")).isEqualTo("4");
     }
 }

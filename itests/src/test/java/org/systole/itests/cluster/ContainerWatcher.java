@@ -62,8 +62,9 @@ final class ContainerWatcher implements AutoCloseable {
     }
 
     private Optional<Instance> instance(long pid, Map<String, String> nodeByNetwork) {
-        return table.link(pid, "ns/net").map(nodeByNetwork::get).flatMap(node -> table.stat(pid)
-                .map(stat -> new Instance(node, stat.id())));
+        return table.link(pid, "ns/net")
+                .map(nodeByNetwork::get)
+                .flatMap(node -> table.stat(pid).map(stat -> new Instance(node, stat.id())));
     }
 
     /** The containers that ran at the same time. */

@@ -76,9 +76,10 @@ class ContainersIT {
     }
 
     private void awaitOutput(String node, String command, String... expected) {
-        await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(
-                        cluster.run(node, command).text())
-                .contains(expected));
+        await().atMost(TestCluster.LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(
+                        () -> assertThat(cluster.run(node, command).text()).contains(expected));
     }
 
     private static void kill(Instance instance) {
@@ -213,9 +214,7 @@ class ContainersIT {
     }
 
     private PrivateSystemd startSystemd(Path generator) throws IOException {
-        cluster.require(
-                "node1",
-                """
+        cluster.require("node1", """
                 umount /sys/fs/cgroup
                 mkdir -p %1$s/generators %3$s.d
                 printf '[Container]\\nCgroupsMode=disabled\\n' > %3$s.d/test.conf
@@ -226,8 +225,7 @@ class ContainersIT {
                 chmod +x generators/quadlet
                 echo '[Unit]' > multi-user.target
                 ln -s multi-user.target default.target
-                """
-                        .formatted(UNITS, generator, QUADLET_FILE));
+                """.formatted(UNITS, generator, QUADLET_FILE));
         String pid = String.valueOf(cluster.bed().pid1("node1").orElseThrow());
         PrivateSystemd systemd =
                 PrivateSystemd.start(List.of("nsenter", "-t", pid, "-m", "-u", "-i", "-n", "-p", "--"), "/run", UNITS);

@@ -39,7 +39,6 @@ public final class CorosyncConfiguration {
                     provider: corosync_votequorum
                     two_node: %d
                 }
-                """
-                .formatted(tokenTimeout.toMillis(), nodes, bed.nodes().size() == 2 ? 1 : 0);
+                """.formatted(tokenTimeout.toMillis(), nodes, bed.nodes().size() == 2 ? 1 : 0);
     }
 }

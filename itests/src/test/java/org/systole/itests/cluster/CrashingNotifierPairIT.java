@@ -33,9 +33,10 @@ class CrashingNotifierPairIT {
             String victim = cluster.status().awaitCoordinator();
             String survivor = victim.equals("node1") ? "node2" : "node1";
             cluster.run(survivor, "cibadmin -C -o alerts -X '<alert id=\"pager\" path=\"faulty\"/>'");
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                            cluster.run(survivor, "systole status").text())
-                    .contains("the process of " + victim + " ended"));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(
+                                    cluster.run(survivor, "systole status").text())
+                            .contains("the process of " + victim + " ended"));
             // Otherwise its process is restarted, and can rejoin before it is fenced.
             cluster.cutPower(victim);
             await().atMost(TestCluster.LIMIT).until(() -> cluster.fencings().contains(victim));

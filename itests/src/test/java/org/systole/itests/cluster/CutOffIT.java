@@ -93,9 +93,10 @@ class CutOffIT {
         watchdogs.assertFeedingStopsInTime("node1", Instant.now());
 
         awaitOnline("node2", "node2", "node3", "node4", "node5");
-        assertThat(others).allSatisfy(node -> assertThat(cluster.console(node))
-                .filteredOn(line -> line.contains(" is down"))
-                .allMatch(line -> line.contains("node1 is down")));
+        assertThat(others)
+                .allSatisfy(node -> assertThat(cluster.console(node))
+                        .filteredOn(line -> line.contains(" is down"))
+                        .allMatch(line -> line.contains("node1 is down")));
     }
 
     /** It hears all of its view but the earlier life, and must not be merged with the later one. */

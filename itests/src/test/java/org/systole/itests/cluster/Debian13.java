@@ -12,8 +12,7 @@ import org.systole.testbed.story.Workspace;
 /** Debian 13's programs on a test bed node. {@code .ci/build-debian-13} installs them once, in a cache. */
 public record Debian13(Path root) {
     /** The node keeps the Java runtime and the test bed's tools. Its changes to /usr do not reach the cache. */
-    private static final String MOUNT =
-            """
+    private static final String MOUNT = """
             mkdir -p /run/debian && cd /run/debian && mkdir upper work usr
             mount -t overlay overlay -o "lowerdir=$1/usr,upperdir=upper,workdir=work" usr
             for kept in /usr/local/sbin "$JAVA_HOME"; do mkdir -p ".$kept"; mount --bind "$kept" ".$kept"; done

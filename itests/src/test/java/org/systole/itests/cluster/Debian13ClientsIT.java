@@ -14,8 +14,7 @@ import org.systole.itests.fixture.TestCluster;
 @Tag("cluster")
 class Debian13ClientsIT {
     /** The nodes have no systemd. A unit is active if it has a file in /etc and was started. */
-    private static final String SYSTEMCTL =
-            """
+    private static final String SYSTEMCTL = """
             install -m 755 /dev/stdin /usr/bin/systemctl <<'END'
             #!/bin/sh
             [ "$1" != --quiet ] || shift

@@ -44,9 +44,10 @@ class DeclaredSecretIT {
                     "alerts",
                     "<alert id='site' path='file'><instance_attributes id='p'>" + PAIR.formatted(VALUE)
                             + "</instance_attributes><recipient id='r' value='/var/tmp/events'/></alert>");
-            await().atMost(SOON).untilAsserted(() -> assertThat(asViewer("cibadmin", "-Q"))
-                    .as("before the plug-in is deployed")
-                    .contains(VALUE));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(asViewer("cibadmin", "-Q"))
+                            .as("before the plug-in is deployed")
+                            .contains(VALUE));
 
             Files.copy(jar, cluster.bed().inside("node1", JAR));
             await().atMost(SOON)

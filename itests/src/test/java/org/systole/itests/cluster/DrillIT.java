@@ -137,10 +137,11 @@ class DrillIT {
         cluster.require(
                 "node3",
                 "echo correct-horse | systole user add ola operator; echo correct-horse | systole user add vic viewer");
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(jolokia("vic", "read/" + BEAN))
-                .contains("\"LastRecoveryDrill\":true", "\"LastRecoveryCause\":\"move\"")
-                .containsPattern("\"LastRecoveryMillis\":[1-9]")
-                .containsPattern("\"LastRecoveryAge\":[0-9]"));
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(() -> assertThat(jolokia("vic", "read/" + BEAN))
+                        .contains("\"LastRecoveryDrill\":true", "\"LastRecoveryCause\":\"move\"")
+                        .containsPattern("\"LastRecoveryMillis\":[1-9]")
+                        .containsPattern("\"LastRecoveryAge\":[0-9]"));
         assertThat(jolokia("vic", "exec/" + BEAN + "failoverDrill")).contains("has the viewer role");
         assertThat(jolokia("ola", "exec/" + BEAN + "failoverDrill")).contains("The drill has passed.");
         drills.assertClean();
@@ -163,15 +164,12 @@ class DrillIT {
     }
 
     private String order(String verb) {
-        return cluster.require(
-                "node3",
-                """
+        return cluster.require("node3", """
                 C=http://127.0.0.1:7630
                 ask() { curl -sS --noproxy '*' -H "Origin: $C" -b /run/cookies -c /run/cookies "$@"; }
                 ask -d 'user=ola&password=correct-horse' $C/api/login
                 token=$(ask $C/api/session | grep -oP '"token":"\\K[^"]+')
                 ask -H "X-Systole-Token: $token" -d 'kind=RESOURCE&object=service&verb=%s' $C/api/order
-                """
-                        .formatted(verb));
+                """.formatted(verb));
     }
 }

@@ -24,8 +24,7 @@ import org.systole.testbed.story.Workspace;
 @Tag("cluster")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class DualStackIT {
-    private static final String NGINX =
-            """
+    private static final String NGINX = """
             daemon off; master_process off; pid nginx.pid; events {}
             http {
               log_format body escape=none '$request_body';
@@ -38,8 +37,7 @@ class DualStackIT {
             }
             """;
 
-    private static final String ALERTS =
-            """
+    private static final String ALERTS = """
             <alert id='mail' path='email'><instance_attributes id='m'><nvpair id='m-h' name='smtp_host' value='::1'/>
               </instance_attributes><recipient id='m-r' value='ops@example.org'/></alert>
             <alert id='traps' path='snmp'><recipient id='t-r' value='[::1]'/></alert>
@@ -82,29 +80,27 @@ class DualStackIT {
             cluster.configure("alerts", ALERTS);
             IdleResources.load(cluster, 1);
 
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(List.of("hook", "mails", "traps"))
-                    .allSatisfy(server ->
-                            assertThat(servers.printed(server)).as(server).contains("r0 runs on")));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(List.of("hook", "mails", "traps"))
+                            .allSatisfy(server -> assertThat(servers.printed(server))
+                                    .as(server)
+                                    .contains("r0 runs on")));
         }
     }
 
     /** Of the three nodes, node3 has no IPv6. */
     @Test
     void ipv4MulticastAndListenersAreNotAffected() throws IOException {
-        ClusterSpec spec = ClusterSpec.empty(3)
-                .withFile(
-                        "management.conf",
-                        """
+        ClusterSpec spec = ClusterSpec.empty(3).withFile("management.conf", """
                         metrics.address=0.0.0.0
                         jmx.address=0.0.0.0
                         console.address=0.0.0.0
                         jolokia.address=::
-                        """)
-                .prepare((bed, node) -> {
-                    if (!node.equals("node3")) {
-                        enableIpv6(bed, node);
-                    }
-                });
+                        """).prepare((bed, node) -> {
+            if (!node.equals("node3")) {
+                enableIpv6(bed, node);
+            }
+        });
         try (TestCluster cluster = TestCluster.start("dual-stack", spec)) {
             for (int port : List.of(7630, 8779, 9664)) {
                 await().atMost(TestCluster.LIMIT)
@@ -119,14 +115,16 @@ class DualStackIT {
             assertFirewallAllowsThePorts(cluster, "node1");
 
             cluster.bed().powerCut("node2");
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                            cluster.run("node1", "crm_node -p").output())
-                    .contains("node1", "node3")
-                    .doesNotContain("node2"));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(cluster.run("node1", "crm_node -p").output())
+                                    .contains("node1", "node3")
+                                    .doesNotContain("node2"));
             cluster.startSoftware("node2");
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                            cluster.run("node3", "crm_node -p").output())
-                    .contains("node1", "node2"));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(cluster.run("node3", "crm_node -p").output())
+                                    .contains("node1", "node2"));
         }
     }
 
@@ -138,8 +136,10 @@ class DualStackIT {
         String listening =
                 cluster.require(node, "ss -Hlntup | awk '/\"java\"/ { sub(/.*:/, \"\", $5); print $1, $5 }'");
 
-        assertThat(listening.lines()).contains("udp 3335").allSatisfy(socket -> assertThat(services)
-                .contains(socket.replaceFirst("(\\w+) (\\d+)", "protocol=\"$1\" port=\"$2\"")));
+        assertThat(listening.lines())
+                .contains("udp 3335")
+                .allSatisfy(socket -> assertThat(services)
+                        .contains(socket.replaceFirst("(\\w+) (\\d+)", "protocol=\"$1\" port=\"$2\"")));
     }
 
     private static void enableIpv6(Bed bed, String node) {

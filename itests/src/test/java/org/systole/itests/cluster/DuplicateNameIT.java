@@ -74,16 +74,19 @@ class DuplicateNameIT {
             assertThat(cluster.run("node1", identify).text()).contains("systole drain node2");
 
             cluster.stopSoftware("node2");
-            await().during(PAST_A_JOIN).atMost(PAST_A_JOIN.multipliedBy(3)).untilAsserted(() -> assertThat(
-                            cluster.require("node1", "crm_node -p"))
-                    .doesNotContain("node2"));
+            await().during(PAST_A_JOIN)
+                    .atMost(PAST_A_JOIN.multipliedBy(3))
+                    .untilAsserted(() ->
+                            assertThat(cluster.require("node1", "crm_node -p")).doesNotContain("node2"));
 
             cluster.require("node1", identify);
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(cluster.require("node1", "crm_mon -1"))
-                    .contains("Online: [ node1 node2 node3 ]"));
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                            cluster.run("node1", "systole status").text())
-                    .doesNotContain("duplicate-name", CONFLICT));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(cluster.require("node1", "crm_mon -1"))
+                            .contains("Online: [ node1 node2 node3 ]"));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(
+                                    cluster.run("node1", "systole status").text())
+                            .doesNotContain("duplicate-name", CONFLICT));
         }
     }
 
@@ -99,8 +102,10 @@ class DuplicateNameIT {
     }
 
     private static void awaitStatus(TestCluster cluster, String node, String text) {
-        await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                        cluster.run(node, "systole status").text().replaceAll("\\s+", " "))
-                .contains(text));
+        await().atMost(TestCluster.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(
+                                cluster.run(node, "systole status").text().replaceAll("\\s+", " "))
+                        .contains(text));
     }
 }

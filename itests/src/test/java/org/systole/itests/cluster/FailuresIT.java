@@ -103,10 +103,12 @@ class FailuresIT {
             writer.avoid(victim);
             cluster.example().power().order("dead");
             cluster.bed().pause(victim);
-            boolean moved = StoryCluster.await(java.time.Duration.ofSeconds(9), () -> !cluster.example()
-                    .watcher()
-                    .holder(cluster.example().address(group))
-                    .equals(Optional.of(victim)));
+            boolean moved = StoryCluster.await(
+                    java.time.Duration.ofSeconds(9),
+                    () -> !cluster.example()
+                            .watcher()
+                            .holder(cluster.example().address(group))
+                            .equals(Optional.of(victim)));
             assertThat(moved)
                     .as("nothing of a node that may still run starts elsewhere")
                     .isFalse();
@@ -201,8 +203,10 @@ class FailuresIT {
     }
 
     private static void awaitFenced(TestCluster cluster, String victim) throws InterruptedException {
-        boolean fenced = StoryCluster.await(LONG_LIMIT, () -> cluster.bed().powerEvents().stream()
-                .anyMatch(event -> event.node().equals(victim) && !event.on()));
+        boolean fenced = StoryCluster.await(
+                LONG_LIMIT,
+                () -> cluster.bed().powerEvents().stream()
+                        .anyMatch(event -> event.node().equals(victim) && !event.on()));
         assertThat(fenced)
                 .as("%s is fenced; %s", victim, cluster.example().status(other(victim)))
                 .isTrue();

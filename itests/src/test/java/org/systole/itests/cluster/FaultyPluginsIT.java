@@ -31,8 +31,7 @@ import org.systole.itests.platform.DemoBundle;
 class FaultyPluginsIT {
     private static final String PLUGIN = "demo.faultyplugins";
     private static final String JAR = "/var/lib/systole/deploy/faulty.jar";
-    private static final String OBJECTS =
-            """
+    private static final String OBJECTS = """
             cibadmin -C -o resources -X '<primitive id="site" class="ocf" provider="demo" type="Faulty"><operations>
               <op id="site-monitor" name="monitor" interval="2s" timeout="5s" on-fail="ignore"/>
               </operations></primitive>'
@@ -42,8 +41,7 @@ class FaultyPluginsIT {
               <op id="strip-monitor" name="monitor" interval="2s" timeout="5s" on-fail="ignore"/>
               </operations></primitive>'
             """;
-    private static final String ALERT =
-            """
+    private static final String ALERT = """
             <alert id='pager' path='faulty'><meta_attributes id='pager-meta'>
             <nvpair id='pager-timeout' name='timeout' value='5s'/></meta_attributes>
             <recipient id='pager-to' value='ops'/></alert>""";

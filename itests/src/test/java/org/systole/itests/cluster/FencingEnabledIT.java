@@ -38,10 +38,7 @@ class FencingEnabledIT {
 
     @Test
     void anExpiredDateRule() throws IOException {
-        aCutOffNodeIsFencedFirst(
-                "expired-rule",
-                "<crm_config>",
-                """
+        aCutOffNodeIsFencedFirst("expired-rule", "<crm_config>", """
                 <crm_config><cluster_property_set id="window"><rule id="window-rule" score="0">
                   <date_expression id="window-date" operation="in_range" start="2020-01-01" end="2020-01-02"/>
                 </rule><nvpair id="window-off" name="stonith-enabled" value="false"/></cluster_property_set>""");

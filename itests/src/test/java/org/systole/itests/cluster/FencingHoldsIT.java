@@ -46,9 +46,10 @@ class FencingHoldsIT {
             String heir = freezeUntilRecovered(cluster, victim);
             bed.resume(victim);
 
-            await().during(PAST_DWELL).atMost(LIMIT).untilAsserted(() -> assertThat(ports.commands(victim))
-                    .last()
-                    .isEqualTo("off"));
+            await().during(PAST_DWELL)
+                    .atMost(LIMIT)
+                    .untilAsserted(
+                            () -> assertThat(ports.commands(victim)).last().isEqualTo("off"));
             assertThat(run(bed, victim, "findmnt", "-n", "-o", "TARGET")).contains("/san/0");
             assertThat(run(bed, victim, "ip", "-o", "address")).contains(cluster.address(0) + "/");
             assertThat(bed.processesOf(victim)).isNotEmpty();
@@ -64,9 +65,10 @@ class FencingHoldsIT {
                     .contains(victim);
             await().atMost(LIMIT)
                     .until(() -> StoryCluster.online(cluster.status(heir)).contains(victim));
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(ports.commands(victim))
-                    .as("unfenced by the operator, then by the cluster when it joined")
-                    .containsExactly("on", "off", "on", "on"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(ports.commands(victim))
+                            .as("unfenced by the operator, then by the cluster when it joined")
+                            .containsExactly("on", "off", "on", "on"));
         }
     }
 

@@ -12,8 +12,7 @@ public final class FrozenDirectory implements AutoCloseable {
      * A node has no free loop devices, so the host attaches one, which goes away with the mount. That of the last boot
      * must be gone first.
      */
-    private static final String MOUNT =
-            """
+    private static final String MOUNT = """
             set -e
             if [ ! -e "$2" ]; then
                 truncate -s 256M "$2"
@@ -30,8 +29,7 @@ public final class FrozenDirectory implements AutoCloseable {
             """;
 
     /** Holds the directory open, so it can thaw it after the node has lost power, or the test has died. */
-    private static final String FREEZE =
-            """
+    private static final String FREEZE = """
             set -e
             test "$(stat -c %d "$0")" != "$(stat -c %d "$0/..")"
             exec 3<"$0"

@@ -79,8 +79,9 @@ class FullDiskRestartIT {
     }
 
     private static void awaitOutput(TestCluster cluster, String node, String script, String expected) {
-        await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(
-                        cluster.run(node, script).output())
-                .contains(expected));
+        await().atMost(TestCluster.LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(
+                        () -> assertThat(cluster.run(node, script).output()).contains(expected));
     }
 }

@@ -64,11 +64,13 @@ class HalfDeadNodesIT {
                 run(bed, other.getValue(), "ip address flush to " + cluster.address(other.getKey()) + "/32");
                 await().atMost(LIMIT)
                         .until(() -> cluster.serving(other.getKey()).isEmpty());
-                await("the lost address is recovered").atMost(LIMIT).until(() -> cluster.serving(other.getKey())
-                        .isPresent());
-                await().atMost(LIMIT).untilAsserted(() -> assertThat(status(bed, other.getValue()))
-                        .contains("a write to the Raft log on " + victim + " has not finished")
-                        .doesNotContain("HEALTHY", "coordinator " + victim + " "));
+                await("the lost address is recovered")
+                        .atMost(LIMIT)
+                        .until(() -> cluster.serving(other.getKey()).isPresent());
+                await().atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(status(bed, other.getValue()))
+                                .contains("a write to the Raft log on " + victim + " has not finished")
+                                .doesNotContain("HEALTHY", "coordinator " + victim + " "));
                 await().atMost(LIMIT)
                         .until(() -> status(bed, other.getValue()).contains("node " + victim + " is UNCLEAN"));
             }
@@ -151,9 +153,12 @@ class HalfDeadNodesIT {
             bed.powerCut("node3");
 
             for (String node : List.of("node1", "node2")) {
-                await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                                cluster.status().text(node))
-                        .contains("partition with quorum", "node3: UNCLEAN (offline)", "node3 (UNCLEAN, unmanaged)"));
+                await().atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(cluster.status().text(node))
+                                .contains(
+                                        "partition with quorum",
+                                        "node3: UNCLEAN (offline)",
+                                        "node3 (UNCLEAN, unmanaged)"));
                 assertThat(status(bed, node)).contains("online 2/3").containsPattern("r\\d +unknown.* +node3");
             }
 

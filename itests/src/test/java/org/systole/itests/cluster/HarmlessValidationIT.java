@@ -28,8 +28,7 @@ class HarmlessValidationIT {
     private static final String TRACES = "/var/lib/systole/var/log/trace";
 
     /** Lists all that belongs to the node alone, except the files of Systole and its JVM. */
-    private static final String FILES =
-            """
+    private static final String FILES = """
             files() {
                 find / /etc /var /run /tmp /dev /dev/shm -xdev \\( -path /var/lib/systole -o -path '/run/systole*' \\
                     -o -path '/var/log/systole*' -o -path '/tmp/hsperfdata*' -o -path /proc -o -path /sys \\) \\
@@ -71,9 +70,7 @@ class HarmlessValidationIT {
         assumeTrue(Files.isExecutable(PostgresIT.PROGRAMS.resolve("postgres")), "skipped: needs postgresql-15");
         try (TestCluster started = TestCluster.start("dry-run-pgsql", ClusterSpec.empty(1))) {
             cluster = started;
-            cluster.require(
-                    "node1",
-                    """
+            cluster.require("node1", """
                     rm -rf /etc/postgresql/15
                     install -d -o postgres -g postgres /var/lib/postgresql /var/log/postgresql /run/postgresql
                     pg_createcluster --locale C.UTF-8 --port 5432 15 main -- --no-sync
@@ -104,9 +101,7 @@ class HarmlessValidationIT {
         try (TestCluster started = TestCluster.start("check-symlink", ClusterSpec.empty(2))) {
             cluster = started;
             cluster.onEachNode(node -> cluster.require(node, "mkdir -p /var/local /var/shared/logs"));
-            cluster.require(
-                    "node1",
-                    """
+            cluster.require("node1", """
                     systole property set stonith-enabled=false
                     systole standby node2 --wait
                     systole resource create link symlink link=/var/local/logs target=/var/shared/logs --group app

@@ -22,8 +22,7 @@ import org.systole.testbed.story.StoryCluster;
 @Tag("cluster")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ImportedPluginIT {
-    private static final String PLUGIN =
-            """
+    private static final String PLUGIN = """
     #!/bin/sh
     case $1 in
     gethosts) echo node1 node2 node3 ;;
@@ -51,12 +50,13 @@ class ImportedPluginIT {
                         PosixFilePermissions.fromString("rwxr-xr-x"));
                 bed.startNode(node, Map.of("SYSTOLE_STONITH_PLUGINS", "/var/lib/systole/stonith"));
             }
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                            bed.exec("node1", "systole", "status").text())
-                    .contains(
-                            "DEGRADED (2 problems)",
-                            "node4 has no fence device",
-                            "node1 or node2 or node3 is survived"));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(
+                                    bed.exec("node1", "systole", "status").text())
+                            .contains(
+                                    "DEGRADED (2 problems)",
+                                    "node4 has no fence device",
+                                    "node1 or node2 or node3 is survived"));
             assertThat(cluster.awaitAllServed(TestCluster.LIMIT)).isTrue();
 
             bed.powerCut("node2");

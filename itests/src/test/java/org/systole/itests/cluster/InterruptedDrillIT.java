@@ -99,8 +99,9 @@ class InterruptedDrillIT {
 
             assertThat(drill.join().exit()).isNotZero();
             drills.awaitNoConstraint("node1");
-            await("the check has ended").atMost(Duration.ofSeconds(10)).until(() -> cluster.pids(CALLER, "tail")
-                    .isEmpty());
+            await("the check has ended")
+                    .atMost(Duration.ofSeconds(10))
+                    .until(() -> cluster.pids(CALLER, "tail").isEmpty());
             release.run();
             drills.assertClean();
         }
@@ -122,9 +123,10 @@ class InterruptedDrillIT {
     }
 
     private void rejoin(String node) {
-        await().atMost(TestCluster.LIMIT).until(() -> !cluster.status()
-                .text(node.equals(CALLER) ? "node1" : CALLER)
-                .contains("UNCLEAN"));
+        await().atMost(TestCluster.LIMIT)
+                .until(() -> !cluster.status()
+                        .text(node.equals(CALLER) ? "node1" : CALLER)
+                        .contains("UNCLEAN"));
         cluster.restorePower(node);
         resetCircuitBreaker();
     }

@@ -32,8 +32,9 @@ class LargeClusterIT {
         try (TestCluster started = TestCluster.start("large", ClusterSpec.empty(9))) {
             cluster = started;
             List<String> all = cluster.bed().nodes();
-            await().atMost(SOON).until(() -> all.stream()
-                    .allMatch(node -> !said(node, "The console is at").isEmpty()));
+            await().atMost(SOON)
+                    .until(() -> all.stream()
+                            .allMatch(node -> !said(node, "The console is at").isEmpty()));
             allAreOnlineAndStay(all);
 
             // Of four parts one at least has none of the three lookouts.
@@ -66,8 +67,9 @@ class LargeClusterIT {
                     .get(0);
 
             cluster.bed().detachPort(victim);
-            await().atMost(SOON).untilAsserted(() -> assertThat(all)
-                    .allSatisfy(node -> assertThat(status(node)).contains("messages use another network")));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(all)
+                            .allSatisfy(node -> assertThat(status(node)).contains("messages use another network")));
             cluster.require(victim, "crm_attribute -n seen -v yes");
             // An outage shorter than deadtime counts as a pause, which delays the early detection checked below.
             await().during(NetworksIT.DEADTIME.plusSeconds(2))
@@ -75,8 +77,10 @@ class LargeClusterIT {
                     .untilAsserted(() -> assertThat(cluster.status().views()).isEqualTo(before));
             cluster.bed().plug(victim);
             await().atMost(SOON).until(this::resting, nodes -> nodes.size() == 6);
-            await().atMost(SOON).untilAsserted(() -> assertThat(all).allSatisfy(node -> assertThat(status(node))
-                    .doesNotContain("has lost the connection between", "large")));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(all)
+                            .allSatisfy(node -> assertThat(status(node))
+                                    .doesNotContain("has lost the connection between", "large")));
             assertThat(cluster.status().views()).as("nobody left the view").isEqualTo(before);
 
             cluster.bed().powerCut(victim);
@@ -114,9 +118,10 @@ class LargeClusterIT {
 
     private void allAreOnlineAndStay(List<String> nodes) throws IOException {
         see(nodes);
-        await().atMost(SOON).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                        cluster.status().online(nodes.get(0)))
-                .hasSameElementsAs(nodes));
+        await().atMost(SOON)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(
+                        () -> assertThat(cluster.status().online(nodes.get(0))).hasSameElementsAs(nodes));
         List<String> before = cluster.status().views();
         await().during(MANY_DEADTIMES)
                 .atMost(MANY_DEADTIMES.multipliedBy(2))
@@ -124,8 +129,9 @@ class LargeClusterIT {
     }
 
     private void see(List<String> part) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(part)
-                .allSatisfy(node -> assertThat(said(node, " sees [")).contains(" sees " + part)));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(part)
+                        .allSatisfy(node -> assertThat(said(node, " sees [")).contains(" sees " + part)));
     }
 
     /** The last line with this in it; empty if there is none. */

@@ -17,8 +17,7 @@ import org.systole.itests.fixture.TestCluster;
 @Timeout(900)
 class LastFailureIT {
     /** An action fails once for each file that names it. The agent's reason repeats its passwords. */
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             base=/var/tmp/flaky-$OCF_RESOURCE_INSTANCE
             if rm "$base.fail-$1" 2>/dev/null; then
@@ -37,8 +36,7 @@ class LastFailureIT {
             esac
             """;
 
-    private static final String RESOURCE =
-            """
+    private static final String RESOURCE = """
             <primitive id="app" class="ocf" provider="test" type="Flaky">
               <instance_attributes id="a"><nvpair id="a-p" name="password" value="hunter2"/></instance_attributes>
               <operations><op id="m" name="monitor" interval="1s" timeout="10s">
@@ -180,10 +178,11 @@ class LastFailureIT {
     private void awaitNoFailure() {
         for (String command : DISPLAYS) {
             // The record of the outage stays.
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                            cluster.run("node1", command).text().replaceFirst("(?s)\\nOutages:.*", ""))
-                    .as(command)
-                    .doesNotContain("cannot log in", "timed out", "Timed Out", "_last_failure_0"));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(
+                                    cluster.run("node1", command).text().replaceFirst("(?s)\\nOutages:.*", ""))
+                            .as(command)
+                            .doesNotContain("cannot log in", "timed out", "Timed Out", "_last_failure_0"));
         }
     }
 }

@@ -107,8 +107,10 @@ class LeastRightsIT {
     }
 
     private void awaitOutput(String node, String script, String text) {
-        await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(
-                        cluster.run(node, "set +e; " + script).text().replaceAll("\\s+", " "))
-                .contains(text));
+        await().atMost(TestCluster.LIMIT)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(
+                                cluster.run(node, "set +e; " + script).text().replaceAll("\\s+", " "))
+                        .contains(text));
     }
 }

@@ -30,8 +30,7 @@ class LeavingIT {
     private static final String BOOK = "/var/tmp/book";
 
     /** Writes down when it is called to change something. */
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             runs=/var/tmp/runs.$OCF_RESOURCE_INSTANCE
             case $1 in
@@ -57,8 +56,9 @@ class LeavingIT {
 
             int before = book(cluster).size();
             // as somebody does who goes from one to the next: each has time to move its services
-            cluster.bed().nodes().forEach(node -> cluster.bed()
-                    .exec(node, "sh", "-c", "kill $(pidof java); sleep 0.4"));
+            cluster.bed()
+                    .nodes()
+                    .forEach(node -> cluster.bed().exec(node, "sh", "-c", "kill $(pidof java); sleep 0.4"));
             awaitEnd(cluster);
             assertThat(book(cluster).stream().skip(before))
                     .as("web needs db")
@@ -103,9 +103,7 @@ class LeavingIT {
     }
 
     private static void configure(TestCluster cluster) {
-        cluster.require(
-                "node2",
-                """
+        cluster.require("node2", """
                 cibadmin -M -c -X '<configuration><resources>
                 <primitive id="db" class="ocf" provider="test" type="Clerk"/>
                 <primitive id="web" class="ocf" provider="test" type="Clerk"/>
@@ -154,9 +152,12 @@ class LeavingIT {
     /** All processes end by themselves, soon and in peace. */
     private static void awaitEnd(TestCluster cluster) {
         await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(cluster.bed().nodes()).allSatisfy(node -> assertThat(
-                                cluster.bed().nodeProcess(node).orElseThrow().exitValue())
-                        .hasValue(0)));
+                .untilAsserted(() -> assertThat(cluster.bed().nodes())
+                        .allSatisfy(node -> assertThat(cluster.bed()
+                                        .nodeProcess(node)
+                                        .orElseThrow()
+                                        .exitValue())
+                                .hasValue(0)));
         assertThat(running(cluster)).isEmpty();
     }
 }

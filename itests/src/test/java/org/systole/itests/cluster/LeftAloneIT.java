@@ -19,8 +19,7 @@ class LeftAloneIT {
     private static final String ASKED = "/var/tmp/asked";
 
     /** Like Pacemaker's it can only describe itself. */
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             [ "$1" = meta-data ] || { echo "$1" >> /var/tmp/asked; exit 1; }
             echo '<resource-agent name="remote"><shortdesc>A remote node</shortdesc><parameters/><actions>'

@@ -56,13 +56,11 @@ public final class LinkCuts {
     }
 
     private void replace(String chain, BiPredicate<Integer, Integer> cut, String condition) {
-        StringBuilder rules = new StringBuilder(
-                """
+        StringBuilder rules = new StringBuilder("""
                 add table bridge cuts
                 add chain bridge cuts %1$s { type filter hook forward priority 0; }
                 flush chain bridge cuts %1$s
-                """
-                        .formatted(chain));
+                """.formatted(chain));
         for (int from = 1; from <= bed.nodes().size(); from++) {
             for (int to = 1; to <= bed.nodes().size(); to++) {
                 if (from != to && cut.test(from, to)) {

@@ -41,8 +41,9 @@ class LinksIT {
                 TestCluster.start("links", ClusterSpec.empty(3).prepare(LinksIT::twoKindsOfAddresses))) {
             cluster = started;
             IdleResources.load(cluster, 3);
-            await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node1"))
-                    .hasSize(3));
+            await().atMost(SOON)
+                    .untilAsserted(() ->
+                            assertThat(IdleResources.started(cluster, "node1")).hasSize(3));
             List<String> before = cluster.status().views();
             aNetworkIsLostForAWhile();
             packetsOnTheFirstNetwork(1400); // a switch passes less than the devices say
@@ -52,8 +53,9 @@ class LinksIT {
             aLargeMessageArrives();
             packetsOnTheFirstNetwork(1500);
             for (String node : cluster.bed().nodes()) {
-                await().atMost(SOON).untilAsserted(() -> assertThat(console(node))
-                        .contains(node + " uses keys [2], sending with 2"));
+                await().atMost(SOON)
+                        .untilAsserted(
+                                () -> assertThat(console(node)).contains(node + " uses keys [2], sending with 2"));
             }
             await().atMost(SOON).untilAsserted(() -> assertThat(status("node3")).doesNotContain("drops packets"));
 
@@ -90,8 +92,9 @@ class LinksIT {
 
     private void aNetworkIsLostForAWhile() {
         cluster.bed().detachPort("node3");
-        await().atMost(SOON).untilAsserted(() -> assertThat(status("node3"))
-                .contains("eth0 has lost the connection between node3"));
+        await().atMost(SOON)
+                .untilAsserted(
+                        () -> assertThat(status("node3")).contains("eth0 has lost the connection between node3"));
         cluster.require("node3", "crm_attribute -n seen -v yes");
         cluster.bed().plug("node3");
         await().atMost(SOON)
@@ -137,8 +140,9 @@ class LinksIT {
         await().atMost(SOON).until(() -> !cluster.status().online("node1").contains("node3"));
         Files.writeString(file("node3"), old);
         cluster.bed().startNode("node3");
-        await().atMost(SOON).untilAsserted(() -> assertThat(console("node3"))
-                .contains("are encrypted with key number 2, which this node does not have (it has [1]"));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(console("node3"))
+                        .contains("are encrypted with key number 2, which this node does not have (it has [1]"));
         assertThat(cluster.status().online("node1")).doesNotContain("node3");
 
         Files.writeString(file("node3"), current);

@@ -36,8 +36,7 @@ class LiveOperationsIT {
     private static final int EXISTS = 108;
 
     /** Its service is a file; each call is a line: when in nanoseconds, what, and with which parameters. */
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             #!/bin/sh
             f=/var/lib/systole/$OCF_RESOURCE_INSTANCE
             m=OCF_RESKEY_CRM_meta_notify
@@ -93,8 +92,9 @@ class LiveOperationsIT {
         ask("crm_resource", "-r", "light", "--set-parameter", "colour", "-v", "blue");
 
         awaitCall(node, "reload-agent light colour=blue");
-        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(bed.inside(node, BASE + "/light"))
-                .hasContent("blue"));
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(
+                        () -> assertThat(bed.inside(node, BASE + "/light")).hasContent("blue"));
         await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(calls(node)).endsWith("monitor light colour=blue"));
         assertThat(calls(node)).noneMatch(c -> c.startsWith("stop light")).containsOnlyOnce("start light colour=red");
         assertThat(calls(node).stream().filter(c -> c.startsWith("reload-agent")))
@@ -113,9 +113,10 @@ class LiveOperationsIT {
         create("<clone id='lamps'><meta_attributes id='lamps-m'><nvpair id='lamps-n' name='notify' value='true'/>"
                 + "</meta_attributes><primitive id='lamp' class='ocf' provider='test' type='Recorder'/></clone>");
         for (String node : bed.nodes()) {
-            await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(bed.inside(node, BASE + "/lamp"))
-                    .as(() -> ask("crm_mon", "-1", "-r", "-f"))
-                    .exists());
+            await().atMost(LONG_LIMIT)
+                    .untilAsserted(() -> assertThat(bed.inside(node, BASE + "/lamp"))
+                            .as(() -> ask("crm_mon", "-1", "-r", "-f"))
+                            .exists());
         }
         await().atMost(LONG_LIMIT)
                 .untilAsserted(() -> assertThat(calls("node1")).anyMatch(c -> c.startsWith("notify post start")));
@@ -181,9 +182,10 @@ class LiveOperationsIT {
             write(bed.inside(node, BASE + "/lost"), "");
         }
         ask("crm_standby", "-N", second, "-v", "on");
-        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(order("guest"))
-                .filteredOn(c -> c.contains(" start "))
-                .hasSize(2));
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(order("guest"))
+                        .filteredOn(c -> c.contains(" start "))
+                        .hasSize(2));
         String third = awaitRunning("guest");
         assertThat(third).isNotEqualTo(second);
         List<String> calls = order("guest");
@@ -238,9 +240,10 @@ class LiveOperationsIT {
         write(bed.inside(target, BASE + "/guest"), "arrived");
         erase(bed.inside(first, BASE + "/hold"));
 
-        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(order("guest"))
-                .filteredOn(c -> c.contains(" start "))
-                .hasSize(2));
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(order("guest"))
+                        .filteredOn(c -> c.contains(" start "))
+                        .hasSize(2));
         await().atMost(LONG_LIMIT).until(() -> switched(target, false) == 2);
         assertThat(order("guest"))
                 .containsSubsequence(first + " migrate_to guest " + first + "-" + target, first + " stop guest colour=")

@@ -19,8 +19,7 @@ import org.systole.itests.fixture.TestCluster;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class MariaDbIT {
     /** What the package's installation and its unit do, with smaller files. */
-    private static final String STAND_INS =
-            """
+    private static final String STAND_INS = """
             apt-get() {
                 printf '[mariadbd]\\ninnodb_log_file_size=8M\\ninnodb_buffer_pool_size=16M\\ninnodb_use_native_aio=0\\n' \\
                     > /etc/mysql/mariadb.conf.d/99-test.cnf
@@ -40,14 +39,12 @@ class MariaDbIT {
             }
             """;
 
-    private static final String APPLICATION =
-            """
+    private static final String APPLICATION = """
             create database shop; create table shop.orders (number int primary key);
             create user shop; grant insert on shop.* to shop""";
 
     /** Version 0.2.0 exported the agent's record. */
-    private static final String RELEASED_EXPORT =
-            """
+    private static final String RELEASED_EXPORT = """
             xml: |
               <crm_config><cluster_property_set id="mysql_replication">
                 <nvpair id="mysql_replication-db_REPL_INFO" name="db_REPL_INFO" value="%s"/>

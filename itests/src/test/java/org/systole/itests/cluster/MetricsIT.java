@@ -27,17 +27,12 @@ class MetricsIT {
     private static final Duration EVERY = Duration.ofMillis(500);
     private static final int LOOKS_WITHOUT_QUORUM = 6;
 
-    private static final String RESOURCES =
-            """
+    private static final String RESOURCES = """
             <group id="server0">%s%s</group><group id="server1">%s%s</group>
             <primitive id="power" class="stonith" type="fence_relay"><instance_attributes id="power-a">
               <nvpair id="power-map" name="pcmk_host_map" value="node1:plug-node1;node2:plug-node2;node3:plug-node3"/>
-            </instance_attributes></primitive>"""
-                    .formatted(
-                            marker("server0_address"),
-                            marker("server0_daemon"),
-                            marker("server1_address"),
-                            marker("server1_daemon"));
+            </instance_attributes></primitive>""".formatted(
+            marker("server0_address"), marker("server0_daemon"), marker("server1_address"), marker("server1_daemon"));
 
     /** Every series that was there once. */
     private final Set<String> seen = new TreeSet<>();

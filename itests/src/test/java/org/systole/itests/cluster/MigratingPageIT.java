@@ -29,8 +29,7 @@ class MigratingPageIT {
     private static final Page PAGE = Page.of("getting-started/migrating.md");
 
     /** The old cluster's own programs and systemd: stand-ins in front of the real ones. */
-    private static final String OLD_CLUSTER =
-            """
+    private static final String OLD_CLUSTER = """
             mkdir -p /run/usr/new /run/usr/work /run/old /run/resource-agents /var/log/crmsh /var/lib/pcsd /etc/init.d
             mount -t overlay overlay -o lowerdir=/usr/sbin,upperdir=/run/usr/new,workdir=/run/usr/work /usr/sbin
             cat > /run/old/systemctl <<'X'
@@ -54,8 +53,7 @@ class MigratingPageIT {
             (umask 077; printf 'auth 1\\n1 sha1 0123456789abcdef0123\\n' > /etc/ha.d/authkeys)
             """;
 
-    private static final String PACEMAKERS =
-            """
+    private static final String PACEMAKERS = """
             <cib crm_feature_set="3.16.1" validate-with="pacemaker-3.9" epoch="5" num_updates="0" admin_epoch="0">
             <configuration><crm_config><cluster_property_set id="cib-bootstrap-options">
             <nvpair id="s" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
@@ -65,8 +63,7 @@ class MigratingPageIT {
             <constraints/></configuration><status/></cib>
             """;
 
-    private static final String HEARTBEATS =
-            """
+    private static final String HEARTBEATS = """
             <cib admin_epoch="0" epoch="5" num_updates="0"><configuration><crm_config>
             <cluster_property_set id="o"><attributes><nvpair id="s" name="stonith-enabled" value="false"/></attributes>
             </cluster_property_set></crm_config><nodes/><resources>
@@ -85,8 +82,9 @@ class MigratingPageIT {
     void everyBlockIsOnOneOfTheWays() {
         List<Integer> typed = new ArrayList<>(List.of(BACK));
         WAYS.values().forEach(typed::addAll);
-        assertThat(PAGE.blocks()).hasSize(5).allSatisfy(b -> assertThat(b.where())
-                .matches("node1|every node"));
+        assertThat(PAGE.blocks())
+                .hasSize(5)
+                .allSatisfy(b -> assertThat(b.where()).matches("node1|every node"));
         assertThat(typed).contains(0, 1, 2, 3, 4);
     }
 

@@ -136,16 +136,19 @@ class MixedVersionsIT {
         String why = "refuses node1: its version of Systole is too old, as this cluster uses Raft log format";
         await().atMost(TestCluster.LONG_LIMIT)
                 .untilAsserted(() -> assertThat(console(OLD)).contains(why));
-        await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(console("node2") + console("node3"))
-                .contains(why));
+        await().atMost(TestCluster.LONG_LIMIT)
+                .untilAsserted(
+                        () -> assertThat(console("node2") + console("node3")).contains(why));
         awaitOnline(NEW);
 
         Released.upgrade(cluster, OLD);
     }
 
     private void awaitOnline(List<String> nodes) {
-        await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(nodes)
-                .allSatisfy(node -> assertThat(cluster.status().online(node)).hasSameElementsAs(nodes)));
+        await().atMost(TestCluster.LONG_LIMIT)
+                .untilAsserted(() -> assertThat(nodes)
+                        .allSatisfy(node ->
+                                assertThat(cluster.status().online(node)).hasSameElementsAs(nodes)));
     }
 
     private String console(String node) throws IOException {

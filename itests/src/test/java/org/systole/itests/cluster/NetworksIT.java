@@ -38,8 +38,9 @@ class NetworksIT {
             cluster = started;
             tellInAFile();
             IdleResources.load(cluster, 3);
-            await().atMost(SOON).untilAsserted(() -> assertThat(IdleResources.started(cluster, "node1"))
-                    .hasSize(3));
+            await().atMost(SOON)
+                    .untilAsserted(() ->
+                            assertThat(IdleResources.started(cluster, "node1")).hasSize(3));
             List<String> before = cluster.status().views();
 
             Bed bed = cluster.bed();
@@ -79,8 +80,9 @@ class NetworksIT {
     private void assertLostAndFound(String network, String consequence) {
         long lost = System.nanoTime();
         for (String node : cluster.bed().nodes()) {
-            await().atMost(SOON).untilAsserted(() -> assertThat(status(node))
-                    .contains(network + " has lost the connection between " + node, consequence));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(status(node))
+                            .contains(network + " has lost the connection between " + node, consequence));
         }
         await().atMost(SOON).untilAsserted(() -> assertThat(told()).contains("network.lost " + network));
         while (System.nanoTime() - lost < DEADTIME.plusSeconds(3).toNanos()) {

@@ -138,9 +138,12 @@ class NodesComeAndGoIT {
 
             cluster.bed().startNode("node1");
             String said = "node1: this cluster's nodes are [node4, node5]";
-            await().atMost(SOON).until(() -> Files.readString(
-                            cluster.bed().nodeProcess("node1").orElseThrow().console())
-                    .contains(said));
+            await().atMost(SOON)
+                    .until(() -> Files.readString(cluster.bed()
+                                    .nodeProcess("node1")
+                                    .orElseThrow()
+                                    .console())
+                            .contains(said));
             assertThat(cluster.status().online("node5")).isEqualTo(left);
             cluster.bed().killAll("node1");
             cluster.bed().boot("node1");
@@ -195,17 +198,19 @@ class NodesComeAndGoIT {
         cluster.bed().startNode("node2");
         await().atMost(SOON).until(() -> cluster.status().online("node5").equals(Set.of("node1", "node2", "node5")));
         awaitVoters("node5", 3);
-        await().atMost(SOON).until(() -> cluster.require("node5", "crm_resource --locate -r r0 --quiet")
-                .strip()
-                .matches("node[125]"));
+        await().atMost(SOON)
+                .until(() -> cluster.require("node5", "crm_resource --locate -r r0 --quiet")
+                        .strip()
+                        .matches("node[125]"));
     }
 
     private void node2OnlyVotes() {
         cluster.require("node5", "systole drain node2");
-        await().atMost(SOON).until(() -> cluster.bed()
-                .nodeProcess("node2")
-                .filter(NodeProcess::isAlive)
-                .isEmpty());
+        await().atMost(SOON)
+                .until(() -> cluster.bed()
+                        .nodeProcess("node2")
+                        .filter(NodeProcess::isAlive)
+                        .isEmpty());
         cluster.require("node5", PAGE.get(5));
         cluster.bed().startNode("node2");
         await().atMost(SOON).until(() -> cluster.status().online("node5").contains("node2"));

@@ -15,8 +15,7 @@ import org.systole.itests.fixture.TestCluster;
 @Tag("cluster")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class NotificationWaitIT {
-    private static final String SLOW_NOTIFICATION =
-            """
+    private static final String SLOW_NOTIFICATION = """
             #!/bin/sh
             case $1 in
             meta-data) echo '<resource-agent name="Slow"><actions><action name="notify" timeout="20"/></actions>'
@@ -36,14 +35,13 @@ class NotificationWaitIT {
     void aCommandWaitsForTheNotificationsAfterTheLastAction() throws IOException {
         ClusterSpec spec = ClusterSpec.empty(2).withAgent("test/Slow", SLOW_NOTIFICATION);
         try (TestCluster cluster = TestCluster.start("notification-wait", spec)) {
-            cluster.configure(
-                    "resources",
-                    """
+            cluster.configure("resources", """
                     <clone id="c"><primitive id="slow" class="ocf" provider="test" type="Slow"/>
                       <meta_attributes id="c-m"><nvpair id="c-n" name="notify" value="true"/></meta_attributes>
                     </clone>""");
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> cluster.members()
-                    .forEach(node -> cluster.require(node, "test -e /var/tmp/slow")));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(
+                            () -> cluster.members().forEach(node -> cluster.require(node, "test -e /var/tmp/slow")));
             cluster.require("node1", "systole wait");
 
             String files = cluster.require("node1", "systole standby node2 --wait; ls /var/tmp");

@@ -24,8 +24,7 @@ import org.systole.itests.fixture.TestCluster;
 class OperationSettingsIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final String LOG = "/var/tmp/agent.log";
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             [ "$1" = meta-data ] && { echo '<resource-agent name="Logger"/>'; exit 0; }
             name=$1
@@ -38,8 +37,7 @@ class OperationSettingsIT {
             esac
             exit 0
             """;
-    private static final String RESOURCE =
-            """
+    private static final String RESOURCE = """
             <primitive id="web" class="ocf" provider="test" type="Logger">
               <instance_attributes id="p"><nvpair id="p1" name="word" value="resource"/></instance_attributes>
               <meta_attributes id="a"><nvpair id="a1" name="my-label" value="blue"/></meta_attributes>
@@ -98,9 +96,10 @@ class OperationSettingsIT {
     void sixtyIncrementsFromThreeNodesGiveSixty() throws IOException {
         try (TestCluster cluster = TestCluster.start("increments", ClusterSpec.empty(3))) {
             // The level of the log rises when every node has announced its own.
-            await().atMost(LIMIT).until(() -> cluster.bed().nodes().stream()
-                    .allMatch(node -> !cluster.require(node, "attrd_updater -n warm -U value++ 2>&1")
-                            .contains("earlier version")));
+            await().atMost(LIMIT)
+                    .until(() -> cluster.bed().nodes().stream()
+                            .allMatch(node -> !cluster.require(node, "attrd_updater -n warm -U value++ 2>&1")
+                                    .contains("earlier version")));
 
             repeatOnAllNodes(cluster, "crm_attribute -N node1 -n permanent -v value++");
             repeatOnAllNodes(cluster, "crm_attribute -N node1 -l reboot -n transient -v value++");
@@ -108,12 +107,13 @@ class OperationSettingsIT {
             cluster.require("node2", "cibadmin -M -X '<cib admin_epoch=\"5\"/>'");
 
             for (String node : cluster.bed().nodes()) {
-                await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.require(node, "cibadmin -Q"))
-                        .contains(
-                                "admin_epoch=\"5\"",
-                                "name=\"permanent\" value=\"60\"",
-                                "name=\"transient\" value=\"60\"",
-                                "name=\"updated\" value=\"120\""));
+                await().atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(cluster.require(node, "cibadmin -Q"))
+                                .contains(
+                                        "admin_epoch=\"5\"",
+                                        "name=\"permanent\" value=\"60\"",
+                                        "name=\"transient\" value=\"60\"",
+                                        "name=\"updated\" value=\"120\""));
             }
         }
     }

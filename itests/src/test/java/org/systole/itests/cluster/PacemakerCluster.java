@@ -57,9 +57,10 @@ final class PacemakerCluster {
 
     void launch() {
         bed.nodes().forEach(node -> require(node, "systemctl enable corosync pacemaker; systemctl start corosync"));
-        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(
-                        run("node1", "corosync-quorumtool -l").text())
-                .contains(bed.nodes()));
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(
+                        () -> assertThat(run("node1", "corosync-quorumtool -l").text())
+                                .contains(bed.nodes()));
         bed.nodes().forEach(node -> require(node, "systemctl start pacemaker"));
         await().atMost(Duration.ofMinutes(2))
                 .pollInterval(Duration.ofSeconds(1))
@@ -84,17 +85,12 @@ final class PacemakerCluster {
      * Changes if a daemon is restarted, the disk is mounted again, a clone instance is operated, or a node is fenced.
      */
     List<String> fingerprint() {
-        return bed.nodes().stream()
-                .map(
-                        node -> require(
-                                node,
-                                """
+        return bed.nodes().stream().map(node -> require(node, """
                 pgrep -f '^nginx: (master|worker)' || true
                 dumpe2fs -h /dev/disk/by-label/label0 2> /dev/null | grep '^Mount count'
                 stat -c %y /run/Stateful*
                 cat /run/Stateful* /var/tmp/power
-                """))
-                .toList();
+                """)).toList();
     }
 
     /** Whether a process with this text in its command line runs on any node. */

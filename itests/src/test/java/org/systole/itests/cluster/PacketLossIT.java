@@ -51,10 +51,11 @@ class PacketLossIT {
                     .forEach(node -> Released.upgrade(cluster, node));
             cluster.require(ACTIVE, "systole maintenance off");
             LargeChange.make(cluster, RETURNING, "released").awaitEverywhere();
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                            cluster.run(ACTIVE, "systole status").text())
-                    .contains("HEALTHY")
-                    .containsOnlyOnce("shipped plug-ins differ"));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(
+                                    cluster.run(ACTIVE, "systole status").text())
+                            .contains("HEALTHY")
+                            .containsOnlyOnce("shipped plug-ins differ"));
 
             play(cluster);
         }

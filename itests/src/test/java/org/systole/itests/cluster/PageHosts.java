@@ -169,8 +169,10 @@ record PageHosts(TestCluster cluster) {
     }
 
     void await(String what, BooleanSupplier condition) {
-        Awaitility.await().atMost(LIMIT).untilAsserted(() -> assertThat(condition.getAsBoolean())
-                .as(() -> what + "; " + status("node1"))
-                .isTrue());
+        Awaitility.await()
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(condition.getAsBoolean())
+                        .as(() -> what + "; " + status("node1"))
+                        .isTrue());
     }
 }

@@ -123,9 +123,11 @@ class PartialPartitionIT {
 
             awaitStatus(bed, "node1", "HEALTHY   online 5/5");
             Map<Integer, String> served = await().atMost(LIMIT).until(cluster::served, all -> all.size() == 4);
-            await().atMost(LIMIT).until(() -> served.keySet().stream()
-                    .allMatch(group ->
-                            cluster.watcher().holder(cluster.daemon(group)).isPresent()));
+            await().atMost(LIMIT)
+                    .until(() -> served.keySet().stream()
+                            .allMatch(group -> cluster.watcher()
+                                    .holder(cluster.daemon(group))
+                                    .isPresent()));
             List<Watcher.Change> changes = cluster.watcher().changes();
 
             cuts.only((from, to) -> (from == 1 || to == 1) && from != 2 && to != 2);

@@ -119,8 +119,7 @@ class PlantedSecretsIT {
     private static final String RESOURCES = "create talks update crm stored xml yaml batch jmx console";
 
     /** Records what it gets for root, and the arguments of all processes for everybody. One repeats its secrets. */
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             state=/run/recorder-$OCF_RESOURCE_INSTANCE
             case $1 in
@@ -136,8 +135,7 @@ class PlantedSecretsIT {
             esac
             """;
 
-    private static final String FUNCTIONS =
-            """
+    private static final String FUNCTIONS = """
             cd /var/tmp; umask 022; B=/var/lib/systole; J=127.0.0.1:8778/jolokia; C=http://127.0.0.1:7630
             password() { if [ $1 = admin ]; then cat $B/var/admin.password; else echo viewer-login; fi; }
             jolokia() { echo "user = $1:$(password $1)" | curl -sS -m 60 -K - "${@:2}"; }
@@ -190,8 +188,7 @@ class PlantedSecretsIT {
             new Output("systole report --output report.tar.gz; unpacked report.tar.gz", "password=***,noatime"),
             new Output("crm_report -f 2000-1-1 history; unpacked history.tar.bz2", "password=***,noatime"));
 
-    private static final String UNPACKED =
-            """
+    private static final String UNPACKED = """
             unpacked() {
                 local to=$(mktemp -d); tar -C $to -xf $1
                 find $to -type f -size +0 -exec bzcat -f {} + | tr -cd '[:print:]\\n'; rm -r $to
@@ -199,8 +196,7 @@ class PlantedSecretsIT {
             """;
 
     /** Writes each kind of file that can hold a secret, and one that cannot. */
-    private static final String WRITE_FILES =
-            """
+    private static final String WRITE_FILES = """
             rm -f saved* shadow.* status.txt
             systole config xml --output-to saved.xml; systole backup saved.backup
             crm_simulate -L -S -I saved-input.xml -O saved-output.xml -G saved-graph.xml > /dev/null
@@ -253,10 +249,11 @@ class PlantedSecretsIT {
         Files.copy(
                 DemoBundle.build(work, "FileNotifier"),
                 cluster.bed().inside("node1", "/var/lib/systole/deploy/file.jar"));
-        await().atMost(TestCluster.LIMIT).until(() -> cluster.bed().nodes().stream()
-                .allMatch(node -> cluster.run(node, "grep site_code /var/lib/systole/var/secret-names")
-                                .exit()
-                        == 0));
+        await().atMost(TestCluster.LIMIT)
+                .until(() -> cluster.bed().nodes().stream()
+                        .allMatch(node -> cluster.run(node, "grep site_code /var/lib/systole/var/secret-names")
+                                        .exit()
+                                == 0));
         require("password vic | systole user add vic viewer");
         logIn();
         WAYS.forEach(way -> require(way.commands()));

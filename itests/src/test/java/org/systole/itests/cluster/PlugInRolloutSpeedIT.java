@@ -83,8 +83,10 @@ class PlugInRolloutSpeedIT {
             Path temporary = Files.copy(jar, bed.inside(node, LOCAL + ".tmp"));
             Files.move(temporary, bed.inside(node, LOCAL), StandardCopyOption.ATOMIC_MOVE);
         }
-        await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofMillis(5)).until(() -> bed.nodes().stream()
-                .allMatch(node -> Files.exists(bed.inside(node, "/var/tmp/activating-" + version))));
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> bed.nodes().stream()
+                        .allMatch(node -> Files.exists(bed.inside(node, "/var/tmp/activating-" + version))));
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
     }
 

@@ -89,17 +89,13 @@ class PluginConsoleIT {
 
     private void choose(Path jar) throws IOException, InterruptedException {
         user.browser()
-                .ask(
-                        """
+                .ask("""
                 const bytes = Uint8Array.from(atob('%s'), (c) => c.charCodeAt(0));
                 const chosen = new DataTransfer();
                 chosen.items.add(new File([bytes], '%s'));
                 const input = document.getElementById('plugin-file');
                 input.files = chosen.files;
-                return input.dispatchEvent(new Event('change'))"""
-                                .formatted(
-                                        Base64.getEncoder().encodeToString(Files.readAllBytes(jar)),
-                                        jar.getFileName()));
+                return input.dispatchEvent(new Event('change'))""".formatted(Base64.getEncoder().encodeToString(Files.readAllBytes(jar)), jar.getFileName()));
     }
 
     /** A site's plug-ins are listed first. Only node2 has the settings file. */
@@ -115,12 +111,8 @@ class PluginConsoleIT {
         user.click("Log out").logIn("vera", "correct horse battery");
         user.cannotClick("Install a plug-in").cannotClick("Roll back");
         assertThat(inspectNode2().sees("***").text()).doesNotContain("attic");
-        assertThat(
-                        user.browser()
-                                .ask(
-                                        """
+        assertThat(user.browser().ask("""
                 const { post } = await import('./orders.js');
-                return (await post('api/plugin-install', { run: 'yes' }, 'UEs=')).text"""))
-                .contains("permission denied: vera may not change plug-ins");
+                return (await post('api/plugin-install', { run: 'yes' }, 'UEs=')).text""")).contains("permission denied: vera may not change plug-ins");
     }
 }

@@ -19,8 +19,7 @@ class PossiblyActiveIT {
     private static final String SCRIPT = "/var/lib/systole/ocf/resource.d/test/Packaged";
 
     /** Marker files remove its program, make one stop lose the PID file only, or make the daemon exit at once. */
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             base=/var/tmp/packaged
             if [ "$1" = meta-data ]; then
@@ -147,16 +146,18 @@ class PossiblyActiveIT {
     }
 
     private void awaitStatus(String text) {
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                        cluster.run("node1", "systole diagnose").text().replaceAll("\\s+", " "))
-                .contains(text));
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(() -> assertThat(
+                                cluster.run("node1", "systole diagnose").text().replaceAll("\\s+", " "))
+                        .contains(text));
     }
 
     /** The cluster probes again by itself, and finds the same process. */
     private void awaitAdopted(List<Long> daemon) {
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                        cluster.run("node1", "crm_resource -r app --locate").text())
-                .contains("node2"));
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(() -> assertThat(cluster.run("node1", "crm_resource -r app --locate")
+                                .text())
+                        .contains("node2"));
         cluster.awaitSettled();
         assertOnlyOn("node2");
         assertThat(daemons("node2")).isEqualTo(daemon);

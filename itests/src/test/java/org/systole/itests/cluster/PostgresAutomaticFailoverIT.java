@@ -103,40 +103,34 @@ class PostgresAutomaticFailoverIT {
     %1$s constraint colocation add pg-ip with master pg-clone INFINITY
     %1$s constraint order promote pg-clone then start pg-ip symmetrical=false kind=Mandatory
     %1$s constraint order demote pg-clone then stop pg-ip symmetrical=false kind=Mandatory
-    """
-                .formatted(program, PostgresIT.PROGRAMS, DATA, cluster.example().address(1));
+    """.formatted(
+                        program, PostgresIT.PROGRAMS, DATA, cluster.example().address(1));
     }
 
     private void createDatabases() {
         cluster.bed().nodes().forEach(node -> steps.run(node, "install -d -o postgres -m 700 /var/lib/postgresql"));
-        steps.run(
-                "node1",
-                """
+        steps.run("node1", """
     %1$sinitdb -A trust --no-sync -D %2$s
     printf "listen_addresses='*'\\nunix_socket_directories='/tmp'\\nfsync=off\\nwal_keep_size=64\\n" >> %2$s/postgresql.conf
     echo host all,replication all 10.0.0.0/8 trust >> %2$s/pg_hba.conf
     %1$spg_ctl -w -D %2$s -l /tmp/log start
     %1$spsql -h /tmp -c 'create table committed (number int)'
-    """
-                        .formatted(AS_POSTGRES, DATA));
+    """.formatted(AS_POSTGRES, DATA));
         steps.run(
                 "node2",
                 "%1$spg_basebackup --no-sync -c fast -h %3$s -D %2$s; touch %2$s/standby.signal; chown postgres %2$s/*; %1$spg_ctl -w -D %2$s -l /tmp/log start"
                         .formatted(AS_POSTGRES, DATA, cluster.bed().addresses().node(1)));
         for (String node : cluster.bed().nodes()) {
-            steps.run(
-                    node,
-                    """
+            steps.run(node, """
     %1$spg_ctl -w -D %2$s stop
     printf "cluster_name=%3$s\\nprimary_conninfo='host=%4$s application_name=%3$s'\\n" >> %2$s/postgresql.conf
     sed -i -e '1i host replication all %4$s/32 reject' -e '1i host replication all %5$s/32 reject' %2$s/pg_hba.conf
-    """
-                            .formatted(
-                                    AS_POSTGRES,
-                                    DATA,
-                                    node,
-                                    cluster.example().address(1),
-                                    cluster.bed().addresses().node(cluster.bed().number(node))));
+    """.formatted(
+                            AS_POSTGRES,
+                            DATA,
+                            node,
+                            cluster.example().address(1),
+                            cluster.bed().addresses().node(cluster.bed().number(node))));
         }
     }
 

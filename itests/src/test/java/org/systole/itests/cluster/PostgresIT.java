@@ -22,8 +22,7 @@ class PostgresIT {
     private static final int CUTS = Integer.getInteger("postgres.cuts", 1);
 
     /** What the package's installation does to a node's own directories, and a rule for the test's client. */
-    private static final String INSTALLATION =
-            """
+    private static final String INSTALLATION = """
             apt-get() {
                 rm -rf /etc/postgresql/15
                 install -d -o postgres -g postgres /var/lib/postgresql /var/log/postgresql /run/postgresql

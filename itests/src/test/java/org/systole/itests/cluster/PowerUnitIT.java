@@ -24,9 +24,10 @@ class PowerUnitIT {
                 PowerUnit unit = PowerUnit.start(bed, Workspace.find())) {
             unit.order("off 2");
             await().atMost(SOON).until(() -> bed.pid1("node2").isEmpty());
-            await().atMost(SOON).untilAsserted(() -> assertThat(unit.journal())
-                    .extracting(PowerUnit.Entry::text)
-                    .contains("off 2"));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(unit.journal())
+                            .extracting(PowerUnit.Entry::text)
+                            .contains("off 2"));
             assertThat(bed.pid1("node1")).isPresent();
             unit.order("on 2");
             await().atMost(SOON).until(() -> bed.pid1("node2").isPresent());

@@ -16,8 +16,7 @@ import org.systole.itests.fixture.TestCluster;
 @Tag("cluster")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class ProtectionIT {
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             case $1 in
             meta-data) echo '<resource-agent name="App"><parameters><parameter name="password"/></parameters>
@@ -29,8 +28,7 @@ class ProtectionIT {
             monitor) [ -e /var/tmp/running-$OCF_RESOURCE_INSTANCE ] || exit 7 ;;
             esac
             """;
-    private static final String READ_ONLY =
-            """
+    private static final String READ_ONLY = """
             getent group haclient || groupadd --system haclient
             useradd --no-create-home --groups haclient ana
             cibadmin --modify --allow-create --xml-text '<configuration><acls>

@@ -59,8 +59,9 @@ class QuickstartPageIT {
             cluster.bed().powerCut(first);
 
             steps.awaitWebServer(first.equals("node1") ? "node2" : "node1");
-            assertThat(cluster.example().power().journal()).anyMatch(entry -> entry.text()
-                    .equals("off " + cluster.bed().number(first)));
+            assertThat(cluster.example().power().journal())
+                    .anyMatch(
+                            entry -> entry.text().equals("off " + cluster.bed().number(first)));
             assertThat(cluster.example().doublings()).isEmpty();
         }
     }
@@ -85,9 +86,10 @@ class QuickstartPageIT {
 
         steps.run("node1", "systole rebalance");
 
-        await().atMost(QuickstartSteps.LIMIT).untilAsserted(() -> assertThat(
-                        steps.cluster().example().served().values())
-                .containsExactly("node1", "node2", "node1", "node2"));
+        await().atMost(QuickstartSteps.LIMIT)
+                .untilAsserted(
+                        () -> assertThat(steps.cluster().example().served().values())
+                                .containsExactly("node1", "node2", "node1", "node2"));
         assertThat(steps.run("node1", "systole constraint list")).doesNotContain("cli-prefer");
     }
 

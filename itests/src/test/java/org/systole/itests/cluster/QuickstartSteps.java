@@ -25,9 +25,10 @@ record QuickstartSteps(TestCluster cluster) {
 
     /** Two machines with the example's power strip and disks, but without Systole's settings. */
     static ClusterSpec spec() {
-        return ClusterSpec.ofExample(2).prepare((bed, node) -> assertThat(
-                        bed.exec(node, "sh", "-c", "rm -rf /var/lib/systole/*").exit())
-                .isZero());
+        return ClusterSpec.ofExample(2)
+                .prepare((bed, node) -> assertThat(bed.exec(node, "sh", "-c", "rm -rf /var/lib/systole/*")
+                                .exit())
+                        .isZero());
     }
 
     /** Steps 1 and 2, which end with an empty cluster. */
@@ -48,9 +49,11 @@ record QuickstartSteps(TestCluster cluster) {
     }
 
     private void awaitStatus(String text) {
-        await().atMost(LIMIT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(
-                        cluster.run("node1", "systole status").text())
-                .contains(text));
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(
+                        () -> assertThat(cluster.run("node1", "systole status").text())
+                                .contains(text));
     }
 
     /** Returns what the commands have printed. */

@@ -238,9 +238,11 @@ class RebootIT {
     }
 
     private void awaitRequest(List<String> nodes) {
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(requests())
-                .as(() -> cluster.run(nodes.get(0), "cat /run/reboot.log").text())
-                .isEqualTo(nodes));
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(() -> assertThat(requests())
+                        .as(() ->
+                                cluster.run(nodes.get(0), "cat /run/reboot.log").text())
+                        .isEqualTo(nodes));
     }
 
     private void shutDown(String node) {

@@ -120,9 +120,10 @@ class RecoveryIT {
         Programs.Ended accident = bed.exec("node1", "systole", "give-up", "node2", "node3");
         assertThat(accident.exit()).isEqualTo(107);
         // Quorum is gone with the coordinator; the other one may be in view a moment longer.
-        await().atMost(SOON).until(() -> cluster.require(
-                        "node1", "grep 'cluster: view ' /var/lib/systole/var/log/systole.log | tail -1")
-                .contains(": [node1]"));
+        await().atMost(SOON)
+                .until(() -> cluster.require(
+                                "node1", "grep 'cluster: view ' /var/lib/systole/var/log/systole.log | tail -1")
+                        .contains(": [node1]"));
         Programs.Ended half = bed.exec("node1", "systole", "give-up", "node2", "--confirm");
         assertThat(half.text()).contains("[node3] are also unreachable");
         type("node1", command("give-up"));

@@ -33,9 +33,10 @@ class RedisIT {
         try (TestCluster cluster = TestCluster.start("redis", ClusterSpec.empty(3))) {
             configure(cluster);
             String first = awaitPromoted(cluster, "node1", "none");
-            await().atMost(SOON).untilAsserted(() -> assertThat(
-                            cluster.require(first, "redis-cli set colour blue; redis-cli wait 2 1000"))
-                    .isEqualTo("OK\n2\n"));
+            await().atMost(SOON)
+                    .untilAsserted(
+                            () -> assertThat(cluster.require(first, "redis-cli set colour blue; redis-cli wait 2 1000"))
+                                    .isEqualTo("OK\n2\n"));
 
             cluster.bed().powerCut(first);
             String witness = first.equals("node1") ? "node2" : "node1";
@@ -44,10 +45,11 @@ class RedisIT {
             cluster.require(second, "redis-cli set colour red");
 
             cluster.bed().startNode(first);
-            await().atMost(SOON).untilAsserted(() -> assertThat(cluster.bed()
-                            .exec(first, "bash", "-c", "redis-cli role | head -1; redis-cli get colour")
-                            .output())
-                    .isEqualTo("slave\nred\n"));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(cluster.bed()
+                                    .exec(first, "bash", "-c", "redis-cli role | head -1; redis-cli get colour")
+                                    .output())
+                            .isEqualTo("slave\nred\n"));
             assertThat(awaitPromoted(cluster, witness, first)).isEqualTo(second);
         }
     }
@@ -63,9 +65,7 @@ class RedisIT {
                     "printf 'daemonize yes\\nprotected-mode no\\ndir /var/lib/redis\\nrepl-diskless-sync-delay 0\\n'"
                             + " > /etc/redis/redis.conf; install -d -o redis /var/lib/redis; chown redis /etc/redis/redis.conf");
         }
-        cluster.configure(
-                "resources",
-                """
+        cluster.configure("resources", """
                 <clone id="stores"><meta_attributes id="s"><nvpair id="s-p" name="promotable" value="true"/>
                 <nvpair id="s-n" name="notify" value="true"/></meta_attributes>
                 <primitive id="store" class="ocf" provider="heartbeat" type="redis"><operations>
@@ -77,10 +77,11 @@ class RedisIT {
     }
 
     private static String awaitPromoted(TestCluster cluster, String witness, String no) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(promoted(cluster, witness))
-                .as(cluster.status().text(witness))
-                .isNotEmpty()
-                .isNotEqualTo(no));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(promoted(cluster, witness))
+                        .as(cluster.status().text(witness))
+                        .isNotEmpty()
+                        .isNotEqualTo(no));
         return promoted(cluster, witness);
     }
 

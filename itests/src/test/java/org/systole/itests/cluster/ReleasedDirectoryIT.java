@@ -104,8 +104,9 @@ class ReleasedDirectoryIT {
 
     private void assertAdditionsOfLogFormat3() {
         assertThat(node.require("systole", "user", "list")).containsPattern(StoredDirectories.USER + " +viewer");
-        await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(loginStatus(StoredDirectories.PASSWORD))
-                .isEqualTo("200"));
+        await().atMost(TestCluster.LONG_LIMIT)
+                .untilAsserted(() ->
+                        assertThat(loginStatus(StoredDirectories.PASSWORD)).isEqualTo("200"));
         assertThat(loginStatus("another password")).isEqualTo("401");
         assertThat(node.require("cibsecret", "get", "b", "title").strip()).isEqualTo(StoredDirectories.SECRET);
         assertThat(node.require("crm_ticket", "-t", StoredDirectories.TICKET, "-G", "granted"))
@@ -154,14 +155,16 @@ class ReleasedDirectoryIT {
                 .untilAsserted(() -> assertThat(node.require("cibadmin", "-Q")).contains("maintenance-mode"));
         node.require("systole", "property", "set", "maintenance-mode=false");
         // The worker may have outlived the backup, and does not connect.
-        await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(node.require("crm_mon", "-1"))
-                .containsPattern("until these workers have reported .*: " + StoredDirectories.WORKER));
+        await().atMost(TestCluster.LONG_LIMIT)
+                .untilAsserted(() -> assertThat(node.require("crm_mon", "-1"))
+                        .containsPattern("until these workers have reported .*: " + StoredDirectories.WORKER));
         node.require("stonith_admin", "--confirm", StoredDirectories.WORKER);
 
         node.awaitRunning("a", "b", "cp");
         await().atMost(TestCluster.LONG_LIMIT).until(() -> Files.exists(bed.inside(NODE, "/var/tmp/rollout-running")));
-        await().atMost(TestCluster.LONG_LIMIT).untilAsserted(() -> assertThat(loginStatus(StoredDirectories.PASSWORD))
-                .isEqualTo("200"));
+        await().atMost(TestCluster.LONG_LIMIT)
+                .untilAsserted(() ->
+                        assertThat(loginStatus(StoredDirectories.PASSWORD)).isEqualTo("200"));
         assertThat(node.require("cibsecret", "get", "b", "title").strip()).isEqualTo(StoredDirectories.SECRET);
         assertTheWorkerIsKnown();
     }

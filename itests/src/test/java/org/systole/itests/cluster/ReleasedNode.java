@@ -27,9 +27,11 @@ record ReleasedNode(Bed bed) {
         String node = StoredDirectories.NODE;
         List<String> files =
                 Arrays.stream(resources).map(resource -> node + "-" + resource).toList();
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                        bed.exec(node, "ls", "/run/systole-notify").output().lines())
-                .as(() -> bed.exec(node, "crm_mon", "-1", "-r").text())
-                .containsExactlyInAnyOrderElementsOf(files));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(bed.exec(node, "ls", "/run/systole-notify")
+                                .output()
+                                .lines())
+                        .as(() -> bed.exec(node, "crm_mon", "-1", "-r").text())
+                        .containsExactlyInAnyOrderElementsOf(files));
     }
 }

@@ -31,8 +31,7 @@ class ReleasedProgramsIT {
     private static final String OWN = StoredDirectories.ADDRESS;
 
     /** Takes every message and prints it. */
-    private static final String MAIL_SERVER =
-            """
+    private static final String MAIL_SERVER = """
             import socketserver
             class Session(socketserver.StreamRequestHandler):
                 def handle(self):
@@ -49,23 +48,20 @@ class ReleasedProgramsIT {
             socketserver.ThreadingTCPServer(("127.0.0.1", 2525), Session).serve_forever()
             """;
 
-    private static final String ALERT =
-            """
+    private static final String ALERT = """
             <alerts><alert id="mail" path="email"><instance_attributes id="mail-a">
             <nvpair id="mail-port" name="smtp_port" value="2525"/></instance_attributes>
             <recipient id="mail-r" value="ops@example.org"/></alert></alerts>
             """;
 
-    private static final String FILE_SYSTEM =
-            """
+    private static final String FILE_SYSTEM = """
             <primitive id="disk" class="ocf" provider="heartbeat" type="Filesystem"><instance_attributes id="disk-a">
             <nvpair id="disk-d" name="device" value="/dev/disk/by-label/label0"/>
             <nvpair id="disk-m" name="directory" value="/san/0"/><nvpair id="disk-t" name="fstype" value="ext4"/>
             </instance_attributes></primitive>
             """;
 
-    private static final String STRIP =
-            """
+    private static final String STRIP = """
             <primitive id="strip" class="stonith" type="fence_apc_snmp"><instance_attributes id="strip-a">
             <nvpair id="strip-ip" name="ip" value="%s"/><nvpair id="strip-h" name="pcmk_host_map" value="node1:1"/>
             <nvpair id="strip-c" name="community_file" value="/var/tmp/community"/></instance_attributes></primitive>
@@ -104,16 +100,18 @@ class ReleasedProgramsIT {
         bed.startNode(NODE);
         // Until the log level has risen, the status is the old process's, and an edit replaces what ran.
         await().atMost(LIMIT).until(() -> LogText.of(bed, NODE).contains("<definition "));
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(node.require("crm_mon", "-1", "-r"))
-                .containsPattern("\\bfirst\\b.*Started node1")
-                .containsPattern("\\bsecond\\b.*Started node1"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(node.require("crm_mon", "-1", "-r"))
+                        .containsPattern("\\bfirst\\b.*Started node1")
+                        .containsPattern("\\bsecond\\b.*Started node1"));
         node.require("crm_resource", "-r", "first", "-p", "ip", "-v", "10.99.0.53");
         node.require("cibadmin", "-D", "-X", "<primitive id=\"second\"/>");
 
         awaitAddresses(OWN, "10.99.0.53");
         node.awaitRunning("a", "b", "cp");
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(node.require("crm_mon", "-1", "-r"))
-                .doesNotContain("second", "FAILED", "Failed "));
+        await().atMost(LIMIT)
+                .untilAsserted(() ->
+                        assertThat(node.require("crm_mon", "-1", "-r")).doesNotContain("second", "FAILED", "Failed "));
     }
 
     /** They were built against the API of that version. */
@@ -144,10 +142,12 @@ class ReleasedProgramsIT {
                 STRIP.formatted(bed.addresses().strip()));
 
         awaitAddresses(OWN, "10.99.0.51");
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(node.require("cat", "/proc/mounts"))
-                .contains(" /san/0 ext4"));
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(node.require("crm_mon", "-1", "-r"))
-                .containsPattern("\\bstrip\\b.*Started node1"));
+        await().atMost(LIMIT)
+                .untilAsserted(
+                        () -> assertThat(node.require("cat", "/proc/mounts")).contains(" /san/0 ext4"));
+        await().atMost(LIMIT)
+                .untilAsserted(() ->
+                        assertThat(node.require("crm_mon", "-1", "-r")).containsPattern("\\bstrip\\b.*Started node1"));
         await().atMost(LIMIT).untilAsserted(() -> assertThat(mails).content().contains("Subject: [systole]"));
         assertThat(node.require("stonith_admin", "--list", NODE)).contains("strip");
         assertThat(Files.readString(bed.nodeProcess(NODE).orElseThrow().console()))

@@ -60,8 +60,9 @@ class RemoteJolokiaIT {
     }
 
     private void says(String node, String... words) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(String.join("\n", cluster.console(node)))
-                .contains(words));
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(String.join("\n", cluster.console(node))).contains(words));
     }
 
     private String address(String node) {

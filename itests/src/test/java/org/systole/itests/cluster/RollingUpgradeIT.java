@@ -107,8 +107,9 @@ class RollingUpgradeIT {
         cluster.stack().stop(node);
         Released.replace(cluster.bed(), node);
         cluster.startSoftware(node);
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(cluster.console(node))
-                .anyMatch(line -> line.matches(".*SY-1111 .*node2.* runs a version before 0.3.0.*")));
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(() -> assertThat(cluster.console(node))
+                        .anyMatch(line -> line.matches(".*SY-1111 .*node2.* runs a version before 0.3.0.*")));
     }
 
     private static void upgrade(TestCluster cluster, String node) throws Exception {

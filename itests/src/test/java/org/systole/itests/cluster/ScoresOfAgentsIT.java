@@ -60,9 +60,7 @@ class ScoresOfAgentsIT {
         List<String> words = new ArrayList<>(List.of("ip", "address", "add", gateway + "/24", "dev", "eth0"));
         Programs.Ended added = Programs.run(cluster.bed().onClient(words));
         assertThat(added.exit()).as(added.text()).isZero();
-        cluster.configure(
-                "resources",
-                """
+        cluster.configure("resources", """
                 <clone id="gateways"><primitive id="gateway" class="ocf" provider="pacemaker" type="ping">
                 <instance_attributes id="g"><nvpair id="g-h" name="host_list" value="%s"/>
                 <nvpair id="g-m" name="multiplier" value="100"/><nvpair id="g-d" name="dampen" value="1s"/>
@@ -70,11 +68,8 @@ class ScoresOfAgentsIT {
                 </instance_attributes>
                 <operations><op id="g-o" name="monitor" interval="2s" timeout="60s"/></operations></primitive></clone>
                 <primitive id="service" class="ocf" provider="pacemaker" type="Dummy"/>
-                """
-                        .formatted(gateway));
-        cluster.configure(
-                "constraints",
-                """
+                """.formatted(gateway));
+        cluster.configure("constraints", """
                 <rsc_location id="likes" rsc="service" node="node1" score="100"/>
                 <rsc_location id="connected" rsc="service"><rule id="connected-r" score="-INFINITY" boolean-op="or">
                 <expression id="connected-0" attribute="pingd" operation="not_defined"/>
@@ -84,8 +79,9 @@ class ScoresOfAgentsIT {
         awaitLine(cluster, "service", "Started node1");
 
         cluster.require("node1", "ip route add unreachable " + gateway);
-        await().atMost(SOON).untilAsserted(() -> assertThat(cluster.status().text("node2"))
-                .containsPattern("service\\s.*Started node[23]"));
+        await().atMost(SOON)
+                .untilAsserted(() ->
+                        assertThat(cluster.status().text("node2")).containsPattern("service\\s.*Started node[23]"));
         assertThat(cluster.require("node3", "attrd_updater -n pingd -QA"))
                 .contains("host=\"node1\" value=\"0\"", "host=\"node2\" value=\"100\"");
 
@@ -107,16 +103,15 @@ class ScoresOfAgentsIT {
                         + " crm_master -Gq");
 
         assertThat(said).isEqualTo("3\n");
-        await().atMost(SOON).untilAsserted(() -> assertThat(
-                        cluster.require("node3".equals(leader.group(1)) ? other : "node3", "cibadmin -Q -o status"))
-                .contains("name=\"master-other\" value=\"3\""));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(cluster.require(
+                                "node3".equals(leader.group(1)) ? other : "node3", "cibadmin -Q -o status"))
+                        .contains("name=\"master-other\" value=\"3\""));
     }
 
     private static void whatIsPromotedFollowsTheScores(TestCluster cluster) throws IOException {
         cluster.configure("constraints", "");
-        cluster.configure(
-                "resources",
-                """
+        cluster.configure("resources", """
                 <clone id="states"><meta_attributes id="s"><nvpair id="s-p" name="promotable" value="true"/>
                 </meta_attributes><primitive id="state" class="ocf" provider="pacemaker" type="Stateful"><operations>
                 <op id="s-1" name="monitor" interval="5s" timeout="20s" role="Promoted"/>

@@ -19,8 +19,7 @@ import org.systole.itests.fixture.TestCluster;
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class SecretsFromInputIT {
     private static final Duration SOON = Duration.ofSeconds(90);
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             case $1 in
             meta-data) echo '<resource-agent name="App"><parameters><parameter name="password"/></parameters>

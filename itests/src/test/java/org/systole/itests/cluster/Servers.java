@@ -32,9 +32,10 @@ final class Servers implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(name).toFile())
                 .start());
-        await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> assertThat(ask("ss", "-Hlntu"))
-                .as("%s listens: %s", name, printed(name))
-                .contains(":" + port + " "));
+        await().atMost(Duration.ofSeconds(90))
+                .untilAsserted(() -> assertThat(ask("ss", "-Hlntu"))
+                        .as("%s listens: %s", name, printed(name))
+                        .contains(":" + port + " "));
     }
 
     String printed(String name) throws IOException {

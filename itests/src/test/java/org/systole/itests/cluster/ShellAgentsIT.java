@@ -28,8 +28,7 @@ class ShellAgentsIT {
     private static final Duration INTERVAL = Duration.ofMinutes(5);
 
     /** Its service is a process of its own, as a daemon. */
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             #!/bin/sh
             f=/var/lib/systole/service-$OCF_RESOURCE_INSTANCE
             lives() { [ -e $f ] && kill -0 $(cat $f) 2> /dev/null; }
@@ -67,9 +66,10 @@ class ShellAgentsIT {
                                         + "<op id='r" + i + "-m' name='monitor' interval='" + interval.toSeconds()
                                         + "s' timeout='20s'/></operations></primitive>")
                         .collect(Collectors.joining()));
-        await().atMost(SOON.multipliedBy(2)).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> assertThat(
-                        IdleResources.started(cluster, "node1"))
-                .hasSize(count));
+        await().atMost(SOON.multipliedBy(2))
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() ->
+                        assertThat(IdleResources.started(cluster, "node1")).hasSize(count));
     }
 
     @Test
@@ -112,8 +112,9 @@ class ShellAgentsIT {
 
         long begun = System.nanoTime();
         cluster.require(node, "kill -9 " + killed);
-        await().atMost(SOON).pollInterval(Duration.ofMillis(10)).until(() -> cluster.bed().nodes().stream()
-                .anyMatch(n -> runsAnew(n, killed)));
+        await().atMost(SOON)
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> cluster.bed().nodes().stream().anyMatch(n -> runsAnew(n, killed)));
 
         Duration took = Duration.ofNanos(System.nanoTime() - begun);
         System.out.println("A killed service was replaced after " + took.toMillis() + " ms.");

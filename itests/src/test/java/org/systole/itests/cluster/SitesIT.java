@@ -35,14 +35,12 @@ class SitesIT {
     private static final String ARBITRATOR = "node6";
     private static final String FIRST_SITE = "192.168.201.100";
 
-    private static final String SHOP =
-            """
+    private static final String SHOP = """
             <primitive id="shop" class="ocf" provider="heartbeat" type="IPaddr2">
             <instance_attributes id="shop-a"><nvpair id="shop-ip" name="ip" value="%s"/></instance_attributes>
             <meta_attributes id="shop-m"><nvpair id="shop-r" name="target-role" value="Stopped"/></meta_attributes>
             </primitive>""";
-    private static final String STRIP =
-            """
+    private static final String STRIP = """
             <primitive id="strip" class="stonith" type="fence_apc_snmp"><instance_attributes id="strip-a">
             <nvpair id="strip-i" name="ip" value="%s"/><nvpair id="strip-c" name="community" value="%s"/>
             <nvpair id="strip-m" name="pcmk_host_map" value="node1:1;node2:2;node3:3"/>

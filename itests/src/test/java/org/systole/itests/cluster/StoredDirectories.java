@@ -34,8 +34,7 @@ final class StoredDirectories {
     static final String REASON = "moved to another rack";
 
     private static final String BASE = "/var/lib/systole";
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
             <crm_config><cluster_property_set id="options">
             <nvpair id="options-fencing" name="stonith-enabled" value="false"/>
@@ -152,9 +151,11 @@ final class StoredDirectories {
 
     private static void start(Bed bed) {
         bed.startNode(NODE);
-        await().atMost(SOON).untilAsserted(() -> assertThat(
-                        bed.exec(NODE, "ls", "/run/systole-notify").output().lines())
-                .containsExactlyInAnyOrder("node1-a", "node1-b", "node1-cp"));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(bed.exec(NODE, "ls", "/run/systole-notify")
+                                .output()
+                                .lines())
+                        .containsExactlyInAnyOrder("node1-a", "node1-b", "node1-cp"));
     }
 
     /** Two megabytes of log entries make a snapshot due, so the directory gets both a snapshot and later entries. */

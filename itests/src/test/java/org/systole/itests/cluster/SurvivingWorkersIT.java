@@ -85,9 +85,7 @@ class SurvivingWorkersIT {
     void aRestoredClusterWaitsForADiskThatAWorkerUsesUnderAnotherId() {
         cluster.require(VOTER, "cibadmin -D -X '<rsc_location id=\"service-on-node2\"/>'");
         cluster.awaitService("node1");
-        cluster.require(
-                VOTER,
-                """
+        cluster.require(VOTER, """
                 systole backup /var/tmp/backup
                 device=$(crm_resource -r disk -g device)
                 systole resource disable service
@@ -114,12 +112,9 @@ class SurvivingWorkersIT {
     @Test
     void rebuiltVotersWaitForAnAddedWorkerAndAdoptItsService() {
         String daemon = cluster.require("node2", "cat /run/daemon.pid");
-        cluster.require(
-                VOTER,
-                """
+        cluster.require(VOTER, """
                 for section in resources constraints; do cibadmin -Q -o $section > /var/tmp/$section.xml; done
-                cp %s/ha.cf /var/tmp"""
-                        .formatted(BASE));
+                cp %s/ha.cf /var/tmp""".formatted(BASE));
         cluster.device().setReachable(false);
         loseVoter();
         String newKey = "cd %s; umask 077; printf 'auth 1\\n1 sha1 %s\\n' > authkeys".formatted(BASE, "5a".repeat(20));
@@ -159,10 +154,11 @@ class SurvivingWorkersIT {
     }
 
     private void assertStaysMountedOnlyOn(String node) {
-        await().during(PAST_A_START).atMost(PAST_A_START.multipliedBy(3)).untilAsserted(() -> assertThat(
-                        List.of("node1", "node2"))
-                .filteredOn(this::isMounted)
-                .containsExactly(node));
+        await().during(PAST_A_START)
+                .atMost(PAST_A_START.multipliedBy(3))
+                .untilAsserted(() -> assertThat(List.of("node1", "node2"))
+                        .filteredOn(this::isMounted)
+                        .containsExactly(node));
     }
 
     private boolean isMounted(String node) {
@@ -170,8 +166,10 @@ class SurvivingWorkersIT {
     }
 
     private void awaitOutput(String node, String command, String text) {
-        await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                        cluster.run(node, command).text().replaceAll("\\s+", " "))
-                .contains(text));
+        await().atMost(TestCluster.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(
+                        () -> assertThat(cluster.run(node, command).text().replaceAll("\\s+", " "))
+                                .contains(text));
     }
 }

@@ -27,8 +27,7 @@ class SystemServicesIT {
     private static final String NODE = "node1";
     private static final String UNITS = "/var/tmp/units";
 
-    private static final String INIT_SCRIPT =
-            """
+    private static final String INIT_SCRIPT = """
             #!/bin/bash
             case $1 in
             start) grep SigBlk /proc/self/status > /run/files;;
@@ -36,8 +35,7 @@ class SystemServicesIT {
             status) [ -e /run/files ] || exit 3;;
             esac
             """;
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             case $1 in
             meta-data) echo '<resource-agent name="Word"><parameters><parameter name="word"/></parameters></resource-agent>';;
@@ -46,8 +44,7 @@ class SystemServicesIT {
             monitor) [ -e /run/word ] || exit 7;;
             esac
             """;
-    private static final String FENCE_AGENT =
-            """
+    private static final String FENCE_AGENT = """
             #!/bin/sh
             input=$(cat)
             case "$* $input" in
@@ -57,8 +54,7 @@ class SystemServicesIT {
             *) echo "$input" >> /run/fence;;
             esac
             """;
-    private static final String WORD_RESOURCES =
-            """
+    private static final String WORD_RESOURCES = """
             <primitive id="word" class="ocf" provider="test" type="Word"/>
             <primitive id="disk" class="ocf" provider="heartbeat" type="Filesystem"><instance_attributes id="disk-a">
               <nvpair id="disk-1" name="device" value="tmpfs"/><nvpair id="disk-2" name="fstype" value="tmpfs"/>
@@ -67,8 +63,7 @@ class SystemServicesIT {
               <nvpair id="power-1" name="word" value="größe€%1$d"/><nvpair id="power-2" name="pcmk_host_list" value="node1"/>
               </instance_attributes></primitive>
             """;
-    private static final String ALERT =
-            """
+    private static final String ALERT = """
             <alerts><alert id="tell" path="command"><instance_attributes id="tell-a">
               <nvpair id="tell-1" name="program" value="/var/tmp/ärger€"/></instance_attributes>
               <recipient id="tell-to" value="jürgen€"/></alert></alerts>
@@ -97,25 +92,22 @@ class SystemServicesIT {
     }
 
     private void awaitOutput(String node, String command, String... expected) {
-        await().atMost(SOON).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(
-                        cluster.require(node, command + " || true"))
-                .as(() -> command + "\n" + cluster.status().text(node))
-                .contains(expected));
+        await().atMost(SOON)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(cluster.require(node, command + " || true"))
+                        .as(() -> command + "\n" + cluster.status().text(node))
+                        .contains(expected));
     }
 
     private PrivateSystemd startSystemd(String node) throws IOException {
         Path units = Files.createDirectories(cluster.bed().inside(node, UNITS));
-        Files.writeString(
-                units.resolve("slow.service"),
-                """
+        Files.writeString(units.resolve("slow.service"), """
                 [Service]
                 Type=oneshot
                 RemainAfterExit=yes
                 ExecStart=/bin/sh -c 'until [ -e /run/go ]; do sleep 0.2; done'
                 """);
-        Files.writeString(
-                units.resolve("db@.service"),
-                """
+        Files.writeString(units.resolve("db@.service"), """
                 [Unit]
                 Wants=slow.service
                 After=slow.service
@@ -148,9 +140,7 @@ class SystemServicesIT {
                 second) {
             cluster.require("node2", "touch /run/go");
             awaitOutput(NODE, "crm_resource --list-agents", "systemd:db@\n");
-            cluster.require(
-                    NODE,
-                    """
+            cluster.require(NODE, """
                     cibadmin -M -c -X '<cib><configuration><resources><primitive id="db" class="systemd" type="db@main">
                     <operations><op id="db-s" name="start" interval="0" timeout="15s"/>
                     <op id="db-m" name="monitor" interval="2s" timeout="20s"/></operations></primitive></resources>
@@ -199,9 +189,7 @@ class SystemServicesIT {
                 Files.exists(Path.of("/usr/lib/ocf/resource.d/pacemaker/ClusterMon")),
                 "pacemaker-resource-agents is not installed");
         cluster = TestCluster.start("cluster-mon", ClusterSpec.empty(1));
-        cluster.configure(
-                "resources",
-                """
+        cluster.configure("resources", """
                 <primitive id="page" class="ocf" provider="pacemaker" type="ClusterMon"><instance_attributes id="page-a">
                 <nvpair id="page-1" name="update" value="1"/><nvpair id="page-2" name="htmlfile" value="/run/page.html"/>
                 </instance_attributes><operations><op id="page-m" name="monitor" interval="1s" timeout="20s"/></operations>

@@ -26,8 +26,7 @@ class UndeclaredFenceAgentIT {
     /** Several times the dwell of the device, after which an {@code on} would follow. */
     private static final Duration PAST_DWELL = Duration.ofSeconds(5);
 
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             input=$(cat)
             printf '%%s\\n' "$input" | sed -En 's/^action=(on|off|reboot)$/\\1/p' >> /var/tmp/site-calls
@@ -47,8 +46,9 @@ class UndeclaredFenceAgentIT {
             bed.pause("node2");
             await().atMost(TestCluster.LIMIT).until(() -> hasMount(bed, "node1"));
 
-            await().during(PAST_DWELL).atMost(PAST_DWELL.multipliedBy(4)).untilAsserted(() -> assertThat(calls(cluster))
-                    .containsExactly("reboot"));
+            await().during(PAST_DWELL)
+                    .atMost(PAST_DWELL.multipliedBy(4))
+                    .untilAsserted(() -> assertThat(calls(cluster)).containsExactly("reboot"));
             assertThat(firewall.commands("node2")).containsExactly("off");
             assertThat(bed.pid1("node2")).hasValue(machine);
             assertThat(hasMount(bed, "node2")).as("the mount of node2").isTrue();

@@ -46,15 +46,18 @@ record WatchdogFiles(TestCluster cluster) {
 
     /** Waits until these nodes show exactly each other as online, and each feeds its watchdog. */
     void awaitOnlineAndFed(Collection<String> nodes) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(nodes)
-                .allSatisfy(node -> assertThat(cluster.status().online(node)).hasSameElementsAs(nodes)));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(nodes)
+                        .allSatisfy(node ->
+                                assertThat(cluster.status().online(node)).hasSameElementsAs(nodes)));
         nodes.forEach(this::awaitFed);
     }
 
     void awaitFed(String node) {
         Instant start = Instant.now();
-        await(node + " feeds its watchdog").atMost(LIMIT).until(() -> fedAt(node)
-                .isAfter(start));
+        await(node + " feeds its watchdog")
+                .atMost(LIMIT)
+                .until(() -> fedAt(node).isAfter(start));
     }
 
     private Instant fedAt(String node) throws IOException {

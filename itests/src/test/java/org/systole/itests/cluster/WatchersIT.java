@@ -30,8 +30,7 @@ class WatchersIT {
     private static final String PASSWORD = "correct horse battery";
     private static final Path HAWTIO = Path.of("target/hawtio-war.war");
     private static final String PAGE = "http://127.0.0.1:8080/hawtio/";
-    private static final String PROMETHEUS =
-            """
+    private static final String PROMETHEUS = """
             global: {scrape_interval: 1s, evaluation_interval: 1s}
             rule_files: [%s]
             scrape_configs:
@@ -82,9 +81,16 @@ class WatchersIT {
     }
 
     private static void awaitTrue(Servers servers, String query) {
-        await(query).atMost(SOON).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(servers.ask(
-                        "curl", "-s", "--data-urlencode", "query=" + query, "http://127.0.0.1:9090/api/v1/query"))
-                .contains("\"value\":"));
+        await(query)
+                .atMost(SOON)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(servers.ask(
+                                "curl",
+                                "-s",
+                                "--data-urlencode",
+                                "query=" + query,
+                                "http://127.0.0.1:9090/api/v1/query"))
+                        .contains("\"value\":"));
     }
 
     @Test
@@ -119,8 +125,9 @@ class WatchersIT {
                 inPage(browser, standby + ".querySelector('button').click(); return true");
                 press(browser, "Execute");
 
-                await().atMost(SOON).untilAsserted(() -> assertThat(cluster.require("node1", "systole history audit"))
-                        .containsPattern("watcher +jmx .*systole standby node1"));
+                await().atMost(SOON)
+                        .untilAsserted(() -> assertThat(cluster.require("node1", "systole history audit"))
+                                .containsPattern("watcher +jmx .*systole standby node1"));
                 assertThat(cluster.status().text("node1")).contains("standby");
                 browser.picture(Path.of("target/hawtio.png"));
             }

@@ -123,9 +123,10 @@ class WitnessPageIT {
         String commands = withToken(block, pair);
         require(commands.replace("192.0.2.31", secondAddress()));
         awaitHealthy(pair);
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                        BLOCKS.get(2).missing(onMachine(commands(2, pair)).text()))
-                .isEmpty());
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(() -> assertThat(BLOCKS.get(2)
+                                .missing(onMachine(commands(2, pair)).text()))
+                        .isEmpty());
     }
 
     private String withToken(int block, Pair pair) {
@@ -171,8 +172,7 @@ class WitnessPageIT {
     }
 
     private void instancesAreIsolated() {
-        String pids =
-                """
+        String pids = """
                 shop=$(systemctl show -P MainPID systole-witness@shop)
                 mail=$(systemctl show -P MainPID systole-witness@mail)
                 """;

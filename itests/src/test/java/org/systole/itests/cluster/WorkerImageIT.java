@@ -86,10 +86,11 @@ class WorkerImageIT {
         awaitOutput("node1", "systole status", "into the boot image: keepalive 1500ms, deadtime 9");
         awaitOutput("node2", "cat " + BASE + "/ha.cf", "deadtime 9");
         copy("node2", BASE + "/ha.cf", "node3", IMAGE + "/ha.cf");
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(
-                        cluster.run("node3", "systole status").text())
-                .contains("online 3/3")
-                .doesNotContain("warning settings"));
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(
+                        () -> assertThat(cluster.run("node3", "systole status").text())
+                                .contains("online 3/3")
+                                .doesNotContain("warning settings"));
     }
 
     private void restoreVoter() throws IOException {
@@ -111,8 +112,9 @@ class WorkerImageIT {
     }
 
     private void awaitOutput(String node, String command, String text) {
-        await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                        cluster.run(node, command).text())
-                .contains(text));
+        await().atMost(TestCluster.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(
+                        () -> assertThat(cluster.run(node, command).text()).contains(text));
     }
 }

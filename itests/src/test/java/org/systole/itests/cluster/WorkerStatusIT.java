@@ -122,9 +122,11 @@ class WorkerStatusIT {
         links.matching(LinkCuts.onNetwork(1), itsLinks);
         awaitOutput("node3", "systole status", loss);
         links.matching(LinkCuts.onNetwork(1) + " tcp sport { " + ports.strip() + " }", itsLinks);
-        await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                        cluster.run("node3", "systole status").text())
-                .doesNotContain(loss));
+        await().atMost(TestCluster.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(
+                        () -> assertThat(cluster.run("node3", "systole status").text())
+                                .doesNotContain(loss));
         links.matching("", (from, to) -> false);
     }
 
@@ -174,8 +176,9 @@ class WorkerStatusIT {
     }
 
     private void awaitLog(String node, String text) {
-        await(node + " logs " + text).atMost(TestCluster.LIMIT).until(() -> cluster.console(node).stream()
-                .anyMatch(line -> line.contains(text)));
+        await(node + " logs " + text)
+                .atMost(TestCluster.LIMIT)
+                .until(() -> cluster.console(node).stream().anyMatch(line -> line.contains(text)));
     }
 
     private void awaitOutput(String node, String command, String text) {

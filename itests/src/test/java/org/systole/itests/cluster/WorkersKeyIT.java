@@ -22,8 +22,7 @@ import org.systole.testbed.BedException;
 class WorkersKeyIT {
     private static final String BASE = "/var/lib/systole";
     private static final String DENIED = "only the workers' key";
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             id=${OCF_RESOURCE_INSTANCE%:*}
             state=/var/tmp/$id.state

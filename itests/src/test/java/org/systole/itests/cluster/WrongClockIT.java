@@ -54,16 +54,18 @@ class WrongClockIT {
     @Test
     void itIsNamedAndTheClustersTimeIsTheOthers() {
         for (String node : List.of("node1", "node3")) {
-            await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(ask(node, "systole", "status"))
-                    .containsPattern("the clock of node3 is 17(27|28)\\d\\d s ahead"));
+            await().atMost(LONG_LIMIT)
+                    .untilAsserted(() -> assertThat(ask(node, "systole", "status"))
+                            .containsPattern("the clock of node3 is 17(27|28)\\d\\d s ahead"));
         }
         await().atMost(LONG_LIMIT)
                 .untilAsserted(() -> assertThat(ask("node1", "crm_mon", "-1")).contains("the clock of node3 is"));
 
-        await().atMost(LONG_LIMIT).untilAsserted(() -> assertThat(newest(ask("node3", "cibadmin", "-Q")))
-                .as("when something happened last")
-                .isPositive()
-                .isLessThan(Instant.now().getEpochSecond() + TWO_DAYS / 2));
+        await().atMost(LONG_LIMIT)
+                .untilAsserted(() -> assertThat(newest(ask("node3", "cibadmin", "-Q")))
+                        .as("when something happened last")
+                        .isPositive()
+                        .isLessThan(Instant.now().getEpochSecond() + TWO_DAYS / 2));
     }
 
     private static long newest(String cib) {

@@ -53,8 +53,10 @@ class ZabbixGatewayIT {
             Files.writeString(cluster.bed().inside("node1", "/var/tmp/password"), PASSWORD);
             cluster.require("node1", "systole user add monitor viewer < /var/tmp/password");
             for (String node : cluster.bed().nodes()) {
-                await().atMost(SOON).untilAsserted(() -> assertThat(cluster.console(node))
-                        .anyMatch(line -> line.contains("Remote JMX is listening") && line.endsWith("with TLS.")));
+                await().atMost(SOON)
+                        .untilAsserted(() -> assertThat(cluster.console(node))
+                                .anyMatch(line ->
+                                        line.contains("Remote JMX is listening") && line.endsWith("with TLS.")));
             }
             List<String> addresses =
                     Stream.of(1, 2, 3).map(cluster.bed().addresses()::node).toList();
@@ -62,12 +64,13 @@ class ZabbixGatewayIT {
             startGateway(servers);
 
             for (String address : addresses.subList(0, 2)) {
-                await().atMost(SOON).untilAsserted(() -> assertThat(read(servers, address, PASSWORD))
-                        .startsWith("{\"response\":\"success\",\"data\":[{\"value\":\"0\"},{\"value\":\"0\"},"
-                                + "{\"value\":\"1\"},{\"value\":\"3\"}")
-                        .contains("{#JMXRESOURCE}", "r0")
-                        .endsWith("{\"value\":\"true\"}]}")
-                        .doesNotContain("\"error\""));
+                await().atMost(SOON)
+                        .untilAsserted(() -> assertThat(read(servers, address, PASSWORD))
+                                .startsWith("{\"response\":\"success\",\"data\":[{\"value\":\"0\"},{\"value\":\"0\"},"
+                                        + "{\"value\":\"1\"},{\"value\":\"3\"}")
+                                .contains("{#JMXRESOURCE}", "r0")
+                                .endsWith("{\"value\":\"true\"}]}")
+                                .doesNotContain("\"error\""));
             }
             assertThat(read(servers, addresses.get(2), PASSWORD))
                     .as("a node whose certificate is not trusted")
@@ -78,8 +81,9 @@ class ZabbixGatewayIT {
                     .doesNotContain("\"error\"");
 
             cluster.bed().powerCut("node3");
-            await().atMost(SOON).untilAsserted(() -> assertThat(read(servers, addresses.get(0), PASSWORD))
-                    .containsPattern("\\[\\{\"value\":\"[12]\"},\\{\"value\":\"[1-9]\"},\\{\"value\":\"0\"}"));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(read(servers, addresses.get(0), PASSWORD))
+                            .containsPattern("\\[\\{\"value\":\"[12]\"},\\{\"value\":\"[1-9]\"},\\{\"value\":\"0\"}"));
         }
     }
 

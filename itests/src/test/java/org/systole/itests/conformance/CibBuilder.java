@@ -115,28 +115,30 @@ final class CibBuilder {
             case "node" -> element("node", id.substring(4), "uname=" + id, sets(statement, Scope.RESOURCE));
             case "primitive" -> primitive(statement, "class=ocf provider=test type=Recorder");
             case "device" -> primitive(statement, "class=stonith type=fence_recorder");
-            case "group", "clone" -> element(
-                    statement.kind(),
-                    id,
-                    "",
-                    sets(statement, Scope.RESOURCE)
-                            + statement.members().stream()
-                                    .map(statements::get)
-                                    .map(this::render)
-                                    .collect(Collectors.joining()));
+            case "group", "clone" ->
+                element(
+                        statement.kind(),
+                        id,
+                        "",
+                        sets(statement, Scope.RESOURCE)
+                                + statement.members().stream()
+                                        .map(statements::get)
+                                        .map(this::render)
+                                        .collect(Collectors.joining()));
             case "level" -> element("fencing-level", id, statement.arguments(), "");
-            case "alert" -> element(
-                    "alert",
-                    id,
-                    "path=/usr/sbin/alert_recorder",
-                    wrap(
-                                    "select",
-                                    statement
-                                            .sections("select")
-                                            .map(kind -> "<select_" + kind + "/>")
-                                            .collect(Collectors.joining()))
-                            + sets(statement, Scope.ALERT)
-                            + element("recipient", id + "-recipient", "value=" + id, ""));
+            case "alert" ->
+                element(
+                        "alert",
+                        id,
+                        "path=/usr/sbin/alert_recorder",
+                        wrap(
+                                        "select",
+                                        statement
+                                                .sections("select")
+                                                .map(kind -> "<select_" + kind + "/>")
+                                                .collect(Collectors.joining()))
+                                + sets(statement, Scope.ALERT)
+                                + element("recipient", id + "-recipient", "value=" + id, ""));
             case "defaults" -> wrap(id, sets(statement, id.equals("op_defaults") ? Scope.OPERATION : Scope.RESOURCE));
             case "constraint", "section" -> statement.arguments();
             default -> element("rsc_" + statement.kind(), id, statement.arguments(), "");

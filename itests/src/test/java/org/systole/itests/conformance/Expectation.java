@@ -8,8 +8,8 @@ record Expectation(String text) {
         String[] words = text.split(" ", 2);
         String[] arguments = words[1].split(" ", 2);
         return switch (words[0]) {
-            case "pacemaker:", "systole:" -> !words[0].equals(product + ":")
-                    || new Expectation(words[1]).holds(product, calls);
+            case "pacemaker:", "systole:" ->
+                !words[0].equals(product + ":") || new Expectation(words[1]).holds(product, calls);
             case "no" -> matching(calls, words[1]).isEmpty();
             case "count" -> matching(calls, arguments[1]).size() == Integer.parseInt(arguments[0]);
             case "concurrency" -> concurrency(matching(calls, arguments[1])) == Integer.parseInt(arguments[0]);

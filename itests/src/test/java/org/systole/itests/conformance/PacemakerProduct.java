@@ -30,9 +30,7 @@ final class PacemakerProduct implements Product {
 
     @Override
     public void shutDown(LiveCluster cluster, String node) {
-        cluster.require(
-                node,
-                """
+        cluster.require(node, """
                 for pid in $(cat /run/pacemakerd.pid /run/corosync.pid); do
                     kill $pid
                     while [ -e /proc/$pid/exe ]; do sleep 0.1; done

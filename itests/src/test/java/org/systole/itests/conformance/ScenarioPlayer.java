@@ -39,9 +39,12 @@ final class ScenarioPlayer {
                     execute(command);
                 }
                 // The comparison reports an expectation that is still unmet.
-                StoryCluster.await(STEP_LIMIT, POLL, () -> step.expectations().stream()
-                        .allMatch(expectation ->
-                                expectation.holds(cluster.product().name(), lastStep(recording))));
+                StoryCluster.await(
+                        STEP_LIMIT,
+                        POLL,
+                        () -> step.expectations().stream()
+                                .allMatch(expectation ->
+                                        expectation.holds(cluster.product().name(), lastStep(recording))));
                 awaitIdle(recording);
             }
         } catch (BedException | ConditionTimeoutException e) {
@@ -84,9 +87,10 @@ final class ScenarioPlayer {
             case "apply" -> cluster.configure(rest);
             case "run" -> cluster.require("node1", rest);
             case "active" -> shared.write("active/" + words[1] + "." + words[2], "0");
-            case "inject" -> shared.write(
-                    "injected/" + String.join(".", words[1], words[2], words[3]),
-                    words[4] + " " + (words.length > 5 ? words[5] : "1"));
+            case "inject" ->
+                shared.write(
+                        "injected/" + String.join(".", words[1], words[2], words[3]),
+                        words[4] + " " + (words.length > 5 ? words[5] : "1"));
             case "fail" -> {
                 // Pacemaker 3.0.0 can overlook a failure in the same second as the monitor's first success.
                 letTimePass(1);

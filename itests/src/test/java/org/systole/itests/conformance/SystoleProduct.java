@@ -24,14 +24,11 @@ final class SystoleProduct implements Product {
     public void start(LiveCluster cluster, String node) {
         Bed bed = cluster.bed();
         if (!Files.exists(bed.inside(node, "/var/lib/systole/ha.cf"))) {
-            cluster.require(
-                    node,
-                    """
+            cluster.require(node, """
                     echo 0123456789abcdef0123456789abcdef01234567 > /var/tmp/key
                     systole configure --interface eth0 /var/lib/systole %s @/var/tmp/key %s
                     cp /var/tmp/cib.xml /var/lib/systole
-                    """
-                            .formatted(bed.addresses().multicast(), String.join(" ", bed.nodes())));
+                    """.formatted(bed.addresses().multicast(), String.join(" ", bed.nodes())));
         }
         bed.startNode(node);
     }

@@ -97,8 +97,9 @@ public class ServiceLifecycleIT {
         drop(type + "-1.0.0");
         await().atMost(SOON).until(() -> versionInUse(offers, type).equals("1.0.0"));
         List<NodePlugins.Service> services = List.of(new NodePlugins.Service(type, type));
-        await().atMost(SOON).until(() -> deployer.service().list().stream()
-                .anyMatch(plugin -> plugin.services().equals(services)));
+        await().atMost(SOON)
+                .until(() -> deployer.service().list().stream()
+                        .anyMatch(plugin -> plugin.services().equals(services)));
 
         drop(type + "-2.0.0");
         await().pollInterval(Duration.ofMillis(1)).atMost(SOON).until(() -> {
@@ -108,8 +109,9 @@ public class ServiceLifecycleIT {
         });
 
         Files.delete(deploy.resolve("sample.jar"));
-        await().atMost(SOON).until(() -> Stream.of(context.getBundles())
-                .noneMatch(bundle -> bundle.getSymbolicName().equals("demo." + type)));
+        await().atMost(SOON)
+                .until(() -> Stream.of(context.getBundles())
+                        .noneMatch(bundle -> bundle.getSymbolicName().equals("demo." + type)));
         assertEquals(ABSENT, versionInUse(offers, type));
         assertEquals(List.of(), deployer.problems());
     }

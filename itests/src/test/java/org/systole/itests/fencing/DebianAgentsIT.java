@@ -42,8 +42,10 @@ class DebianAgentsIT {
                 .contains("status_file", "power_timeout");
         assertThat(dummy.on("node1")).isInstanceOf(Outcome.Confirmed.class);
         assertThat(status).content().contains("on");
-        assertThat(dummy.off("node1")).isInstanceOfSatisfying(Outcome.Confirmed.class, off -> assertThat(off.observed())
-                .containsEntry("node1", PowerState.OFF));
+        assertThat(dummy.off("node1"))
+                .isInstanceOfSatisfying(
+                        Outcome.Confirmed.class,
+                        off -> assertThat(off.observed()).containsEntry("node1", PowerState.OFF));
         assertThat(status).content().contains("off");
         assertThat(dummy.monitor()).isInstanceOf(Outcome.Confirmed.class);
         Files.delete(status);
@@ -74,10 +76,13 @@ class DebianAgentsIT {
             assertThat(strip.isOn("3")).isTrue();
             strip.order("lie 3");
             assertThat(agent.off("3"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.observed())
-                            .containsEntry("3", PowerState.ON));
-            assertThat(agent.off()).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                    .contains("plug"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.observed()).containsEntry("3", PowerState.ON));
+            assertThat(agent.off())
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("plug"));
         }
     }
 
@@ -85,9 +90,13 @@ class DebianAgentsIT {
     void aPlugInOfClusterGlueTellsItsHosts() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/lib/stonith/plugins/external/ssh")), "needs cluster-glue");
         FencingCalls ssh = calls("external/ssh", Map.of("hostlist", "node1 node2"));
-        assertThat(ssh.list()).isInstanceOfSatisfying(Outcome.Confirmed.class, list -> assertThat(list.observed())
-                .containsOnlyKeys("node1", "node2"));
-        assertThat(ssh.off("node3")).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                .contains("[node1, node2]", "node3"));
+        assertThat(ssh.list())
+                .isInstanceOfSatisfying(
+                        Outcome.Confirmed.class,
+                        list -> assertThat(list.observed()).containsOnlyKeys("node1", "node2"));
+        assertThat(ssh.off("node3"))
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("[node1, node2]", "node3"));
     }
 }

@@ -94,8 +94,10 @@ class FaultTableIT {
         } finally {
             pool.shutdownNow();
         }
-        assertThat(table).allSatisfy((fault, cells) -> assertThat(cells)
-                .allSatisfy(cell -> assertThat(cell.text()).as(cell.detail()).isNotEqualTo("confirmed, on")));
+        assertThat(table)
+                .allSatisfy((fault, cells) -> assertThat(cells)
+                        .allSatisfy(cell ->
+                                assertThat(cell.text()).as(cell.detail()).isNotEqualTo("confirmed, on")));
         compare(drivers.keySet().stream().toList(), table);
     }
 

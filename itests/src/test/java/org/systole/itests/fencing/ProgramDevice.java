@@ -19,8 +19,7 @@ import org.systole.testkit.FencingCalls;
 /** A program whose device is a directory: the outlet is on while there is a file {@code on} in it. */
 record ProgramDevice(Path place, FencingCalls calls) implements Device {
     /** What both kinds of programs do; {@code finish N} ends them. */
-    private static final String COMMON =
-            """
+    private static final String COMMON = """
             finish() { exit "$1"; }
             case $fault in
             hang) sleep 1000 ;;
@@ -41,8 +40,7 @@ record ProgramDevice(Path place, FencingCalls calls) implements Device {
             }
             """;
 
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             while IFS= read -r line; do
                 case $line in
@@ -69,11 +67,9 @@ record ProgramDevice(Path place, FencingCalls calls) implements Device {
                 if [ -e "$device/on" ]; then finish 0; else finish 2; fi ;;
             esac
             finish 1
-            """
-                    .formatted(COMMON);
+            """.formatted(COMMON);
 
-    private static final String PLUG_IN =
-            """
+    private static final String PLUG_IN = """
             #!/bin/sh
             %s
             case $1 in
@@ -81,8 +77,7 @@ record ProgramDevice(Path place, FencingCalls calls) implements Device {
             off) off ;;
             *) finish 1 ;;
             esac
-            """
-                    .formatted(COMMON);
+            """.formatted(COMMON);
 
     static Optional<Device> agent(Fault fault) throws IOException {
         return Set.of(Fault.SECOND_SESSION, Fault.OTHER_KEY).contains(fault)

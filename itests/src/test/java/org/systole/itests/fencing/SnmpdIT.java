@@ -36,9 +36,8 @@ class SnmpdIT {
         SNMP4JSettings.setReportSecurityLevelStrategy(SNMP4JSettings.ReportSecurityLevelStrategy.standard);
         pdu = Files.createDirectory(directory.resolve("pdu"));
         Background.outletsOn(pdu);
-        Path settings = Files.writeString(
-                directory.resolve("snmpd.conf"),
-                """
+        Path settings =
+                Files.writeString(directory.resolve("snmpd.conf"), """
                 rocommunity public 127.0.0.1
                 rwcommunity private 127.0.0.1
                 sysobjectid .1.3.6.1.4.1.318.1.3.4.5
@@ -55,8 +54,7 @@ class SnmpdIT {
                 rwuser aes priv
                 rwuser aes256 priv
                 pass_persist .1.3.6.1.4.1.318 /usr/bin/python3 -IS %s %s
-                """
-                        .formatted(Background.device("snmp-pdu"), pdu));
+                """.formatted(Background.device("snmp-pdu"), pdu));
         int port = Background.freeUdpPort();
         Path log = directory.resolve("log");
         snmpd = Background.start(
@@ -84,8 +82,10 @@ class SnmpdIT {
         assertThat(Background.state(pdu, 3)).isEqualTo("on");
         assertThat(calls.with("snmp_version", "2c").on("2")).isInstanceOf(Outcome.Confirmed.class);
         assertThat(Background.state(pdu, 2)).isEqualTo("on");
-        assertThat(calls.list()).isInstanceOfSatisfying(Outcome.Confirmed.class, list -> assertThat(list.names())
-                .containsEntry("3", "node3"));
+        assertThat(calls.list())
+                .isInstanceOfSatisfying(
+                        Outcome.Confirmed.class,
+                        list -> assertThat(list.names()).containsEntry("3", "node3"));
     }
 
     @ParameterizedTest
@@ -108,8 +108,9 @@ class SnmpdIT {
         assertThat(Background.state(pdu, 2)).isEqualTo("off");
         if (!password.isEmpty()) {
             assertThat(v3.with("password", "wrong-secret").off("3"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains("check password"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("check password"));
         }
     }
 
@@ -124,8 +125,9 @@ class SnmpdIT {
     @Test
     void aCommunityThatMayOnlyReadSwitchesNothing() throws Exception {
         assertThat(calls.with("community", "public").off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("community has write access"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("community has write access"));
         assertThat(Background.state(pdu, 2)).isEqualTo("on");
     }
 }

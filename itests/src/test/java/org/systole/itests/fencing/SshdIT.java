@@ -60,9 +60,7 @@ class SshdIT {
         Path users = etc("passwd", "pdu-console:x:0:0::/root:/bin/sh\n", "rw-r--r--");
         Path secrets = etc("shadow", "pdu-console:" + hash + ":19000:0:99999:7:::\n", "rw-r-----");
         int port = Background.freeTcpPort();
-        Path settings = Files.writeString(
-                directory.resolve("sshd_config"),
-                """
+        Path settings = Files.writeString(directory.resolve("sshd_config"), """
                 ListenAddress 127.0.0.1
                 Port %d
                 HostKey %s/ed25519
@@ -76,9 +74,8 @@ class SshdIT {
                 StrictModes no
                 MaxStartups 100
                 ForceCommand /usr/bin/python3 -IS %s %s %s
-                """
-                        .formatted(
-                                port, directory, directory, directory, Background.device("console"), dialect, strip));
+                """.formatted(
+                        port, directory, directory, directory, Background.device("console"), dialect, strip));
         Path log = directory.resolve("log");
         String line = "mkdir -p /run/sshd && mount --bind %s /etc/passwd && mount --bind %s /etc/shadow"
                         .formatted(users, secrets)
@@ -173,9 +170,11 @@ class SshdIT {
                 .isInstanceOf(Outcome.Failed.class);
         assertThat(Background.state(strip, 2)).isEqualTo("on");
         assertThat(calls.with("password", "wr0ng").off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("cannot log in over SSH")
-                        .doesNotContain("wr0ng"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason())
+                                .contains("cannot log in over SSH")
+                                .doesNotContain("wr0ng"));
     }
 
     @ParameterizedTest

@@ -73,10 +73,11 @@ class WatchdogIT {
 
     /** A watchdog counts only once its node has seen the option and said so in the log, which a later write follows. */
     private static void awaitOptionOn(Bed bed, String node) {
-        await().atMost(SOON).until(() -> bed.exec(node, "crm_attribute", "-q", "-G", "-n", "stonith-watchdog-timeout")
-                .output()
-                .strip()
-                .equals("-1"));
+        await().atMost(SOON)
+                .until(() -> bed.exec(node, "crm_attribute", "-q", "-G", "-n", "stonith-watchdog-timeout")
+                        .output()
+                        .strip()
+                        .equals("-1"));
         for (String value : List.of("1", "2")) {
             assertThat(bed.exec(node, "crm_attribute", "-N", node, "-l", "reboot", "-n", "written", "-v", value)
                             .exit())

@@ -39,9 +39,9 @@ public final class JmxClient {
     private String handle(String verb, String user, String text) throws IOException, JMException {
         if (verb.equals("login")) {
             JMXServiceURL url = new JMXServiceURL("service:jmx:rmi:///jndi/rmi://127.0.0.1:8779/jmxrmi");
-            connections.put(
-                    user,
-                    JMXConnectorFactory.connect(url, Map.of(JMXConnector.CREDENTIALS, new String[] {user, text})));
+            connections.put(user, JMXConnectorFactory.connect(url, Map.of(JMXConnector.CREDENTIALS, new String[] {
+                user, text
+            })));
             return "ok";
         }
         return "ok: "

@@ -18,8 +18,7 @@ final class LdapDirectory {
     static final String PASSWORD = "c\u00f6rrect: horse";
 
     private static final String SERVER = "node1";
-    private static final String SLAPD =
-            """
+    private static final String SLAPD = """
             include /etc/ldap/schema/core.schema
             include /etc/ldap/schema/cosine.schema
             include /etc/ldap/schema/nis.schema
@@ -38,16 +37,14 @@ final class LdapDirectory {
             """;
 
     /** As {@code pam-auth-update} writes them when {@code libpam-ldapd} is installed. */
-    private static final String AUTH =
-            """
+    private static final String AUTH = """
             auth [success=2 default=ignore] pam_unix.so nullok
             auth [success=1 default=ignore] %s minimum_uid=1000 use_first_pass
             auth requisite pam_deny.so
             auth required pam_permit.so
             """;
 
-    private static final String ACCOUNT =
-            """
+    private static final String ACCOUNT = """
             account [success=1 new_authtok_reqd=done default=ignore] pam_unix.so
             account requisite pam_deny.so
             account required pam_permit.so
@@ -56,8 +53,7 @@ final class LdapDirectory {
             """;
 
     private final TestCluster cluster;
-    private final StringBuilder entries = new StringBuilder(
-            """
+    private final StringBuilder entries = new StringBuilder("""
             dn: o=test
             objectClass: organization
 
@@ -79,8 +75,7 @@ final class LdapDirectory {
     }
 
     LdapDirectory userWithoutPassword(String name, String... attributes) {
-        String entry =
-                """
+        String entry = """
                 dn: uid=%1$s,o=test
                 objectClass: account
                 objectClass: posixAccount
@@ -89,8 +84,7 @@ final class LdapDirectory {
                 uidNumber: %2$d
                 gidNumber: %2$d
                 homeDirectory: /nonexistent
-                """
-                        .formatted(name, nextId++);
+                """.formatted(name, nextId++);
         entries.append((entry + String.join("\n", attributes)).strip()).append("\n\n");
         return this;
     }

@@ -27,8 +27,7 @@ class PamLockoutIT {
     private static final String SCRIPT = "bundles/login-pam/src/main/resources/org/systole/login/pam/check_account.py";
 
     /** As in RHEL's file of this name. The last rule records each {@code account} step. */
-    private static final String PASSWORD_AUTH =
-            """
+    private static final String PASSWORD_AUTH = """
             auth required pam_faillock.so preauth silent dir=/run/faillock deny=3
             auth sufficient pam_unix.so nodelay
             auth required pam_faillock.so authfail dir=/run/faillock deny=3
@@ -72,9 +71,7 @@ class PamLockoutIT {
 
     private void prepare() throws IOException {
         Files.writeString(cluster.bed().inside(NODE, "/etc/pam.d/password-auth"), PASSWORD_AUTH);
-        cluster.require(
-                NODE,
-                """
+        cluster.require(NODE, """
                 mkdir /run/faillock; groupadd ha-viewers; useradd -M -N -G ha-viewers ana; echo ana:horse | chpasswd
                 printf 'auth include password-auth\\naccount include password-auth\\n' > /etc/pam.d/systole
                 cp /etc/pam.d/systole /etc/pam.d/another

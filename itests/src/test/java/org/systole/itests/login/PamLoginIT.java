@@ -181,9 +181,7 @@ class PamLoginIT {
             assertThat(jolokia(NODE, user, user.equals("root") ? CLUSTER_PASSWORD : PASSWORD, CONFIGURE))
                     .containsIgnoringCase("pam:" + user + " has the viewer role");
         }
-        cluster.configure(
-                "acls",
-                """
+        cluster.configure("acls", """
                 <acl_role id="all"><acl_permission id="all-1" kind="write" xpath="/cib"/></acl_role>
                 <acl_target id="vic"><role id="all"/></acl_target>
                 <acl_target id="ana-pam" name="pam:ana"><role id="all"/></acl_target>

@@ -26,8 +26,7 @@ final class GaneshaCluster implements AutoCloseable {
     private static final Pattern GUIDE_BLOCK = Pattern.compile("(?ms)^```sh\\n# on ([\\w ]+)\\n(.*?)^```$");
 
     /** The unit is Debian's. Its stop command needs the system bus. */
-    private static final String CONFIGURE =
-            """
+    private static final String CONFIGURE = """
             echo 0123456789abcdef0123456789abcdef01234567 > /var/tmp/key
             systole configure /var/lib/systole %1$s --interface eth0 @/var/tmp/key node1 node2 node3
             (umask 077; echo %2$s > /etc/apc.community)
@@ -36,15 +35,13 @@ final class GaneshaCluster implements AutoCloseable {
             printf 'systemd_units = %3$s\\nsystemd_runtime = %3$s\\n' >> /var/lib/systole/agent-ocf.conf
             """;
 
-    private static final String BOOT =
-            """
+    private static final String BOOT = """
             mount -t tmpfs srv /srv
             mkdir /srv/data /run/dbus
             dbus-daemon --system --fork < /dev/null > /dev/null 2>&1
             """;
 
-    private static final String STORAGE =
-            """
+    private static final String STORAGE = """
             systole stonith create strip fence_apc_snmp ip=%s community_file=/etc/apc.community \\
                 'pcmk_host_map=node1:1;node2:2;node3:3'
             systole resource create disk Filesystem device=LABEL=label0 directory=/srv/data fstype=ext4 --group storage

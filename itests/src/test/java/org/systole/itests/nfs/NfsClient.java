@@ -72,8 +72,7 @@ final class NfsClient implements AutoCloseable {
 
     /** Reads the files from the server with {@code nfs-cat}. One that cannot be read has the digest of no content. */
     List<String> read(List<String> files) {
-        String script =
-                """
+        String script = """
                 while read -r _ name; do
                     echo "$(nfs-cat "$1/$name?version=4" < /dev/null | sha256sum | cut -d ' ' -f 1) $name"
                 done""";

@@ -32,14 +32,12 @@ import org.junit.jupiter.api.io.TempDir;
 class AlertAgentsIT {
     private static final Path SAMPLES = Path.of("/usr/share/pacemaker/alerts");
     private static final Duration RETRY_AFTER = Duration.ofSeconds(18);
-    private static final String RESOURCE =
-            """
+    private static final String RESOURCE = """
             <primitive id="web" class="ocf" provider="heartbeat" type="Dummy">
               <instance_attributes id="web-p"><nvpair id="web-s" name="state" value="%s"/></instance_attributes>
               <operations><op id="web-m" name="monitor" interval="1s" timeout="60s"/></operations>
             </primitive>""";
-    private static final String ALERTS =
-            """
+    private static final String ALERTS = """
             <alerts>
               <alert id="file" path="SAMPLES/alert_file.sh.sample">
                 <meta_attributes id="file-m"><nvpair id="file-f" name="timestamp-format" value="year %Y"/></meta_attributes>
@@ -158,16 +156,12 @@ class AlertAgentsIT {
     /** The SNMP sample needs two names from the IETF's MIBs, which Debian does not ship. */
     private void installMibs() throws IOException {
         Path mibs = Files.createDirectory(out.resolve("mibs"));
-        Files.writeString(
-                mibs.resolve("SNMPv2-SMI.txt"),
-                """
+        Files.writeString(mibs.resolve("SNMPv2-SMI.txt"), """
                 SNMPv2-SMI DEFINITIONS ::= BEGIN
                 enterprises OBJECT IDENTIFIER ::= { iso 3 6 1 4 1 }
                 END
                 """);
-        Files.writeString(
-                mibs.resolve("HOST-RESOURCES-MIB.txt"),
-                """
+        Files.writeString(mibs.resolve("HOST-RESOURCES-MIB.txt"), """
                 HOST-RESOURCES-MIB DEFINITIONS ::= BEGIN
                 hrSystemDate OBJECT-TYPE SYNTAX OCTET STRING MAX-ACCESS read-only STATUS current DESCRIPTION ""
                     ::= { iso 3 6 1 2 1 25 1 2 }
@@ -206,13 +200,15 @@ class AlertAgentsIT {
     }
 
     private void reportsAMissingProgram(NodeUnderTest node) throws IOException {
-        await().atMost(NodeUnderTest.SOON).untilAsserted(() -> assertThat(faults(node))
-                .singleElement()
-                .asString()
-                .contains("alert late on n1: " + out.resolve("late")));
+        await().atMost(NodeUnderTest.SOON)
+                .untilAsserted(() -> assertThat(faults(node))
+                        .singleElement()
+                        .asString()
+                        .contains("alert late on n1: " + out.resolve("late")));
         install("late", "exit 0");
-        await().pollInterval(Duration.ofSeconds(2)).atMost(NodeUnderTest.SOON).until(() -> faults(node)
-                .isEmpty());
+        await().pollInterval(Duration.ofSeconds(2))
+                .atMost(NodeUnderTest.SOON)
+                .until(() -> faults(node).isEmpty());
     }
 
     private static List<String> faults(NodeUnderTest node) throws IOException, InterruptedException {

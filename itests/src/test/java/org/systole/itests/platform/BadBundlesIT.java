@@ -45,8 +45,7 @@ class BadBundlesIT {
         }
         bundles = new SampleBundles(work);
         node = new NodeUnderTest(work);
-        node.configuration(
-                """
+        node.configuration("""
                 <primitive id="counter" class="ocf" provider="demo" type="Counter">
                   <operations><op id="counter-m" name="monitor" interval="1s" timeout="20s"/></operations>
                 </primitive>
@@ -69,9 +68,10 @@ class BadBundlesIT {
     }
 
     private void awaitStatus(List<String> problems) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(
-                        node.ask("systole", "status").text().replaceAll("\\s+", " "))
-                .contains(problems));
+        await().atMost(SOON)
+                .untilAsserted(
+                        () -> assertThat(node.ask("systole", "status").text().replaceAll("\\s+", " "))
+                                .contains(problems));
     }
 
     private List<Case> cases() throws IOException {

@@ -88,8 +88,7 @@ class ClassArchiveIT {
     @Test
     void isMadeWhileTheDefaultClusterPortIsInUse() throws Exception {
         assumeTrue(Bed.obstacle().isEmpty(), () -> "skipped: " + Bed.obstacle().orElseThrow());
-        String script =
-                """
+        String script = """
         system("ip", "link", "set", "lo", "up");
         my $node = IO::Socket::INET->new(LocalAddr => "127.0.0.1:694", Listen => 1) or die $!;
         exit(system(@ARGV) != 0);

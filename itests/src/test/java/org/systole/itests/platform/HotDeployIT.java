@@ -92,8 +92,9 @@ class HotDeployIT {
         platform.awaitNoType(HELLO);
 
         Bundle bundle = platform.bundle("demo.hello").orElseThrow();
-        await().during(Duration.ofMillis(300)).atMost(PlatformUnderTest.SOON).until(() -> platform.bundle("demo.hello")
-                .isPresent());
+        await().during(Duration.ofMillis(300))
+                .atMost(PlatformUnderTest.SOON)
+                .until(() -> platform.bundle("demo.hello").isPresent());
         assertThat(bundle.loadClass("demo.HelloAgent")).isNotNull();
 
         call.close();
@@ -216,18 +217,20 @@ class HotDeployIT {
         String shipped = platform.bundle(name).orElseThrow().getLocation();
 
         platform.drop(Shipped.home().resolve("plugins/notify-email.jar"), "mail.jar");
-        await().atMost(PlatformUnderTest.SOON).untilAsserted(() -> assertThat(platform.bundles(name))
-                .extracting(Bundle::getLocation)
-                .singleElement()
-                .asString()
-                .endsWith("deploy/mail.jar"));
+        await().atMost(PlatformUnderTest.SOON)
+                .untilAsserted(() -> assertThat(platform.bundles(name))
+                        .extracting(Bundle::getLocation)
+                        .singleElement()
+                        .asString()
+                        .endsWith("deploy/mail.jar"));
         platform.remove("mail.jar");
 
-        await().atMost(PlatformUnderTest.SOON).untilAsserted(() -> assertThat(platform.bundles(name))
-                .extracting(Bundle::getLocation)
-                .singleElement()
-                .asString()
-                .endsWith("plugins/notify-email.jar")
-                .isNotEqualTo(shipped));
+        await().atMost(PlatformUnderTest.SOON)
+                .untilAsserted(() -> assertThat(platform.bundles(name))
+                        .extracting(Bundle::getLocation)
+                        .singleElement()
+                        .asString()
+                        .endsWith("plugins/notify-email.jar")
+                        .isNotEqualTo(shipped));
     }
 }

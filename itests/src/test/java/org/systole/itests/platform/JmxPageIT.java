@@ -60,8 +60,9 @@ class JmxPageIT {
         Shell shell = node.shell(
                 work, Map.of("8778", port, "/var/lib/systole", node.base().toString()));
         String function = page.blocks().get(0).commands().lines().findFirst().orElseThrow();
-        assertThat(page.blocks()).as("blocks that say what they print").allMatch(b -> !b.prints()
-                .isEmpty());
+        assertThat(page.blocks())
+                .as("blocks that say what they print")
+                .allMatch(b -> !b.prints().isEmpty());
 
         for (Block block : page.blocks()) {
             String typed =

@@ -32,8 +32,9 @@ class LoopbackDemoIT {
             assertThat(new LoopbackStory(cluster, System.out).play())
                     .as(cluster::logs)
                     .isZero();
-            await().atMost(NodeUnderTest.SOON).ignoreExceptions().untilAsserted(() -> assertThat(nodeBeans(cluster))
-                    .hasSize(3));
+            await().atMost(NodeUnderTest.SOON)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> assertThat(nodeBeans(cluster)).hasSize(3));
             assertThat(processes(directory)).as("three nodes and the daemon").hasSizeGreaterThan(3);
         }
         assertThat(directory).doesNotExist();

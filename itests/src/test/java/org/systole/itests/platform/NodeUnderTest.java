@@ -129,8 +129,9 @@ final class NodeUnderTest {
     }
 
     void awaitPrinted(String words) {
-        await().pollInterval(Duration.ofMillis(20)).atMost(SOON).untilAsserted(() -> assertThat(printed())
-                .contains(words));
+        await().pollInterval(Duration.ofMillis(20))
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(printed()).contains(words));
     }
 
     /** Asks it to leave, as systemd does; answers its exit code. */
@@ -147,9 +148,7 @@ final class NodeUnderTest {
     }
 
     void configuration(String resources) throws IOException {
-        Files.writeString(
-                base.resolve("cib.xml"),
-                """
+        Files.writeString(base.resolve("cib.xml"), """
                 <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0">
                   <configuration>
                     <crm_config>
@@ -165,8 +164,7 @@ final class NodeUnderTest {
                   </configuration>
                   <status/>
                 </cib>
-                """
-                        .formatted(resources));
+                """.formatted(resources));
         Files.setPosixFilePermissions(base.resolve("cib.xml"), PosixFilePermissions.fromString("rw-------"));
     }
 

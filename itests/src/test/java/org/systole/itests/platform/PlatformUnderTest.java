@@ -96,8 +96,9 @@ final class PlatformUnderTest implements BeforeEachCallback, AfterEachCallback {
     }
 
     void awaitProblem(String... words) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(problems())
-                .anySatisfy(problem -> assertThat(problem).contains(words)));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(problems())
+                        .anySatisfy(problem -> assertThat(problem).contains(words)));
     }
 
     void awaitNoProblem() {
@@ -171,16 +172,18 @@ final class PlatformUnderTest implements BeforeEachCallback, AfterEachCallback {
     }
 
     void awaitType(String type) {
-        await().pollInterval(Duration.ofMillis(5)).atMost(SOON).untilAsserted(() -> assertThat(
-                        types("ResourceAgents").contains(type))
-                .as(type)
-                .isTrue());
+        await().pollInterval(Duration.ofMillis(5))
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(types("ResourceAgents").contains(type))
+                        .as(type)
+                        .isTrue());
     }
 
     void awaitNoType(String type) {
-        await().pollInterval(Duration.ofMillis(5)).atMost(SOON).untilAsserted(() -> assertThat(
-                        types("ResourceAgents").contains(type))
-                .as(type)
-                .isFalse());
+        await().pollInterval(Duration.ofMillis(5))
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(types("ResourceAgents").contains(type))
+                        .as(type)
+                        .isFalse());
     }
 }

@@ -27,8 +27,7 @@ class PlugInsOfANodeIT {
         file = work.resolve("hello");
         hold = work.resolve("hello.hold");
         node = new NodeUnderTest(work);
-        node.configuration(
-                """
+        node.configuration("""
                 <primitive id="hello" class="ocf" provider="demo" type="Hello">
                   <instance_attributes id="hello-a"><nvpair id="hello-a-file" name="file" value="%s"/></instance_attributes>
                   <operations>
@@ -36,8 +35,7 @@ class PlugInsOfANodeIT {
                     <op id="hello-s" name="start" interval="0" timeout="60s"/>
                   </operations>
                 </primitive>
-                """
-                        .formatted(file));
+                """.formatted(file));
         node.start();
         node.awaitPrinted("n1 is online");
     }
@@ -52,9 +50,10 @@ class PlugInsOfANodeIT {
     }
 
     private void awaitRunning(String version) {
-        await().pollInterval(Duration.ofMillis(10)).atMost(NodeUnderTest.SOON).untilAsserted(() -> assertThat(file)
-                .as("printed: %s", node.printed())
-                .hasContent(version));
+        await().pollInterval(Duration.ofMillis(10))
+                .atMost(NodeUnderTest.SOON)
+                .untilAsserted(
+                        () -> assertThat(file).as("printed: %s", node.printed()).hasContent(version));
     }
 
     @Test
@@ -80,8 +79,9 @@ class PlugInsOfANodeIT {
         await().during(Duration.ofSeconds(4)).atMost(NodeUnderTest.SOON).until(() -> Files.exists(file));
         node.drop(hello("1.1.0"), "hello.jar");
         node.awaitPrinted("Deployed demo.hello 1.1.0");
-        await().during(Duration.ofSeconds(3)).atMost(NodeUnderTest.SOON).untilAsserted(() -> assertThat(file)
-                .hasContent("1.0.0"));
+        await().during(Duration.ofSeconds(3))
+                .atMost(NodeUnderTest.SOON)
+                .untilAsserted(() -> assertThat(file).hasContent("1.0.0"));
 
         Files.delete(file);
         awaitRunning("1.1.0");
@@ -95,8 +95,9 @@ class PlugInsOfANodeIT {
         node.drop(hello("1.1.0"), "hello.jar");
         node.awaitPrinted("Removed demo.hello 1.0.0");
 
-        await().during(Duration.ofSeconds(3)).atMost(NodeUnderTest.SOON).untilAsserted(() -> assertThat(file)
-                .hasContent("1.0.0"));
+        await().during(Duration.ofSeconds(3))
+                .atMost(NodeUnderTest.SOON)
+                .untilAsserted(() -> assertThat(file).hasContent("1.0.0"));
         Files.delete(file);
         awaitRunning("1.1.0");
     }
@@ -109,8 +110,9 @@ class PlugInsOfANodeIT {
 
         node.remove("hello.jar");
         node.awaitPrinted("Agent ocf:demo:Hello was removed");
-        await().during(Duration.ofSeconds(1)).atMost(NodeUnderTest.SOON).untilAsserted(() -> assertThat(node.printed())
-                .doesNotContain("Removed demo.hello"));
+        await().during(Duration.ofSeconds(1))
+                .atMost(NodeUnderTest.SOON)
+                .untilAsserted(() -> assertThat(node.printed()).doesNotContain("Removed demo.hello"));
         Files.delete(hold);
 
         awaitRunning("1.0.0");
@@ -146,10 +148,11 @@ class PlugInsOfANodeIT {
                         .contains("hello")
                         .contains("ocf:demo:Hello")
                         .contains("missing"));
-        await().during(Duration.ofSeconds(3)).atMost(NodeUnderTest.SOON).untilAsserted(() -> assertThat(
-                        shell.type("crm_mon -1 -r").text())
-                .contains("Started n1")
-                .doesNotContain("Failed ", "UNCLEAN", "Pending Fencing"));
+        await().during(Duration.ofSeconds(3))
+                .atMost(NodeUnderTest.SOON)
+                .untilAsserted(() -> assertThat(shell.type("crm_mon -1 -r").text())
+                        .contains("Started n1")
+                        .doesNotContain("Failed ", "UNCLEAN", "Pending Fencing"));
         assertThat(file).hasContent("1.0.0");
 
         node.drop(hello("1.1.0"), "hello.jar");

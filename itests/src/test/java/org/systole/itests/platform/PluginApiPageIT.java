@@ -53,9 +53,12 @@ class PluginApiPageIT {
 
     @Test
     void theDistributionHasTheTemplateTheSourcesAndTheJavadoc() throws IOException {
-        assertThat(PAGE.files()).containsKey("pom.xml").allSatisfy((name, text) -> assertThat(
-                        Shipped.home().resolve("share/notifier-template").resolve(name))
-                .hasContent(text));
+        assertThat(PAGE.files())
+                .containsKey("pom.xml")
+                .allSatisfy((name, text) -> assertThat(Shipped.home()
+                                .resolve("share/notifier-template")
+                                .resolve(name))
+                        .hasContent(text));
         assertThat(entry("ha-api", "sources", "org/systole/api/notify/Notifier.java"))
                 .contains("interface Notifier");
         assertThat(entry("ha-api", "javadoc", "org/systole/api/cluster/ClusterListener.html"))

@@ -142,9 +142,10 @@ class PluginsPageIT {
                         .containsPattern("sockets\\s.*stonith:tasmota.*Started n1"));
         assertThat(work.resolve("marker")).hasContent("on n1\n");
         assertThat(asked).contains("cmnd=Power1");
-        await().atMost(NodeUnderTest.SOON).untilAsserted(() -> assertThat(told)
-                .anySatisfy(
-                        message -> assertThat(message).startsWith("Systole: ").contains("marker")));
+        await().atMost(NodeUnderTest.SOON)
+                .untilAsserted(() -> assertThat(told)
+                        .anySatisfy(message ->
+                                assertThat(message).startsWith("Systole: ").contains("marker")));
 
         shell.type(blocks.get(2));
         node.awaitPrinted("Removed example-plugins 1.0.0");

@@ -21,8 +21,7 @@ public final class RolloutBundles {
     /** Released versions install this plug-in too, and it uses nothing that their API lacks. */
     private static final String ANY_RELEASE = "org.systole.api.*;version=\"[1.0,2)\",";
 
-    private static final String SOURCE =
-            """
+    private static final String SOURCE = """
             package demo;
 
             import java.nio.file.*;

@@ -13,8 +13,7 @@ public final class SampleBundles {
     static final String THROW =
             "if (true) throw new IllegalStateException(\"outer\", new java.io.IOException(\"no license file\"));";
 
-    private static final String IMPORTS =
-            """
+    private static final String IMPORTS = """
             package demo;
             import java.util.*;
             import org.osgi.framework.*;
@@ -24,8 +23,7 @@ public final class SampleBundles {
             import org.systole.api.notify.Notifier;
             """;
 
-    private static final String NOTIFIER_METHODS =
-            """
+    private static final String NOTIFIER_METHODS = """
             public List<ResourceAgent.Parameter> parameters() { return List.of(); }
             public Delivery deliver(Request request) { return new Delivery.Delivered(); }
             """;
@@ -54,8 +52,7 @@ public final class SampleBundles {
      * @param members of the class, which may set the field {@code text} that {@code toString()} returns
      */
     Path notifier(String name, String version, String attributes, String members, Map<String, String> instructions) {
-        String source =
-                """
+        String source = """
                 @Component(%s property = Notifier.TYPE + "=%s")
                 public class Sample implements Notifier {
                     volatile String text = "%s";
@@ -74,8 +71,7 @@ public final class SampleBundles {
 
     /** A bundle activator that registers itself as a notifier, and then executes statements with {@code context}. */
     Path activator(String name, String version, String onStart, String onStop) {
-        String source =
-                """
+        String source = """
                 public class Sample implements BundleActivator, Notifier {
                     public void start(BundleContext context) throws Exception {
                         context.registerService(Notifier.class, this, new Hashtable<>(Map.of(Notifier.TYPE, "%s")));
@@ -95,8 +91,7 @@ public final class SampleBundles {
 
     /** An agent of the type NAME whose {@code toString()} is its version. */
     public Path agent(String name, String version) {
-        String source =
-                """
+        String source = """
                 @Component(property = ResourceAgent.TYPE + "=%s")
                 public class Sample implements ResourceAgent {
                     public Metadata metadata() { return new Metadata("sample", List.of(), Map.of()); }
@@ -109,8 +104,7 @@ public final class SampleBundles {
 
     /** A fencing driver of the type NAME whose {@code toString()} is its version. */
     public Path driver(String name, String version) {
-        String source =
-                """
+        String source = """
                 @Component(property = FencingDriver.TYPE + "=%s")
                 public class Sample implements FencingDriver {
                     public Metadata metadata() { return new Metadata("sample", List.of()); }
@@ -123,8 +117,7 @@ public final class SampleBundles {
 
     /** A fencing driver of the type NAME that passes its device checks, but hangs before it switches a node off. */
     public Path hangingDriver(String name) {
-        String source =
-                """
+        String source = """
                 @Component(property = FencingDriver.TYPE + "=%s")
                 public class Sample implements FencingDriver {
                     public Metadata metadata() { return new Metadata("sample", List.of()); }
@@ -147,8 +140,7 @@ public final class SampleBundles {
      * that sends each client the number of monitor operations so far.
      */
     Path counterAgent(int port) {
-        String source =
-                """
+        String source = """
                 @Component(property = ResourceAgent.TYPE + "=ocf:demo:Counter")
                 public class Sample implements ResourceAgent {
                     private volatile java.net.ServerSocket server;

@@ -19,8 +19,7 @@ import org.systole.testbed.Programs;
 /** OCF scripts as agents of a running node. */
 @Tag("slow")
 class ScriptsOfANodeIT {
-    private static final String MARKER =
-            """
+    private static final String MARKER = """
             #!/bin/sh
             f=$OCF_RESKEY_file
             case $1 in
@@ -52,14 +51,12 @@ class ScriptsOfANodeIT {
                 node.base().resolve("agent-ocf.conf"),
                 "ocf_root = " + work.resolve("ocf") + "\nlsb_directory = " + work.resolve("none")
                         + "\nsystemctl =\nnative = ocf:heartbeat:IPaddr2\n");
-        node.configuration(
-                """
+        node.configuration("""
                 <primitive id="marker" class="ocf" provider="test" type="Marker">
                   <instance_attributes id="marker-a"><nvpair id="marker-a-file" name="file" value="%s"/></instance_attributes>
                   <operations><op id="marker-m" name="monitor" interval="1s" timeout="20s"/></operations>
                 </primitive>
-                """
-                        .formatted(file));
+                """.formatted(file));
         node.start();
         node.awaitPrinted("n1 is online");
         await().atMost(NodeUnderTest.SOON)
@@ -115,9 +112,10 @@ class ScriptsOfANodeIT {
                 MARKER.replace("start) ", "start) echo looking for the disk; sleep 1234.5; "));
         Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.move(temporary, script);
-        await().atMost(NodeUnderTest.SOON).untilAsserted(() -> assertThat(
-                        node.ask("crm_resource", "--list-agents").text())
-                .contains("ocf:test:Slow"));
+        await().atMost(NodeUnderTest.SOON)
+                .untilAsserted(() -> assertThat(
+                                node.ask("crm_resource", "--list-agents").text())
+                        .contains("ocf:test:Slow"));
         NodeUnderTest.Ended created = node.ask(
                 "cibadmin",
                 "-C",
@@ -131,12 +129,14 @@ class ScriptsOfANodeIT {
 
         for (String command : List.of("crm_resource --why -r slow", "systole history")) {
             List<String> words = List.of(command.split(" "));
-            await().atMost(NodeUnderTest.SOON).untilAsserted(() -> assertThat(node.ask(
-                                    words.get(0), words.subList(1, words.size()).toArray(new String[0]))
-                            .text())
-                    .as(command)
-                    .contains("no response from agent ocf:test:Slow within 3000 ms")
-                    .contains("load ", "Slow", "sleep", "looking for the disk"));
+            await().atMost(NodeUnderTest.SOON)
+                    .untilAsserted(() -> assertThat(node.ask(
+                                            words.get(0),
+                                            words.subList(1, words.size()).toArray(new String[0]))
+                                    .text())
+                            .as(command)
+                            .contains("no response from agent ocf:test:Slow within 3000 ms")
+                            .contains("load ", "Slow", "sleep", "looking for the disk"));
         }
     }
 
@@ -147,9 +147,10 @@ class ScriptsOfANodeIT {
                 .untilAsserted(() -> assertThat(Files.readAllLines(monitored)).contains("0", "1000"));
 
         Files.delete(scripts.resolve("test/Marker"));
-        await().atMost(NodeUnderTest.SOON).untilAsserted(() -> assertThat(
-                        node.ask("crm_resource", "--list-agents").text())
-                .doesNotContain("ocf:test:Marker"));
+        await().atMost(NodeUnderTest.SOON)
+                .untilAsserted(() -> assertThat(
+                                node.ask("crm_resource", "--list-agents").text())
+                        .doesNotContain("ocf:test:Marker"));
         assertThat(file).hasContent("marker");
         Files.delete(monitored);
 

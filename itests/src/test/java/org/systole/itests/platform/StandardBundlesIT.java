@@ -45,8 +45,7 @@ class StandardBundlesIT {
 
     @Test
     void aComponentGetsItsSettingsAndKeepsRunningWhenTheyChange() throws IOException {
-        String members =
-                """
+        String members = """
                 @interface Settings { String room() default "lobby"; int retries() default 1; }
                 private int calls;
                 @Activate @Modified void set(Settings s) { text = s.room() + " " + s.retries() + " call " + ++calls; }
@@ -193,16 +192,14 @@ class StandardBundlesIT {
     void eventAdminDeliversEventsAndGogoExecutesCommands() throws IOException {
         SampleBundles bundles = new SampleBundles(
                 work, released("org.apache.felix.eventadmin"), released("org.apache.felix.gogo.runtime"));
-        String events =
-                """
+        String events = """
                 @Activate public Sample(BundleContext context, @Reference org.osgi.service.event.EventAdmin admin) {
                     context.registerService(org.osgi.service.event.EventHandler.class, event -> text = event.getTopic(),
                             new Hashtable<>(Map.of("event.topics", "demo/*")));
                     admin.postEvent(new org.osgi.service.event.Event("demo/ping", Map.of()));
                 }
                 """;
-        String commands =
-                """
+        String commands = """
                 @Reference org.apache.felix.service.command.CommandProcessor gogo;
                 @Activate void run() throws Exception {
                     var out = new java.io.ByteArrayOutputStream();
@@ -214,8 +211,9 @@ class StandardBundlesIT {
         drop("org.apache.felix.eventadmin", "org.apache.felix.gogo.runtime", "org.apache.felix.gogo.command");
         platform.drop(bundles.notifier("events", "1.0.0", "", events, Map.of()), "events.jar");
         platform.awaitNotifier("events", "demo/ping");
-        await().atMost(SOON).until(() -> platform.plugins().list().stream()
-                .allMatch(plugin -> plugin.state() == NodePlugins.State.ACTIVE));
+        await().atMost(SOON)
+                .until(() -> platform.plugins().list().stream()
+                        .allMatch(plugin -> plugin.state() == NodePlugins.State.ACTIVE));
         platform.drop(bundles.notifier("commands", "1.0.0", "", commands, Map.of()), "commands.jar");
 
         platform.awaitNotifier("commands", "true");

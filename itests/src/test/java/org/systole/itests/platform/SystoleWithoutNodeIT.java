@@ -9,8 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The installed command answers these on a machine where no node runs. */
 class SystoleWithoutNodeIT {
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
               <crm_config/><nodes><node id="1" uname="n1"/></nodes>
               <resources><primitive id="strip" class="stonith" type="apc"><instance_attributes id="a">

@@ -33,7 +33,10 @@ final class CibFiles {
 
     /** Pacemaker 3.0.2 renamed these options. */
     private static void useOldName(Tag option) {
-        option.attributes().computeIfPresent("name", (key, name) -> name.replaceFirst("^fencing-", "stonith-")
-                .replaceFirst("^(stop|cancel)-removed-", "stop-orphan-"));
+        option.attributes()
+                .computeIfPresent(
+                        "name",
+                        (key, name) -> name.replaceFirst("^fencing-", "stonith-")
+                                .replaceFirst("^(stop|cancel)-removed-", "stop-orphan-"));
     }
 }

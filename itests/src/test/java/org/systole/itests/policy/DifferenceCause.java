@@ -20,12 +20,13 @@ final class DifferenceCause {
         return switch (tag.name()) {
             case "group", "clone", "bundle", "resource_set", "rsc_order", "rsc_ticket" -> Stream.of(tag.name());
             case "rsc_colocation" -> Stream.of(tag.get("score").startsWith("-") ? "anti-colocation" : "colocation");
-            case "meta_attributes", "cluster_property_set" -> tag.all("nvpair")
-                    .map(pair -> pair.get("name"))
-                    .filter(name -> !name.equals("stonith-enabled"));
-            case "lrm_rsc_op" -> Set.of("0", "7", "8").contains(tag.get("rc-code"))
-                    ? Stream.empty()
-                    : Stream.of((tag.get("op-status").equals("-1") ? "pending " : "failed ") + tag.get("operation"));
+            case "meta_attributes", "cluster_property_set" ->
+                tag.all("nvpair").map(pair -> pair.get("name")).filter(name -> !name.equals("stonith-enabled"));
+            case "lrm_rsc_op" ->
+                Set.of("0", "7", "8").contains(tag.get("rc-code"))
+                        ? Stream.empty()
+                        : Stream.of(
+                                (tag.get("op-status").equals("-1") ? "pending " : "failed ") + tag.get("operation"));
             default -> Stream.empty();
         };
     }

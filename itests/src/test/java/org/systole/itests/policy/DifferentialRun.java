@@ -129,12 +129,17 @@ final class DifferentialRun {
         Tag fast = CibShrinker.shrink(
                 Tag.of(original.cib()),
                 cib -> unvalidated.compare(cib.element()).filter(same).isPresent());
-        return schedulers.compare(fast.element()).filter(same).orElseGet(() -> schedulers
-                .compare(CibShrinker.shrink(Tag.of(original.cib()), cib -> schedulers
-                                .compare(cib.element())
-                                .filter(same)
-                                .isPresent())
-                        .element())
-                .orElseThrow());
+        return schedulers
+                .compare(fast.element())
+                .filter(same)
+                .orElseGet(() -> schedulers
+                        .compare(CibShrinker.shrink(
+                                        Tag.of(original.cib()),
+                                        cib -> schedulers
+                                                .compare(cib.element())
+                                                .filter(same)
+                                                .isPresent())
+                                .element())
+                        .orElseThrow());
     }
 }

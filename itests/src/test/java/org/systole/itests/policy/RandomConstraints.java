@@ -112,14 +112,16 @@ final class RandomConstraints {
                 "expression", "id", rule.get("id") + "-x" + rule.children().size());
         switch (draw.below(4)) {
             case 0 -> expression.with("attribute", "rack").with("operation", draw.any("defined", "not_defined"));
-            case 1 -> expression
-                    .with("attribute", "#uname")
-                    .with("operation", draw.any("eq", "ne"))
-                    .with("value", draw.any(nodes));
-            default -> expression
-                    .with("attribute", "rack")
-                    .with("operation", draw.any("eq", "ne", "lt", "gte"))
-                    .with("value", draw.any("a", "b"));
+            case 1 ->
+                expression
+                        .with("attribute", "#uname")
+                        .with("operation", draw.any("eq", "ne"))
+                        .with("value", draw.any(nodes));
+            default ->
+                expression
+                        .with("attribute", "rack")
+                        .with("operation", draw.any("eq", "ne", "lt", "gte"))
+                        .with("value", draw.any("a", "b"));
         }
     }
 
@@ -138,14 +140,16 @@ final class RandomConstraints {
         switch (draw.below(4)) {
             case 0 -> date.with("operation", "gt").with("start", draw.any("2020-01-01", "2030-01-01"));
             case 1 -> date.with("operation", "lt").with("end", draw.any("2020-01-01", "2030-01-01"));
-            case 2 -> date.with("operation", "in_range")
-                    .with("start", draw.any("2023-11-01", "2023-11-14 20:00:00Z"))
-                    .add("duration", "id", id + "-duration")
-                    .with(draw.any("days", "hours", "months"), draw.any("1", "3"));
-            default -> date.with("operation", "date_spec")
-                    .add("date_spec", "id", id + "-spec")
-                    .with("hours", draw.any("8-16", "20-23", "22"))
-                    .with("weekdays", draw.any("1-5", "6-7", "2"));
+            case 2 ->
+                date.with("operation", "in_range")
+                        .with("start", draw.any("2023-11-01", "2023-11-14 20:00:00Z"))
+                        .add("duration", "id", id + "-duration")
+                        .with(draw.any("days", "hours", "months"), draw.any("1", "3"));
+            default ->
+                date.with("operation", "date_spec")
+                        .add("date_spec", "id", id + "-spec")
+                        .with("hours", draw.any("8-16", "20-23", "22"))
+                        .with("weekdays", draw.any("1-5", "6-7", "2"));
         }
     }
 

@@ -45,16 +45,15 @@ final class SituationCib {
 
     static Tag of(int seed) {
         SituationCib generator = new SituationCib(seed);
-        Consumer<SituationCib> builder =
-                switch (situation(seed)) {
-                    case ANY_OF_SET -> SituationCib::anyOfSet;
-                    case OLD_MIGRATION_FAILURE -> SituationCib::oldMigrationFailure;
-                    case ORDERED_MIGRATIONS -> SituationCib::orderedMigrations;
-                    case RELOAD_AFTER_MIGRATION -> SituationCib::reloadAfterMigration;
-                    case IGNORED_FAILURE -> SituationCib::ignoredFailure;
-                    case CROWDED_CLONE -> SituationCib::crowdedClone;
-                    case ORDERED_STOPS -> SituationCib::orderedStops;
-                };
+        Consumer<SituationCib> builder = switch (situation(seed)) {
+            case ANY_OF_SET -> SituationCib::anyOfSet;
+            case OLD_MIGRATION_FAILURE -> SituationCib::oldMigrationFailure;
+            case ORDERED_MIGRATIONS -> SituationCib::orderedMigrations;
+            case RELOAD_AFTER_MIGRATION -> SituationCib::reloadAfterMigration;
+            case IGNORED_FAILURE -> SituationCib::ignoredFailure;
+            case CROWDED_CLONE -> SituationCib::crowdedClone;
+            case ORDERED_STOPS -> SituationCib::orderedStops;
+        };
         builder.accept(generator);
         return generator.cluster.cib();
     }

@@ -33,11 +33,13 @@ class HeartbeatExamplesIT {
             failOver(cluster, "node2", 1);
 
             assertThat(device.commands("node2")).containsExactly("off", "on");
-            await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(site.logged("/var/log/alarms"))
-                    .singleElement()
-                    .asString()
-                    .startsWith("--fs-name " + site.example().values("fsname").get(0) + " --ce node2 --type PVFS2_HA")
-                    .contains("server1 starting", "on failover compute element node5"));
+            await().atMost(TestCluster.LIMIT)
+                    .untilAsserted(() -> assertThat(site.logged("/var/log/alarms"))
+                            .singleElement()
+                            .asString()
+                            .startsWith("--fs-name "
+                                    + site.example().values("fsname").get(0) + " --ce node2 --type PVFS2_HA")
+                            .contains("server1 starting", "on failover compute element node5"));
             assertThat(site.logged("/var/log/syslog"))
                     .anyMatch(line -> line.matches(".*PVFS2: server1 starting .* on its normal compute element node2"))
                     .anyMatch(line -> line.matches(".*PVFS2: server1 starting .* on failover compute element node5.*"));

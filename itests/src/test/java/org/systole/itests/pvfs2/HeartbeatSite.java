@@ -19,8 +19,7 @@ record HeartbeatSite(Bed bed, HeartbeatExample example) {
     static final int SERVERS = 4;
 
     private static final String BOOT_SCRIPT = "heartbeat-site-boot.sh";
-    private static final String HA_CF =
-            """
+    private static final String HA_CF = """
             use_logd yes
             mcast eth0 %s 3335 1 0
             auto_failback yes

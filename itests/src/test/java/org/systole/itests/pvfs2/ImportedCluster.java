@@ -105,9 +105,10 @@ final class ImportedCluster implements AutoCloseable {
     /** Waits until the kernel shows the server's address, disk and socket on this node. */
     void awaitServer(int server, String node) {
         List<String> parts = List.of(bed.addresses().virtual(server), "label" + server, socket(server));
-        await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(parts)
-                .as("server%d runs on %s", server, node)
-                .allMatch(part -> watcher.holder(part).equals(Optional.of(node))));
+        await().atMost(TestCluster.LIMIT)
+                .untilAsserted(() -> assertThat(parts)
+                        .as("server%d runs on %s", server, node)
+                        .allMatch(part -> watcher.holder(part).equals(Optional.of(node))));
     }
 
     private String socket(int server) {
@@ -116,8 +117,9 @@ final class ImportedCluster implements AutoCloseable {
 
     /** Starts Systole on a node that its fence device has reset. */
     void restart(String node) {
-        await(node + " is switched on").atMost(TestCluster.LIMIT).until(() -> bed.pid1(node)
-                .isPresent());
+        await(node + " is switched on")
+                .atMost(TestCluster.LIMIT)
+                .until(() -> bed.pid1(node).isPresent());
         bed.boot(node); // waits for the end of the boot
         site.boot(node);
         bed.startNode(node);
@@ -129,8 +131,9 @@ final class ImportedCluster implements AutoCloseable {
     }
 
     private void awaitHealthy() {
-        await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> assertThat(status())
-                .contains("HEALTHY"));
+        await().atMost(TestCluster.LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(status()).contains("HEALTHY"));
     }
 
     private String status() {
@@ -159,9 +162,11 @@ final class ImportedCluster implements AutoCloseable {
     }
 
     void assertFilesAreIntact() {
-        assertThat(files.keySet()).isNotEmpty().allMatch(name -> client.read(name)
-                .filter(content -> Arrays.equals(content, files.get(name)))
-                .isPresent());
+        assertThat(files.keySet())
+                .isNotEmpty()
+                .allMatch(name -> client.read(name)
+                        .filter(content -> Arrays.equals(content, files.get(name)))
+                        .isPresent());
     }
 
     List<Watcher.Doubling> doublings() {

@@ -15,8 +15,7 @@ final class IpmiControllers implements AutoCloseable {
     private static final String CONTROLLER =
             "mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\nmc_enable 0x20\n";
 
-    private static final String SETTINGS =
-            """
+    private static final String SETTINGS = """
             name "bmc"
             set_working_mc 0x20
               startlan 1
@@ -29,8 +28,7 @@ final class IpmiControllers implements AutoCloseable {
               user 2 true "%s" "%s" admin 10 md5
             """;
 
-    private static final String CHASSIS =
-            """
+    private static final String CHASSIS = """
             case "$*" in
             "get power") if ../bed state | grep -qx 'node%1$d on'; then echo power:1; else echo power:0; fi ;;
             "set power 0") ../bed power off %1$d ;;

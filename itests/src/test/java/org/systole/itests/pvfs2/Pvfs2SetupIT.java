@@ -71,9 +71,10 @@ class Pvfs2SetupIT {
     }
 
     private void awaitStatus(String node, String... texts) {
-        await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> assertThat(
-                        cluster.run(node, "systole status").text())
-                .contains(texts));
+        await().atMost(TestCluster.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() ->
+                        assertThat(cluster.run(node, "systole status").text()).contains(texts));
     }
 
     private void assertANewClientWrites(String name) throws InterruptedException {
@@ -228,13 +229,10 @@ class Pvfs2SetupIT {
         try (TestCluster single = start("pvfs2-disks", ClusterSpec.empty(1))) {
             refusesWhatTheServerRefuses();
             write(FILE, example().replaceAll("(/san/[0-3])/", "$1/pvfs2/"));
-            single.require(
-                    "node1",
-                    """
+            single.require("node1", """
                     mount LABEL=label0 /san/0; pvfs2-server -f -a virtual1 %s; umount /san/0
                     mount LABEL=label1 /san/1; echo mine > /san/1/thesis; umount /san/1
-                    """
-                            .formatted(FILE));
+                    """.formatted(FILE));
 
             assertThat(refusal(SETUP, 1))
                     .contains("storage space /san/0/pvfs2/pvfs2/", "virtual1=LABEL=label0,/san/0.")

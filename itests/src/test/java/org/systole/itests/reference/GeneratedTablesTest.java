@@ -38,8 +38,7 @@ class GeneratedTablesTest {
                         Parameter.optional("mac", "", "has no effect; obsolete"),
                         Parameter.optional("pid_file", "", "a|b; by default below /run"),
                         Parameter.optional("quick", "no", "yes: skip pid_file, as --force does"))))
-                .endsWith(
-                        """
+                .endsWith("""
                         | `ip`, `ipaddr` | required | The address. |
                         | `pid_file` | below `/run` | a\\|b. |
                         | `quick` | `no` | `yes`: skip `pid_file`, as `--force` does. |

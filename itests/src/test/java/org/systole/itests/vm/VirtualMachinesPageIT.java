@@ -166,9 +166,10 @@ class VirtualMachinesPageIT {
     /** Returns the target, once it has received a part of the guest's memory. */
     private String beginSlowMigration() {
         cluster.require("node1", "virsh migrate-setspeed vm1 1; systole standby node1");
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(
-                        cluster.run("node1", "virsh domjobinfo vm1").text())
-                .containsPattern("Memory processed: .* MiB"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(
+                                cluster.run("node1", "virsh domjobinfo vm1").text())
+                        .containsPattern("Memory processed: .* MiB"));
         Map<String, String> now = states.latest();
         assertThat(now).containsEntry("node1", RunStates.RUNNING).containsValue("inmigrate");
         return now.containsKey("node2") ? "node2" : "node3";

@@ -169,8 +169,9 @@ final class Activation {
             return Failure.of(RootCause.of(e));
         }
         Bundle bundle = unresolved.get();
-        String cause = UnmetRequirements.explain(bundle.adapt(BundleRevision.class), namespace -> runtime.isolation()
-                        .available(bundle, namespace))
+        String cause = UnmetRequirements.explain(
+                        bundle.adapt(BundleRevision.class),
+                        namespace -> runtime.isolation().available(bundle, namespace))
                 .orElseGet(() -> RootCause.oneLine(String.valueOf(e.getMessage())));
         return new Failure(State.UNRESOLVED, cause, Retry.ON_NEW_SETTINGS_OR_PLUG_IN);
     }

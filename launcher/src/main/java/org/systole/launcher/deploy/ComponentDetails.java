@@ -59,10 +59,10 @@ record ComponentDetails(List<Component> components, List<Setting> settings) {
     private static Component describe(String name, Object component, Object instance) {
         return switch ((Integer) field(instance, "state")) {
             case ACTIVE -> new Component(name, "active", "");
-            case ComponentStates.UNSATISFIED_REFERENCE -> new Component(
-                    name, "unsatisfied", ComponentStates.missingServices(component, instance));
-            case ComponentStates.FAILED_ACTIVATION -> new Component(
-                    name, "failed", ComponentStates.failure(component, instance));
+            case ComponentStates.UNSATISFIED_REFERENCE ->
+                new Component(name, "unsatisfied", ComponentStates.missingServices(component, instance));
+            case ComponentStates.FAILED_ACTIVATION ->
+                new Component(name, "failed", ComponentStates.failure(component, instance));
             default -> new Component(name, "satisfied", "");
         };
     }

@@ -160,8 +160,9 @@ final class ServiceGate implements EventListenerHook, FindHook {
         boolean wanted = state != null
                 && state.open
                 && Installed.apiInterfaces(service).stream()
-                        .anyMatch(name -> listeners.stream().anyMatch(listener -> String.valueOf(listener.getFilter())
-                                .contains(name)));
+                        .anyMatch(name -> listeners.stream()
+                                .anyMatch(listener ->
+                                        String.valueOf(listener.getFilter()).contains(name)));
         if (wanted) {
             inBackground(state, "bind", () -> {
                 RECIPIENT.set(to);

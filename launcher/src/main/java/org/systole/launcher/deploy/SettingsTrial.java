@@ -39,8 +39,9 @@ final class SettingsTrial {
     boolean hasEnded() {
         return System.nanoTime() - begin > LIMIT.toNanos()
                 || (delivered.isDone()
-                        && readers.of(pid).stream().allMatch(reader -> reader.instances().stream()
-                                .allMatch(instance -> isSettled(reader.component(), instance))));
+                        && readers.of(pid).stream()
+                                .allMatch(reader -> reader.instances().stream()
+                                        .allMatch(instance -> isSettled(reader.component(), instance))));
     }
 
     /** What fails with these values, and did not fail in the same way with the previous ones. */
@@ -56,10 +57,11 @@ final class SettingsTrial {
     }
 
     private Stream<String> failures() {
-        return readers.of(pid).stream().flatMap(reader -> reader.instances().stream()
-                .filter(instance -> (Integer) field(instance, "state") == ComponentStates.FAILED_ACTIVATION)
-                .map(instance -> "component " + field(reader.component(), "name") + " "
-                        + ComponentStates.failure(reader.component(), instance)));
+        return readers.of(pid).stream()
+                .flatMap(reader -> reader.instances().stream()
+                        .filter(instance -> (Integer) field(instance, "state") == ComponentStates.FAILED_ACTIVATION)
+                        .map(instance -> "component " + field(reader.component(), "name") + " "
+                                + ComponentStates.failure(reader.component(), instance)));
     }
 
     /** The node uses each service of its API at once, so such a component is satisfied only while it starts. */

@@ -60,12 +60,11 @@ final class UnmetRequirements {
         if (name.isEmpty()) {
             return "it needs the capability " + namespace + " " + filter + ", which no active bundle provides";
         }
-        String kind =
-                switch (namespace) {
-                    case PackageNamespace.PACKAGE_NAMESPACE -> "package";
-                    case BundleNamespace.BUNDLE_NAMESPACE -> "bundle";
-                    default -> namespace + " capability";
-                };
+        String kind = switch (namespace) {
+            case PackageNamespace.PACKAGE_NAMESPACE -> "package";
+            case BundleNamespace.BUNDLE_NAMESPACE -> "bundle";
+            default -> namespace + " capability";
+        };
         String attribute = kind.equals("bundle") ? Constants.BUNDLE_VERSION_ATTRIBUTE : Constants.VERSION_ATTRIBUTE;
         String present = available.stream()
                 .filter(capability ->

@@ -65,8 +65,9 @@ class DeployerTest {
     @AfterEach
     void stop() {
         deployer.close();
-        await().atMost(SOON).until(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().matches("systole-(un)?deploy.*")));
+        await().atMost(SOON)
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(thread -> thread.getName().matches("systole-(un)?deploy.*")));
         platform.close();
     }
 
@@ -212,10 +213,7 @@ class DeployerTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '#',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '#', textBlock = """
             Import-Package: org.systole.api;version="[2,3)" # it needs the package org.systole.api in version 2.0.0 or later, below 3.0.0, but this node has version 1.2.0 (build
             Import-Package: lib,other;resolution:=optional # it needs the package lib, which no active bundle provides (embed the library, or deploy it as a bundle)
             Require-Bundle: lib;bundle-version="[1,2]" # it needs the bundle lib in version 1.0.0 or later, up to 2.0.0, which no
@@ -244,10 +242,11 @@ class DeployerTest {
         await().atMost(SOON).ignoreExceptions().until(() -> providers("a").equals(List.of("z 2.0.0")));
 
         Files.delete(base.resolve("deploy/z.jar"));
-        await().atMost(SOON).untilAsserted(() -> assertThat(deployer.problems())
-                .singleElement()
-                .asString()
-                .contains("deploy/a.jar (a 1.0.0) still uses a library", "it needs the package lib"));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(deployer.problems())
+                        .singleElement()
+                        .asString()
+                        .contains("deploy/a.jar (a 1.0.0) still uses a library", "it needs the package lib"));
         assertThat(listed("a")).containsExactly("LOCAL 1.0.0 ACTIVE");
     }
 
@@ -292,10 +291,13 @@ class DeployerTest {
 
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 100));
 
-        await().atMost(SOON).untilAsserted(() -> assertThat(deployer.problems())
-                .singleElement()
-                .asString()
-                .contains("deploy/s.jar is not used: it is not a jar file", "previous version (s 1.0.0) stays active"));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(deployer.problems())
+                        .singleElement()
+                        .asString()
+                        .contains(
+                                "deploy/s.jar is not used: it is not a jar file",
+                                "previous version (s 1.0.0) stays active"));
         assertThat(listed("s")).containsExactly("LOCAL 1.0.0 ACTIVE", "SHIPPED 9.0.0 OVERRIDDEN");
     }
 

@@ -153,7 +153,8 @@ class DirectoryTest {
         now.addAndGet(SECOND);
 
         assertThat(directory.settings()).isEqualTo(before);
-        assertThat(directory.rejected()).hasSize(2).allMatch(file -> file.problem()
-                .contains("chmod go-w " + path));
+        assertThat(directory.rejected())
+                .hasSize(2)
+                .allMatch(file -> file.problem().contains("chmod go-w " + path));
     }
 }

@@ -47,8 +47,10 @@ class MessagesTest {
     }
 
     private static void look(String path, String text) {
-        CODE.matcher(text).results().forEach(found -> said.computeIfAbsent(found.group(1), code -> new TreeSet<>())
-                .add(path));
+        CODE.matcher(text)
+                .results()
+                .forEach(found -> said.computeIfAbsent(found.group(1), code -> new TreeSet<>())
+                        .add(path));
         Matcher warns = WARNS.matcher(text);
         while (warns.find()) {
             long line = text.substring(0, warns.start()).lines().count();

@@ -68,9 +68,7 @@ class VocabularyTest {
 
     @Test
     void literalsAreCheckedButCommentsAreNot(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(
-                directory.resolve("A.java"),
-                """
+        Path file = Files.writeString(directory.resolve("A.java"), """
                 /** Somebody wrote this. */
                 class A {
                     String anew(int n) {

@@ -77,11 +77,13 @@ final class ApcConsole implements Dialogue {
     private void deviceManager(Keyboard keyboard) throws IOException, InterruptedException, ToMainMenu {
         String menu = title("Device Manager")
                 + switch (dialect) {
-                    case APC_V3 -> "\n      1- Bank Monitor/Configuration\n      2- Outlet Management\n"
-                            + "      3- Power Supply Status\n";
+                    case APC_V3 ->
+                        "\n      1- Bank Monitor/Configuration\n      2- Outlet Management\n"
+                                + "      3- Power Supply Status\n";
                     case APC_V2_USER -> "\n      1- Phase Monitor\n      2- Outlet Control\n";
-                    default -> "\n      1- Phase Monitor/Configuration\n      2- Outlet Restriction Configuration\n"
-                            + "      3- Outlet Control/Configuration\n";
+                    default ->
+                        "\n      1- Phase Monitor/Configuration\n      2- Outlet Restriction Configuration\n"
+                                + "      3- Outlet Control/Configuration\n";
                 };
         String way = dialect == Front.Dialect.APC_V3 || dialect == Front.Dialect.APC_V2_USER ? "2" : "3";
         for (String choice = choose(keyboard, menu); choice != null; choice = choose(keyboard, menu)) {

@@ -14,8 +14,7 @@ import java.util.TreeMap;
 
 /** The words of the command line, read and checked. */
 final class Arguments {
-    static final String USAGE =
-            """
+    static final String USAGE = """
             usage: java -cp 'powerstrip.jar:lib/*' org.systole.powerstrip.PowerStrip [option...]
               --listen ADDRESS:PORT    address on which to serve SNMP; may be repeated (default 127.0.0.1:161)
               --family F               rpdu, rpdu2, masterswitch, masterswitch-plus, baytech (default rpdu)

@@ -6,8 +6,7 @@ import java.util.stream.Collectors;
 
 /** The orders that make a running strip misbehave, press its buttons, and tell its true state. */
 final class Orders {
-    static final String HELP =
-            """
+    static final String HELP = """
             off|on N           press the outlet's button; returns when switched
             state              the true state of every outlet
             lie [N]            accept commands and do nothing

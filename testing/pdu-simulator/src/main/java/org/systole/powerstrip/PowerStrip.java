@@ -70,13 +70,12 @@ public final class PowerStrip implements AutoCloseable {
     private void openDoors(Settings settings, int port) throws IOException {
         Rows rows = new Rows(outlets, faults, journal);
         for (Front front : settings.fronts()) {
-            Dialogue dialogue =
-                    switch (front.dialect()) {
-                        case APC_CLI -> new ApcCommandLine(rows);
-                        case APC_PLUS -> new ApcPlusConsole(rows);
-                        case APC_V2, APC_V2_USER, APC_V3 -> new ApcConsole(front.dialect(), rows);
-                        case BAYTECH_MODULE, BAYTECH_MENU, BAYTECH_STRIP -> new BaytechConsole(front, rows);
-                    };
+            Dialogue dialogue = switch (front.dialect()) {
+                case APC_CLI -> new ApcCommandLine(rows);
+                case APC_PLUS -> new ApcPlusConsole(rows);
+                case APC_V2, APC_V2_USER, APC_V3 -> new ApcConsole(front.dialect(), rows);
+                case BAYTECH_MODULE, BAYTECH_MENU, BAYTECH_STRIP -> new BaytechConsole(front, rows);
+            };
             SshDoor door = new SshDoor(front, dialogue, faults, journal);
             doors.add(door);
             InetSocketAddress first = settings.addresses().get(0);

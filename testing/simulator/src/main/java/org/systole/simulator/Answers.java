@@ -51,9 +51,10 @@ final class Answers {
         coverage.strangeAnswers++;
         return switch (agenda.pick(4)) {
             case 0 -> new Execution(false, Ended.TIMEOUT, 1, "simulated time-out", 5);
-            case 1 -> running
-                    ? done(one(promoted ? OF_WHAT_IS_PROMOTED : OF_WHAT_RUNS), "simulated: not as it should")
-                    : done(5, "not installed");
+            case 1 ->
+                running
+                        ? done(one(promoted ? OF_WHAT_IS_PROMOTED : OF_WHAT_RUNS), "simulated: not as it should")
+                        : done(5, "not installed");
             case 2 -> running ? done(truth, "") : new Execution(false, Ended.NOT_INSTALLED, 5, "not installed", 5);
             default -> done(one(ERRORS), "simulated error");
         };

@@ -71,11 +71,12 @@ final class Chaos {
             case 12 -> paint();
             case 13, 14, 15, 16 -> prefer();
             case 17 -> ask(new Verb.Fence(victim, "reboot", "simulated request", "simulator"));
-            default -> ask(
-                    agenda.chance(0.5)
-                            ? new Verb.Drain(victim, "simulator")
-                            : new Verb.CleanUp(
-                                    new org.systole.api.model.ResourceId("g0a"), Optional.empty(), "simulator"));
+            default ->
+                ask(
+                        agenda.chance(0.5)
+                                ? new Verb.Drain(victim, "simulator")
+                                : new Verb.CleanUp(
+                                        new org.systole.api.model.ResourceId("g0a"), Optional.empty(), "simulator"));
         }
         // Two nodes survive only one fault at a time.
         agenda.within(
@@ -121,10 +122,11 @@ final class Chaos {
             }
             case 2 -> ask(new Verb.Fence(to, "reboot", "simulated request", "simulator"));
             case 3 -> ask(new Verb.Fence(from, "reboot", "simulated request", "simulator"));
-            case 4 -> simulation.log.leader().ifPresent(leader -> {
-                simulation.killProcess(leader);
-                agenda.within(100, 4000, () -> simulation.startProcess(leader));
-            });
+            case 4 ->
+                simulation.log.leader().ifPresent(leader -> {
+                    simulation.killProcess(leader);
+                    agenda.within(100, 4000, () -> simulation.startProcess(leader));
+                });
             default -> split();
         }
     }

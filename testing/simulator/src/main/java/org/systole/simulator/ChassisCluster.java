@@ -122,14 +122,19 @@ final class ChassisCluster {
 
     /** A1: the services run within the bound, and keep running. */
     void expectServices() {
-        expect("A1 the services run", 5000, () -> places().entrySet().stream()
-                .noneMatch(service -> service.getValue().isEmpty()));
+        expect(
+                "A1 the services run",
+                5000,
+                () -> places().entrySet().stream()
+                        .noneMatch(service -> service.getValue().isEmpty()));
     }
 
     /** A2: every node is online. A3: there is no fail count, as no agent fails. A4: no fencing lacks a cause. */
     private void expectHealth() {
-        expect("A2 all nodes are online", 15_000, () -> simulation.names().stream()
-                .allMatch(this::isOnline));
+        expect(
+                "A2 all nodes are online",
+                15_000,
+                () -> simulation.names().stream().allMatch(this::isOnline));
         expectServices();
         for (NodeId node : simulation.names()) {
             Set<String> attributes =

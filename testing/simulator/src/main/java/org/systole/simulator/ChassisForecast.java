@@ -92,9 +92,10 @@ final class ChassisForecast {
         }
         places.values().removeIf(List::isEmpty);
         places.replaceAll((id, nodes) -> forecast.destinations().getOrDefault(id, nodes));
-        cluster.expect("R3 the services run as forecast " + places, 20_000, () -> cluster.places()
-                .entrySet()
-                .containsAll(places.entrySet()));
+        cluster.expect(
+                "R3 the services run as forecast " + places,
+                20_000,
+                () -> cluster.places().entrySet().containsAll(places.entrySet()));
     }
 
     private static long promisedMillis(Forecast forecast) {

@@ -167,8 +167,9 @@ final class Configurations {
         String level = "<fencing-level id='f%d' target-pattern='node.*' index='%d' devices='%s'/>";
         return switch (options.supply()) {
             case ONE, WATCHDOG -> "";
-            case LEVELS -> "<fencing-topology>" + level.formatted(2, 2, "power-b") + level.formatted(1, 1, "power-a")
-                    + "</fencing-topology>";
+            case LEVELS ->
+                "<fencing-topology>" + level.formatted(2, 2, "power-b") + level.formatted(1, 1, "power-a")
+                        + "</fencing-topology>";
             case TWO_FEEDS -> "<fencing-topology>" + level.formatted(1, 1, "power-a,power-b") + "</fencing-topology>";
         };
     }

@@ -82,9 +82,11 @@ final class Homecoming {
             }
         }
         if (simulation.options.checks(Check.EXACTLY)) {
-            world.machines().values().forEach(m -> m.running.keySet().stream()
-                    .filter(s -> !wanted.contains(s))
-                    .forEach(s -> missing.add("L5 " + s + " runs on " + m.node + " and is not configured")));
+            world.machines()
+                    .values()
+                    .forEach(m -> m.running.keySet().stream()
+                            .filter(s -> !wanted.contains(s))
+                            .forEach(s -> missing.add("L5 " + s + " runs on " + m.node + " and is not configured")));
         }
     }
 

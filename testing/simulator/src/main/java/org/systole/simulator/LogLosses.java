@@ -64,8 +64,9 @@ final class LogLosses {
 
     /** Rebuilt voters take the operator's configuration for true. */
     private boolean runsWithinScopes(ClusterState state) {
-        return simulation.world.machines().values().stream().allMatch(machine -> machine.records.keySet().stream()
-                .allMatch(resource -> state.scopeOf(resource).test(machine.node)));
+        return simulation.world.machines().values().stream()
+                .allMatch(machine -> machine.records.keySet().stream()
+                        .allMatch(resource -> state.scopeOf(resource).test(machine.node)));
     }
 
     private void rebuild(ClusterState state) {

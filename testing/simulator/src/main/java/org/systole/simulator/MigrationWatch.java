@@ -54,8 +54,9 @@ final class MigrationWatch {
     }
 
     private static Stream<Sending> sendings(NodeRecord node) {
-        return node.resources().entrySet().stream().flatMap(r -> r.getValue().pending().stream()
-                .filter(p -> p.intent().sends())
-                .map(p -> new Sending(node.node(), new NodeId(p.intent().peer()), r.getKey(), p)));
+        return node.resources().entrySet().stream()
+                .flatMap(r -> r.getValue().pending().stream()
+                        .filter(p -> p.intent().sends())
+                        .map(p -> new Sending(node.node(), new NodeId(p.intent().peer()), r.getKey(), p)));
     }
 }

@@ -42,11 +42,12 @@ final class Operators {
         NodeId node = simulation.names().get(agenda.pick(simulation.names().size()));
         boolean often = habits.contains(Habit.NODES) && agenda.chance(0.5); // each of their changes takes several steps
         switch (often ? Habit.NODES : habits.get(agenda.pick(habits.size()))) {
-            case PARAMETERS -> change(
-                    Operation.MODIFY,
-                    agenda.chance(0.3)
-                            ? Changes.parameter(one, Given.SIZE, String.valueOf(1 + agenda.pick(3)))
-                            : Changes.parameter(one, Given.ADDRESS, moved(one)));
+            case PARAMETERS ->
+                change(
+                        Operation.MODIFY,
+                        agenda.chance(0.3)
+                                ? Changes.parameter(one, Given.SIZE, String.valueOf(1 + agenda.pick(3)))
+                                : Changes.parameter(one, Given.ADDRESS, moved(one)));
             case TYPE -> retype(one.attribute("template").isPresent() ? "template" : "primitive", one);
             case TEMPLATE -> retype("template", Element.of("template", "id", Configurations.TEMPLATE));
             case DELETE -> delete();
@@ -72,12 +73,13 @@ final class Operators {
                 ask(new Verb.Drain(node, "simulator"));
             }
             case NODES -> comeAndGo.act(node);
-            case OPTION_SYNTAX -> change(
-                    Operation.REPLACE,
-                    OptionSyntax.rewritten(
-                            configuration(),
-                            agenda.pick(OptionSyntax.FORMS),
-                            simulation.log.committed().time()));
+            case OPTION_SYNTAX ->
+                change(
+                        Operation.REPLACE,
+                        OptionSyntax.rewritten(
+                                configuration(),
+                                agenda.pick(OptionSyntax.FORMS),
+                                simulation.log.committed().time()));
         }
     }
 

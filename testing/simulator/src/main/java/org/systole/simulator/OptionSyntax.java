@@ -30,16 +30,16 @@ final class OptionSyntax {
                 .mapChildren(pair -> pair.attribute("name", "").endsWith("-enabled") ? null : pair);
         Element enabled = others.and(pair("fencing-enabled", "yes"));
         Element leftover = pair("stonith-enabled", "false");
-        List<Element> sets =
-                switch (form) {
-                    case 0 -> List.of(enabled);
-                    case 1 -> List.of(enabled.and(leftover));
-                    case 2 -> List.of(window(now - 3600, "stonith-enabled", "false"), others);
-                    case 3 -> List.of(window(now + 5, "maintenance-mode", "true"), enabled);
-                    default -> List.of(
-                            Element.of("cluster_property_set", "id", "old").and(leftover.with("id", "old-pair")),
-                            others.with("score", "10").and(pair("stonith-enabled", "true")));
-                };
+        List<Element> sets = switch (form) {
+            case 0 -> List.of(enabled);
+            case 1 -> List.of(enabled.and(leftover));
+            case 2 -> List.of(window(now - 3600, "stonith-enabled", "false"), others);
+            case 3 -> List.of(window(now + 5, "maintenance-mode", "true"), enabled);
+            default ->
+                List.of(
+                        Element.of("cluster_property_set", "id", "old").and(leftover.with("id", "old-pair")),
+                        others.with("score", "10").and(pair("stonith-enabled", "true")));
+        };
         return Element.of("crm_config").withChildren(sets);
     }
 

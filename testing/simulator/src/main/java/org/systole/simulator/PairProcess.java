@@ -147,10 +147,15 @@ final class PairProcess implements Effect.Visitor<Void> {
                 Configurations.isDevice(resource.value()) || resource.value().equals(Configurations.PROMOTED);
         pair.tale(node + " executes " + effect.intent().operation() + " of " + resource);
         switch (effect.intent().operation()) {
-            case "start" -> world.start(
-                    node,
-                    new Given(resource, identity.agent(), new TreeMap<>(Map.of(Given.ADDRESS, resource.value())), many),
-                    effect.id());
+            case "start" ->
+                world.start(
+                        node,
+                        new Given(
+                                resource,
+                                identity.agent(),
+                                new TreeMap<>(Map.of(Given.ADDRESS, resource.value())),
+                                many),
+                        effect.id());
             case "stop" -> world.stop(node, identity);
             case "promote" -> world.promote(node, identity);
             case "demote" -> world.demote(node, identity);

@@ -106,8 +106,7 @@ record Site(long seed, int nodes, Supply supply, String quorumPolicy, Set<Featur
                 <primitive id='%1$s' class='ocf' provider='simulated' type='Service'>
                 <instance_attributes id='%1$s-i'>%2$s</instance_attributes><operations>
                 <op id='%1$s-m' name='monitor' interval='4s' on-fail='restart'/>%3$s</operations></primitive>
-                """
-                .formatted(id, pair(id, Given.ADDRESS, id) + pair(id, Given.SIZE, 1), moreOperations);
+                """.formatted(id, pair(id, Given.ADDRESS, id) + pair(id, Given.SIZE, 1), moreOperations);
     }
 
     static String pair(String owner, String name, Object value) {

@@ -29,12 +29,11 @@ class LogLossTest {
     /** The moduli are coprime with those by which a seed chooses its clones and fence devices. */
     private static Run simulate(long seed, boolean asInVersion2) {
         Options base = Options.of(seed);
-        Options layout =
-                switch (Math.floorMod(seed, 7)) {
-                    case 0 -> base.onTwoNodes();
-                    case 1 -> base;
-                    default -> base.withWorkers();
-                };
+        Options layout = switch (Math.floorMod(seed, 7)) {
+            case 0 -> base.onTwoNodes();
+            case 1 -> base;
+            default -> base.withWorkers();
+        };
         // One of two nodes applies changed parameters without quorum, which rule S4 would take for a new service.
         Set<Habit> habits = layout.nodes() == 2 ? Set.of(Habit.STANDBY) : Set.of(Habit.PARAMETERS, Habit.STANDBY);
         Options options =

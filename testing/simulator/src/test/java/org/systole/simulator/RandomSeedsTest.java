@@ -38,9 +38,11 @@ class RandomSeedsTest {
 
     @Test
     void clustersThatLoseTheirLogKeepEveryInvariant() {
-        LongStream.range(FIRST, FIRST + 28).parallel().forEach(seed -> assertThat(LogLossTest.violations(seed))
-                .as("replay with ./test LogLossTest -Dsimulation.losses=1 -Dsimulation.first=%d", seed)
-                .isEmpty());
+        LongStream.range(FIRST, FIRST + 28)
+                .parallel()
+                .forEach(seed -> assertThat(LogLossTest.violations(seed))
+                        .as("replay with ./test LogLossTest -Dsimulation.losses=1 -Dsimulation.first=%d", seed)
+                        .isEmpty());
     }
 
     private static List<String> violations(int seeds) {

@@ -146,10 +146,11 @@ class SimulatedLogTest {
                     log.close(one);
                     replicas.remove(one);
                 }
-                case 4 -> NODES.stream()
-                        .filter(n -> !replicas.containsKey(n))
-                        .toList()
-                        .forEach(this::open);
+                case 4 ->
+                    NODES.stream()
+                            .filter(n -> !replicas.containsKey(n))
+                            .toList()
+                            .forEach(this::open);
                 default -> write(one);
             }
             log.connectivityChanged();

@@ -62,11 +62,7 @@ final class Disks implements AutoCloseable {
 
     /** Shuts down the mounted file systems of these disks, and of no other: EXT4_IOC_SHUTDOWN with NOLOGFLUSH. */
     List<String> discardCacheCommand() {
-        List<String> command = new ArrayList<>(
-                List.of(
-                        "perl",
-                        "-e",
-                        """
+        List<String> command = new ArrayList<>(List.of("perl", "-e", """
         for my $minor (@ARGV) {
             my ($point) = `cat /proc/self/mountinfo` =~ /^\\d+ \\d+ 7:$minor \\S+ (\\S+)/m or next;
             open(my $root, '<', $point) or die "$point: $!";

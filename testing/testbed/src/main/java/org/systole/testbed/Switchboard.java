@@ -160,12 +160,11 @@ final class Switchboard implements AutoCloseable {
     }
 
     private void apply(String port, String bridge) {
-        String words =
-                switch (cables.getOrDefault(port, Cable.IN)) {
-                    case IN -> "link set " + port + " master " + bridge + " up\n";
-                    case SILENT -> "link set " + port + " nomaster up\n";
-                    case OUT -> "link set " + port + " down\n";
-                };
+        String words = switch (cables.getOrDefault(port, Cable.IN)) {
+            case IN -> "link set " + port + " master " + bridge + " up\n";
+            case SILENT -> "link set " + port + " nomaster up\n";
+            case OUT -> "link set " + port + " down\n";
+        };
         if (Programs.run(List.of("nsenter", "-t", Long.toString(pid()), "-n", "ip", "link", "show", port))
                         .exit()
                 == 0) {

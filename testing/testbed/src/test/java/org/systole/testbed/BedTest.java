@@ -212,12 +212,14 @@ class BedTest {
 
         owner.destroyForcibly().waitFor();
 
-        await().atMost(SOON).untilAsserted(() -> assertThat(processes)
-                .allSatisfy(line -> assertThat(ProcessHandle.of(Long.parseLong(line.split(" ")[0])))
-                        .isEmpty()));
-        await().atMost(SOON).untilAsserted(() -> assertThat(
-                        Programs.run(List.of("losetup", "-a")).output())
-                .doesNotContain(directory.toString()));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(processes)
+                        .allSatisfy(line -> assertThat(ProcessHandle.of(Long.parseLong(line.split(" ")[0])))
+                                .isEmpty()));
+        await().atMost(SOON)
+                .untilAsserted(
+                        () -> assertThat(Programs.run(List.of("losetup", "-a")).output())
+                                .doesNotContain(directory.toString()));
         Bed.create(options(0)).close();
         assertThat(directory.resolve("owner")).doesNotExist();
     }

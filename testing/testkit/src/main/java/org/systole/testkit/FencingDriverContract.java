@@ -101,8 +101,9 @@ public interface FencingDriverContract {
             assertThat(observed(status, bench.plug())).isEqualTo(PowerState.ON);
             assertThat(observed(status, bench.otherPlug())).isEqualTo(PowerState.OFF);
             assertThat(bench.calls().list())
-                    .isInstanceOfSatisfying(Outcome.Confirmed.class, list -> assertThat(list.observed())
-                            .containsEntry(bench.otherPlug(), PowerState.OFF));
+                    .isInstanceOfSatisfying(
+                            Outcome.Confirmed.class,
+                            list -> assertThat(list.observed()).containsEntry(bench.otherPlug(), PowerState.OFF));
             assertThat(bench.isOn(bench.plug())).isTrue();
             assertThat(bench.isOn(bench.otherPlug())).isFalse();
         }
@@ -184,8 +185,9 @@ public interface FencingDriverContract {
     default void asksForAPlugWhereItNeedsOne() throws Exception {
         try (Bench bench = bench()) {
             assertThat(bench.calls().off())
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains("plug"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("plug"));
             assertThat(bench.isOn(bench.plug()) && bench.isOn(bench.otherPlug()))
                     .isTrue();
         }

@@ -76,8 +76,9 @@ public interface NotifierContract {
         try (Bench bench = bench()) {
             bench.refuse();
             assertThat(deliver(bench, event("x"), Duration.ofSeconds(20)))
-                    .isInstanceOfSatisfying(Delivery.Refused.class, refused -> assertThat(refused.reason())
-                            .isNotBlank());
+                    .isInstanceOfSatisfying(
+                            Delivery.Refused.class,
+                            refused -> assertThat(refused.reason()).isNotBlank());
             assertThat(bench.received()).isEmpty();
         }
     }
@@ -87,8 +88,9 @@ public interface NotifierContract {
         try (Bench bench = bench()) {
             bench.fail();
             assertThat(deliver(bench, event("x"), Duration.ofSeconds(20)))
-                    .isInstanceOfSatisfying(Delivery.TryAgain.class, again -> assertThat(again.reason())
-                            .isNotBlank());
+                    .isInstanceOfSatisfying(
+                            Delivery.TryAgain.class,
+                            again -> assertThat(again.reason()).isNotBlank());
         }
     }
 

@@ -22,8 +22,7 @@ public final class PrivatePodman implements AutoCloseable {
     public static final String FULL_IMAGE = "localhost/full:1";
 
     /** Configures podman in a private {@code /etc}. Test machines may lack the privileges for control groups. */
-    public static final String CONFIGURE =
-            """
+    public static final String CONFIGURE = """
             mkdir -p /etc/containers
             cat > /etc/containers/containers.conf <<END
             [containers]
@@ -48,8 +47,7 @@ public final class PrivatePodman implements AutoCloseable {
             """;
 
     /** Creates both images from the static program in the variable {@code busybox}. Each runs a web server. */
-    public static final String IMPORT_IMAGES =
-            """
+    public static final String IMPORT_IMAGES = """
             mkdir -p /run/image/bin
             cp "$busybox" /run/image/bin/busybox
             echo hello > /run/image/index.html
@@ -61,8 +59,7 @@ public final class PrivatePodman implements AutoCloseable {
 
     private static final long STOP_SECONDS = 60;
 
-    private static final String SUPERVISE =
-            """
+    private static final String SUPERVISE = """
             # One at a time: the agent would see another test's containers in the process table.
             exec 9> /run/systole-test-podman.lock
             flock 9
@@ -78,8 +75,7 @@ public final class PrivatePodman implements AutoCloseable {
             (echo 0 > "$group/cgroup.procs"; exec unshare -m -n -C sh -ec "$3" sh "$1")
             """;
 
-    private static final String ENTER =
-            """
+    private static final String ENTER = """
             exec 3< /bin/busybox
             if [ "$1" != / ]; then
                 mount --bind "$1" "$1"

@@ -20,8 +20,7 @@ public final class PrivateSystemd implements AutoCloseable {
             List.of("unshare", "-m", "-n", "sh", "-ec", "mount -t tmpfs run /run; exec \"$@\"", "sh");
 
     private static final long STOP_SECONDS = 60;
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             export XDG_RUNTIME_DIR="$1" HOME="$1" SYSTEMD_UNIT_PATH="$2:$1/systemd/generator"
             export SYSTEMD_GENERATOR_PATH="$2/generators" SYSTEMD_ENVIRONMENT_GENERATOR_PATH=/nonexistent
             mkdir -p /run/systemd/system "$1"
@@ -49,8 +48,7 @@ public final class PrivateSystemd implements AutoCloseable {
     private static final String USER_MANAGER = "exec /lib/systemd/systemd --user --unit=basic.target --log-target=null";
 
     /** As in a container: process 1 of its own namespaces, which cannot change the kernel's settings or the clock. */
-    private static final String SYSTEM_MANAGER =
-            """
+    private static final String SYSTEM_MANAGER = """
             units=${SYSTEMD_UNIT_PATH%%:*}
             for target in sysinit multi-user shutdown; do printf '[Unit]\\n' > "$units/$target.target"; done
             exec unshare --mount --pid --cgroup --kill-child --mount-proc sh -ec '
@@ -68,8 +66,7 @@ public final class PrivateSystemd implements AutoCloseable {
     public static final String ENTER_SYSTEM = "nsenter -m -p -t \"$(pgrep -xo systemd)\"";
 
     /** A power cut of the node kills the script above before it can remove its control group. */
-    private static final String REMOVE_GROUP =
-            """
+    private static final String REMOVE_GROUP = """
             mount -t cgroup2 cgroup2 /sys/fs/cgroup
             group=/sys/fs/cgroup$(sed -n 's/^0:://p' /proc/self/cgroup)/$1
             [ ! -d "$group" ] || find "$group" -depth -type d -exec rmdir {} +

@@ -21,16 +21,15 @@ public final class ScriptComparison {
     public static String trace(AgentCalls calls, String operations, Callable<String> state) throws Exception {
         List<String> trace = new ArrayList<>();
         for (String operation : operations.split(" ", -1)) {
-            Result result =
-                    switch (operation) {
-                        case "probe" -> calls.probe();
-                        case "start" -> calls.start();
-                        case "monitor" -> calls.monitor();
-                        case "monitor10" -> calls.monitor(10);
-                        case "monitor20" -> calls.monitor(20);
-                        case "stop" -> calls.stop();
-                        default -> throw new IllegalArgumentException("unknown operation " + operation);
-                    };
+            Result result = switch (operation) {
+                case "probe" -> calls.probe();
+                case "start" -> calls.start();
+                case "monitor" -> calls.monitor();
+                case "monitor10" -> calls.monitor(10);
+                case "monitor20" -> calls.monitor(20);
+                case "stop" -> calls.stop();
+                default -> throw new IllegalArgumentException("unknown operation " + operation);
+            };
             trace.add(operation + "=" + result.status().code() + "[" + state.call() + "]");
         }
         return String.join(" ", trace);

@@ -27,8 +27,7 @@ final class Holders {
     private static final Duration MAPS_LIMIT = Duration.ofSeconds(3);
 
     /** Opens each link in a process of its own, and prints it with the id of its mount, or with 0. */
-    private static final String MOUNT_IDS =
-            """
+    private static final String MOUNT_IDS = """
             for link; do
                 { while read -r key id; do
                     if [ "$key" = mnt_id: ]; then echo "$link $id"; fi

@@ -57,10 +57,11 @@ final class MountAgent {
             case STOP -> new MountStop(call).stop();
             case MONITOR -> new MountMonitor(call, probes).monitor();
             case VALIDATE -> validate(call);
-            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
-                    Status.UNIMPLEMENTED,
-                    "the file system agent does not support "
-                            + request.operation().key());
+            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM ->
+                new Result(
+                        Status.UNIMPLEMENTED,
+                        "the file system agent does not support "
+                                + request.operation().key());
         };
     }
 

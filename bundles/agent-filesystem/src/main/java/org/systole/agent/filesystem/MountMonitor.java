@@ -146,9 +146,13 @@ final class MountMonitor {
         if (call.settings().paths().equals("off") || source.kind() != Source.Kind.BLOCK) {
             return call.steps().ok();
         }
-        Optional<SanPaths.State> state = call.steps().take("check the paths", () -> new SanPaths(
-                        call.machine().commands(), call.machine().sys())
-                .look(call.settings().paths(), source.device(), call.endBy()));
+        Optional<SanPaths.State> state = call.steps()
+                .take(
+                        "check the paths",
+                        () -> new SanPaths(
+                                        call.machine().commands(),
+                                        call.machine().sys())
+                                .look(call.settings().paths(), source.device(), call.endBy()));
         return state.map(found -> judge(found, mount)).orElseGet(call.steps()::ok);
     }
 

@@ -75,9 +75,11 @@ final class MountStart {
         }
         String remedy = "another file has that name: move it away, or correct directory";
         if (!isSo(() -> Files.exists(Path.of(point), LinkOption.NOFOLLOW_LINKS))) {
-            Optional<String> failure = call.steps().take("create " + point, () -> Bounded.run(
-                            call.deadline().within(LOOK_LIMIT).left(), () -> create(point))
-                    .orElse(Optional.of("the file system it is on does not respond")));
+            Optional<String> failure = call.steps()
+                    .take(
+                            "create " + point,
+                            () -> Bounded.run(call.deadline().within(LOOK_LIMIT).left(), () -> create(point))
+                                    .orElse(Optional.of("the file system it is on does not respond")));
             if (failure.isEmpty()) {
                 return Optional.empty();
             }

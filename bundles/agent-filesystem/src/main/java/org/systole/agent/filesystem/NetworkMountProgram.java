@@ -45,13 +45,12 @@ final class NetworkMountProgram {
     private static Optional<String> neededBy(Settings settings) {
         boolean looksLikeNfs = settings.fsType().isEmpty() && settings.device().matches("[^/=]+:/.*");
         String type = looksLikeNfs ? "nfs" : settings.fsType();
-        boolean needed =
-                switch (type) {
-                    case "nfs", "nfs4" -> !hasOption(settings, "addr=.*");
-                    case "cifs", "smb3" -> hasOption(settings, "cred(entials)?=.*");
-                    case "glusterfs" -> true;
-                    default -> false;
-                };
+        boolean needed = switch (type) {
+            case "nfs", "nfs4" -> !hasOption(settings, "addr=.*");
+            case "cifs", "smb3" -> hasOption(settings, "cred(entials)?=.*");
+            case "glusterfs" -> true;
+            default -> false;
+        };
         return needed && !settings.isBind() ? Optional.of("mount." + type) : Optional.empty();
     }
 

@@ -78,10 +78,11 @@ record Source(Kind kind, String path, String device, String root, String subvolu
     private boolean isSameFileSystem(Mount mount) {
         return switch (kind) {
             case BLOCK -> isOnDevice(mount);
-            case LOOP -> mount.source().startsWith("/dev/loop")
-                    && BlockDevice.backingFile(mount.source())
-                            .filter(path::equals)
-                            .isPresent();
+            case LOOP ->
+                mount.source().startsWith("/dev/loop")
+                        && BlockDevice.backingFile(mount.source())
+                                .filter(path::equals)
+                                .isPresent();
             case BIND -> mount.device().equals(device) && mount.root().equals(root);
             case NAMED -> plain(mount.source()).equals(plain(path));
         };

@@ -53,8 +53,9 @@ final class SourceFinder {
         if (!device.matches("/[^/].*") || !settings.mayBeOnDisk()) {
             return named;
         }
-        return Bounded.run(deadline.within(LOOK_LIMIT).left(), () -> outsideDev(settings)
-                        .orElse(named))
+        return Bounded.run(
+                        deadline.within(LOOK_LIMIT).left(),
+                        () -> outsideDev(settings).orElse(named))
                 .orElseGet(() -> Checked.refused(
                         Status.GENERIC_ERROR,
                         "device=" + device + " of " + settings.resource()

@@ -41,8 +41,7 @@ class FilesystemAgainstScriptTest {
     private static final String CYCLE = "probe start start monitor stop stop";
 
     /** Replaces the NFS client by a helper that mounts a tmpfs under the share's name, with the option that follows. */
-    private static final String NFS_STAND_IN =
-            """
+    private static final String NFS_STAND_IN = """
             nfs() {
                 printf '#!/bin/sh\\nexec mount -t tmpfs -o %s "$1" "$2"\\n' $1 > $D/helper
                 chmod +x $D/helper
@@ -88,10 +87,7 @@ class FilesystemAgainstScriptTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             plain | | |
             options | options=ro,noatime statusfile_prefix=x/ fast_stop=yes | | start stop
             check | run_fsck=force force_unmount=safe | | start stop

@@ -110,8 +110,9 @@ class FilesystemAgentMountTest implements ResourceAgentContract {
         AgentCalls calls = calls(form.formatted(disk.label + "a", id));
 
         assertThat(calls.start().reason()).isEmpty();
-        assertThat(disk.mounts()).singleElement().matches(mount -> mount.source()
-                .equals(device));
+        assertThat(disk.mounts())
+                .singleElement()
+                .matches(mount -> mount.source().equals(device));
         assertThat(calls.monitor().reason()).isEmpty();
         assertThat(calls.stop().reason()).isEmpty();
         assertThat(runs()).isFalse();

@@ -8,8 +8,7 @@ import org.systole.api.linux.MountTable;
 
 class MountTreeTest {
     /** Not in the order of mounting, as after mount --move. */
-    private static final MountTable TABLE = MountTable.parse(
-            """
+    private static final MountTable TABLE = MountTable.parse("""
             5 3 0:5 / /var/x rw - tmpfs inside rw
             1 9 8:1 / / rw - ext4 root rw
             2 1 0:2 / /var/x rw - tmpfs underneath rw

@@ -73,8 +73,7 @@ class SanPathsTest {
         write("class/block/emcpowera/emcpowera1/partition", "1");
         Files.createDirectories(sys.resolve("dev/block"));
         Files.createSymbolicLink(sys.resolve("dev/block/8:1"), disk.resolve("emcpowera1"));
-        answer =
-                """
+        answer = """
                 Pseudo name=emcpowera
                    2 qla2xxx  sdb  SP A0  active  alive  0 0
                    3 qla2xxx  sdc  SP B0  active  dead   0 1

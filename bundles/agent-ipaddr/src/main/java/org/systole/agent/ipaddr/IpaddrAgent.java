@@ -157,10 +157,11 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
             case STOP -> stop(settings, deadline, steps);
             case MONITOR -> monitor(settings, deadline, steps);
             case VALIDATE -> validate(settings, deadline, steps);
-            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
-                    Status.UNIMPLEMENTED,
-                    "the IP address agent does not support "
-                            + request.operation().key());
+            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM ->
+                new Result(
+                        Status.UNIMPLEMENTED,
+                        "the IP address agent does not support "
+                                + request.operation().key());
         };
     }
 
@@ -205,8 +206,9 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
     }
 
     private Result monitor(Settings settings, Deadline deadline, Steps steps) throws InterruptedException {
-        Checked<Look> look = steps.take("list devices and routes", () -> new Iproute(commands(settings), deadline)
-                .look(settings.address(), List.of()));
+        Checked<Look> look = steps.take(
+                "list devices and routes",
+                () -> new Iproute(commands(settings), deadline).look(settings.address(), List.of()));
         if (look.isRefused()) {
             return steps.refused(look);
         }

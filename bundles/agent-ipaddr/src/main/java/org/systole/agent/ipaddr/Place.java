@@ -65,9 +65,12 @@ record Place(String device, int prefix) {
 
     /** Why the address must leave this device for another node; empty if it may stay. */
     static Optional<String> deadLink(Settings settings, String device, List<Link> links) {
-        return Link.named(device, links).filter(link -> !link.hasCarrier()).flatMap(link -> settings.nodeWithCarrier()
-                .map(node -> "device " + device + (link.isUp() ? " has no carrier" : " is down") + ", while " + node
-                        + " has a link; check its cable and switch port, or set check_link_status=false"));
+        return Link.named(device, links)
+                .filter(link -> !link.hasCarrier())
+                .flatMap(link -> settings.nodeWithCarrier()
+                        .map(node -> "device " + device + (link.isUp() ? " has no carrier" : " is down")
+                                + ", while " + node
+                                + " has a link; check its cable and switch port, or set check_link_status=false"));
     }
 
     private static String shown(List<Link> links) {

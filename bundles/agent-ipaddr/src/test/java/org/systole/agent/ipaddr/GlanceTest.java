@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class GlanceTest {
-    private static final String ROUTES =
-            """
+    private static final String ROUTES = """
             Main:
               +-- 0.0.0.0/0 3 0 5
                     |-- 10.77.0.1

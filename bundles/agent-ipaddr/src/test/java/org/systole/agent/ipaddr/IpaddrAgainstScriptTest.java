@@ -78,10 +78,7 @@ class IpaddrAgainstScriptTest {
 
     /** A state is a command of {@code ip} on the node. */
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             plain | | | probe start start monitor stop stop
             device and prefix | nic=eth1 cidr_netmask=28 noprefixroute=true | | start monitor stop
             label | iflabel=web broadcast=+ | | start monitor stop
@@ -114,10 +111,7 @@ class IpaddrAgainstScriptTest {
 
     /** A step is a list of operations, or a command on the node. The peer is at the other end of eth0 and eth1. */
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             carrier lost | | start; ip -n $PEER link set eth0 down; monitor probe; ip -n $PEER link set eth0 up; \
                 monitor stop
             late carrier | | ip -n $PEER link set eth0 down; probe start monitor; ip -n $PEER link set eth0 up; \
@@ -154,10 +148,7 @@ class IpaddrAgainstScriptTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             bond | type bond | ip link set eth1 down; ip link set eth1 master eth2; start monitor stop
             bond without ports | type bond | start monitor stop
             VLAN | link eth1 type vlan id 5 | start monitor; ip -n $PEER link set eth1 down; monitor stop

@@ -22,8 +22,7 @@ class IpaddrAgentTest {
     private static final Path RECORDS = Path.of("target/records");
 
     /** What {@code ip} says where the address is. */
-    private static final String HELD =
-            """
+    private static final String HELD = """
             [{"ifname":"eth0","flags":["UP","LOWER_UP"]}]
             [{"ifname":"eth0","addr_info":[{"family":"inet","local":"192.0.2.9","prefixlen":24}]}]
             [{"dst":"192.0.2.0/24","dev":"eth0"}]
@@ -172,19 +171,13 @@ class IpaddrAgentTest {
 
     @Test
     void choosesTheMostParticularSubnetAndNoGateway() {
-        List<Link> links = Link.of(
-                Json.parse(
-                        """
+        List<Link> links = Link.of(Json.parse("""
                 [{"ifname":"eth0","flags":["UP","LOWER_UP"]},{"ifname":"eth1","flags":["UP","LOWER_UP"]}]
-                """),
-                Json.parse("[{\"ifname\":\"eth0\",\"addr_info\":[]},{}]"));
-        List<Route> routes = Route.mostParticularFirst(Route.of(
-                Json.parse(
-                        """
+                """), Json.parse("[{\"ifname\":\"eth0\",\"addr_info\":[]},{}]"));
+        List<Route> routes = Route.mostParticularFirst(Route.of(Json.parse("""
                 [{"dst":"default","gateway":"10.0.0.1","dev":"eth0"},{"dst":"10.0.0.0/8","dev":"eth0"},
                  {"dst":"10.1.0.0/16","dev":"eth1"},{"dst":"10.1.2.0/24","gateway":"10.0.0.7","dev":"eth0"}]
-                """),
-                32));
+                """), 32));
 
         assertThat(Place.choose(settings("10.1.2.3", ""), links, routes).value())
                 .isEqualTo(new Place("eth1", 16));

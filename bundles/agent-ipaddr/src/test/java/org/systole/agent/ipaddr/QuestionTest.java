@@ -22,8 +22,7 @@ class QuestionTest {
     private static final Path RECORDS = Path.of("target/records");
 
     /** One device with the subnet around 192.0.2.9, as ip shows it. */
-    static final String PLACE =
-            """
+    static final String PLACE = """
             [{"ifname":"eth0","flags":["UP","LOWER_UP"]}]
             []
             [{"dst":"192.0.2.0/24","dev":"eth0"}]

@@ -13,8 +13,7 @@ import org.systole.support.AtomicFile.Durability;
  * from starting again what has failed. It is gone with the next boot.
  */
 final class DropIn {
-    private static final String TEXT =
-            """
+    private static final String TEXT = """
             # Made by Systole while the cluster runs this unit; gone when the cluster has stopped it.
             [Unit]
             Before=systole.service

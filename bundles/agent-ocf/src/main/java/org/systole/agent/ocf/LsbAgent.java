@@ -63,9 +63,10 @@ final class LsbAgent implements ResourceAgent {
             case STOP -> stop(call);
             case MONITOR -> monitor(call);
             case VALIDATE -> Result.ok();
-            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
-                    Status.UNIMPLEMENTED,
-                    "an init script does not support " + request.operation().key());
+            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM ->
+                new Result(
+                        Status.UNIMPLEMENTED,
+                        "an init script does not support " + request.operation().key());
         };
     }
 
@@ -176,8 +177,9 @@ final class LsbAgent implements ResourceAgent {
             case 1 -> dead("it is dead, but its pid file exists" + also, request, steps);
             case 2 -> dead("it is dead, but its lock file exists" + also, request, steps);
             case 3 -> steps.end(Status.NOT_RUNNING, "it is not running" + also);
-            default -> steps.failed(script.file() + " status ended with exit code " + completed.exit()
-                    + ", so the state is unknown" + also);
+            default ->
+                steps.failed(script.file() + " status ended with exit code " + completed.exit()
+                        + ", so the state is unknown" + also);
         };
     }
 

@@ -37,9 +37,12 @@ record ScriptMetadata(String xml, Metadata metadata, boolean oldReload) {
         String xml = printed.substring(start);
         OcfMetadata document = OcfMetadata.parse(xml);
         EnumMap<Operation, Duration> timeouts = usual();
-        document.actions().forEach(action -> Operation.of(action.name())
-                .ifPresent(operation -> timeouts.merge(
-                        operation, time(action.timeout()).orElse(USUAL), (a, b) -> a.compareTo(b) > 0 ? a : b)));
+        document.actions()
+                .forEach(action -> Operation.of(action.name())
+                        .ifPresent(operation -> timeouts.merge(
+                                operation,
+                                time(action.timeout()).orElse(USUAL),
+                                (a, b) -> a.compareTo(b) > 0 ? a : b)));
         List<String> actions =
                 document.actions().stream().map(OcfMetadata.Action::name).toList();
         Metadata metadata = new Metadata(
@@ -65,14 +68,13 @@ record ScriptMetadata(String xml, Metadata metadata, boolean oldReload) {
         }
         long number = Long.parseLong(matcher.group(1));
         String unit = matcher.group(2) == null ? "s" : matcher.group(2);
-        Duration time =
-                switch (unit) {
-                    case "ms", "msec" -> Duration.ofMillis(number);
-                    case "us" -> Duration.ofNanos(number * 1000);
-                    case "m", "min" -> Duration.ofMinutes(number);
-                    case "h", "hr" -> Duration.ofHours(number);
-                    default -> Duration.ofSeconds(number);
-                };
+        Duration time = switch (unit) {
+            case "ms", "msec" -> Duration.ofMillis(number);
+            case "us" -> Duration.ofNanos(number * 1000);
+            case "m", "min" -> Duration.ofMinutes(number);
+            case "h", "hr" -> Duration.ofHours(number);
+            default -> Duration.ofSeconds(number);
+        };
         return time.isZero() ? Optional.empty() : Optional.of(time);
     }
 

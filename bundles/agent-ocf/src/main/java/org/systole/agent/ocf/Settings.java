@@ -108,8 +108,9 @@ record Settings(
         return switch (name) {
             case "systemctl" -> true;
             case "native" -> words(value).stream().allMatch(word -> word.matches("[\\w-]+(:[\\w.@-]+){1,2}"));
-            default -> words(value).stream().allMatch(word -> word.startsWith("/"))
-                    && (name.equals("systemd_units") || words(value).size() == 1);
+            default ->
+                words(value).stream().allMatch(word -> word.startsWith("/"))
+                        && (name.equals("systemd_units") || words(value).size() == 1);
         };
     }
 

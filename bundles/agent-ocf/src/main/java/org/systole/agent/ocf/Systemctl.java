@@ -33,8 +33,9 @@ final class Systemctl {
 
     Completed run(String... arguments) throws InterruptedException {
         Command command = Command.of(program, arguments);
-        return steps.take("run " + command, () -> new ScriptProgram(surroundings)
-                .run(command, Map.of(), request, deadline.left()));
+        return steps.take(
+                "run " + command,
+                () -> new ScriptProgram(surroundings).run(command, Map.of(), request, deadline.left()));
     }
 
     /** A query can fail during {@code daemon-reexec}, so it is retried for half of the remaining time. */

@@ -77,9 +77,10 @@ final class SystemdAgent implements AgentTemplate {
             case STOP -> stop(systemd, steps);
             case MONITOR -> monitor(systemd, steps, request.probe());
             case VALIDATE -> validate(systemd, steps);
-            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
-                    Status.UNIMPLEMENTED,
-                    "a systemd unit does not support " + request.operation().key());
+            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM ->
+                new Result(
+                        Status.UNIMPLEMENTED,
+                        "a systemd unit does not support " + request.operation().key());
         };
     }
 

@@ -259,15 +259,12 @@ class DebianAgentsTest {
     @Test
     @NeedsRoot(programs = {"nginx", "curl"})
     void nginxServes() throws Exception {
-        Path config = Files.writeString(
-                dir.resolve("nginx.conf"),
-                """
+        Path config = Files.writeString(dir.resolve("nginx.conf"), """
                 pid %1$s/nginx.pid;
                 error_log %1$s/error.log;
                 events {}
                 http { access_log off; server { listen 10.97.0.1:8080; location / { return 200 "served\\n"; } } }
-                """
-                        .formatted(dir));
+                """.formatted(dir));
         Call call =
                 call("ocf:heartbeat:nginx", "configfile", config.toString(), "status10url", "http://10.97.0.1:8080/");
 
@@ -282,9 +279,8 @@ class DebianAgentsTest {
     void apacheServes() throws Exception {
         Files.createDirectories(dir.resolve("www"));
         Files.writeString(dir.resolve("www/index.html"), "<html><body>served</body></html>\n");
-        Path config = Files.writeString(
-                dir.resolve("apache.conf"),
-                """
+        Path config =
+                Files.writeString(dir.resolve("apache.conf"), """
                 ServerRoot %1$s
                 ServerName localhost
                 PidFile %1$s/apache.pid
@@ -297,9 +293,7 @@ class DebianAgentsTest {
                 User root
                 DocumentRoot %1$s/www
                 DirectoryIndex index.html
-                """
-                        .formatted(dir)
-                        .replace("User root\n", ""));
+                """.formatted(dir).replace("User root\n", ""));
         Call call = call(
                 "ocf:heartbeat:apache",
                 "configfile",

@@ -145,8 +145,7 @@ class PrivateViewTest {
 
     @Test
     void kernelFileSystemsAreReadOnlyAndAutomountsAreLeftOut() {
-        MountTable table = MountTable.parse(
-                """
+        MountTable table = MountTable.parse("""
                 1 0 8:1 / / rw - ext4 /dev/sda1 rw
                 2 1 0:2 / /sys rw - sysfs sysfs rw
                 3 1 0:3 / /net rw - autofs auto rw

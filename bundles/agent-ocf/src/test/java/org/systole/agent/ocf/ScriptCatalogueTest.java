@@ -192,9 +192,10 @@ class ScriptCatalogueTest {
 
         assertThat(settings.ocfRoot()).isEqualTo(scripts.root);
         assertThat(settings.nativeTypes()).contains("ocf:heartbeat:Filesystem").doesNotContain("ocf:test:Three");
-        assertThat(settings.problems()).hasSize(4).allSatisfy(problem -> assertThat(problem)
-                .contains(Settings.FILE + ":")
-                .contains("is ignored"));
+        assertThat(settings.problems())
+                .hasSize(4)
+                .allSatisfy(problem ->
+                        assertThat(problem).contains(Settings.FILE + ":").contains("is ignored"));
         assertThat(settings.problems().get(1)).contains(Settings.FILE + ":7: 'colour = red'");
     }
 

@@ -16,8 +16,7 @@ import org.systole.api.process.Ticker;
 final class Scripts {
     static final String PROVIDER = "test";
 
-    private static final String METADATA =
-            """
+    private static final String METADATA = """
             <?xml version="1.0"?>
             <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd">
             <resource-agent name="Marker" version="1.0">
@@ -75,9 +74,7 @@ final class Scripts {
 
     /** A script whose service is a file; it answers as it should. */
     Path writeMarker(String name) throws IOException {
-        return write(
-                name,
-                """
+        return write(name, """
                 [ "$1" = meta-data ] && { cat <<'END'
                 %s
                 END
@@ -92,8 +89,7 @@ final class Scripts {
                 notify) env | grep ^OCF_ > "$f.env";;
                 *) exit 3;;
                 esac
-                """
-                        .formatted(METADATA));
+                """.formatted(METADATA));
     }
 
     /** The types that the catalogue registers with these lines of settings. */

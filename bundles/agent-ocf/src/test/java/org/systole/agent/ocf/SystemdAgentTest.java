@@ -15,8 +15,7 @@ import org.systole.testkit.ResourceAgentContract;
 
 /** With a stand-in for systemctl: where tests run, process 1 is not systemd. It keeps a unit's state in a file. */
 class SystemdAgentTest implements ResourceAgentContract {
-    private static final String SYSTEMCTL =
-            """
+    private static final String SYSTEMCTL = """
             d=%s
             case "$1 $3$2" in
             "show "*) rm $d/busy 2>/dev/null && { echo "Connection reset by peer" >&2; exit 1; }

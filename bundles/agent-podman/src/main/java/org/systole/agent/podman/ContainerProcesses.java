@@ -139,8 +139,10 @@ final class ContainerProcesses {
     }
 
     private Optional<String> containerId(long pid, Map<String, Optional<String>> idByNamespace) {
-        return find(CGROUP, pid, "cgroup").or(() -> table.link(pid, "ns/mnt")
-                .flatMap(namespace -> idByNamespace.computeIfAbsent(namespace, key -> find(MOUNT, pid, "mountinfo"))));
+        return find(CGROUP, pid, "cgroup")
+                .or(() -> table.link(pid, "ns/mnt")
+                        .flatMap(namespace ->
+                                idByNamespace.computeIfAbsent(namespace, key -> find(MOUNT, pid, "mountinfo"))));
     }
 
     private Optional<String> find(Pattern pattern, long pid, String file) {

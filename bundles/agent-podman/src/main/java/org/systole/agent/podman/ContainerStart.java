@@ -47,9 +47,10 @@ final class ContainerStart {
 
     Result validate() throws InterruptedException {
         State state = container.state();
-        Optional<Result> finding = obstacle(state, false).or(() -> reused(state)
-                .filter(ContainerRecord::startsAtBoot)
-                .map(kept -> steps.failed(container.startsAtBoot(kept))));
+        Optional<Result> finding = obstacle(state, false)
+                .or(() -> reused(state)
+                        .filter(ContainerRecord::startsAtBoot)
+                        .map(kept -> steps.failed(container.startsAtBoot(kept))));
         return finding.isPresent() ? finding.get() : validateVolumes();
     }
 

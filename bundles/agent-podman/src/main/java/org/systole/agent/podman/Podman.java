@@ -15,8 +15,7 @@ import org.systole.api.process.Deadline;
 /** The programs that one operation runs. Steps name only the subcommand, because arguments may hold secrets. */
 record Podman(CommandRunner commands, ContainerSettings settings, Steps steps) {
     /** Prints the name of container $0 from the index of podman's storage, which needs neither podman nor its locks. */
-    private static final String STORED_NAME =
-            """
+    private static final String STORED_NAME = """
             grep -ho '"id":"'$0'","names":\\["[^"]*' /var/lib/containers/storage/*-containers/*containers.json |
             sed 's/.*"//'""";
 

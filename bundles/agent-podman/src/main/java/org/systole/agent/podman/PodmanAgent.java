@@ -75,8 +75,8 @@ public final class PodmanAgent implements ResourceAgent, ShowsLife {
             case STOP -> new ContainerStop(container).stop();
             case MONITOR -> container.monitor();
             case VALIDATE -> new ContainerStart(container, root).validate();
-            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
-                    Status.UNIMPLEMENTED, "the podman agent does not support " + operation.key());
+            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM ->
+                new Result(Status.UNIMPLEMENTED, "the podman agent does not support " + operation.key());
         };
     }
 

@@ -373,9 +373,10 @@ class PodmanAgentTest implements ResourceAgentContract {
         assertResult(web.stop(), Status.OK);
 
         podman.require("kill -CONT " + restart + " || true");
-        await().atMost(SOON).until(() -> ProcessTable.local()
-                .commandLine(Long.parseLong(restart))
-                .isEmpty());
+        await().atMost(SOON)
+                .until(() -> ProcessTable.local()
+                        .commandLine(Long.parseLong(restart))
+                        .isEmpty());
         assertThat(runs()).isFalse();
         assertResult(web.start(), Status.OK);
     }

@@ -58,14 +58,16 @@ public final class NotifyAgent implements ResourceAgent {
         return switch (request.operation()) {
             case START -> start(name);
             case STOP -> stop(name);
-            case MONITOR -> started.contains(name) || Files.exists(marks.resolve(name))
-                    ? Result.ok()
-                    : Result.notRunning("it has not been started on this node since the machine booted");
+            case MONITOR ->
+                started.contains(name) || Files.exists(marks.resolve(name))
+                        ? Result.ok()
+                        : Result.notRunning("it has not been started on this node since the machine booted");
             case VALIDATE -> Result.ok();
-            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
-                    Status.UNIMPLEMENTED,
-                    "the notification agent does not support "
-                            + request.operation().key());
+            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM ->
+                new Result(
+                        Status.UNIMPLEMENTED,
+                        "the notification agent does not support "
+                                + request.operation().key());
         };
     }
 

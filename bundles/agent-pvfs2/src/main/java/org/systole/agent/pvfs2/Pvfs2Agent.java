@@ -99,9 +99,11 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
             case STOP -> stop(call);
             case MONITOR -> monitor(call);
             case VALIDATE -> validate(call);
-            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> new Result(
-                    Status.UNIMPLEMENTED,
-                    "the PVFS2 agent does not support " + request.operation().key());
+            case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM ->
+                new Result(
+                        Status.UNIMPLEMENTED,
+                        "the PVFS2 agent does not support "
+                                + request.operation().key());
         };
     }
 

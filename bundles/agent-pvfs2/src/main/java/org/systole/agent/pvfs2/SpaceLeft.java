@@ -24,10 +24,12 @@ final class SpaceLeft {
      * @param percent so much of the file system should be free
      */
     static Optional<String> warning(ServerConfig server, int percent, Duration limit) throws InterruptedException {
-        return Bounded.run(limit, () -> Stream.of(server.data(), server.metadata())
-                        .distinct()
-                        .flatMap(place -> warning(Path.of(place), percent).stream())
-                        .findFirst())
+        return Bounded.run(
+                        limit,
+                        () -> Stream.of(server.data(), server.metadata())
+                                .distinct()
+                                .flatMap(place -> warning(Path.of(place), percent).stream())
+                                .findFirst())
                 .flatMap(found -> found);
     }
 

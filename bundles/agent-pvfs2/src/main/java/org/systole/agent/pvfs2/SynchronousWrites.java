@@ -29,10 +29,12 @@ record SynchronousWrites(Machine machine, ServerConfig server, FsConfig file, Re
         if (isAccepted() || file.disables("TroveSyncData")) {
             return false;
         }
-        List<String> empty = Bounded.run(limit, () -> directories().stream()
-                        .filter(SynchronousWrites::holdsNoFile)
-                        .map(Path::toString)
-                        .toList())
+        List<String> empty = Bounded.run(
+                        limit,
+                        () -> directories().stream()
+                                .filter(SynchronousWrites::holdsNoFile)
+                                .map(Path::toString)
+                                .toList())
                 .orElse(List.of());
         return !empty.isEmpty()
                 && !hasAttribute(list(empty, limit))

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class FsConfigTest {
-    private final FsConfig config = FsConfig.parse(
-            "fs.conf",
-            """
+    private final FsConfig config = FsConfig.parse("fs.conf", """
             # written by pvfs2-genconfig
             <Defaults>
                 LogFile /tmp/pvfs2-server.log

@@ -7,8 +7,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ListeningSocketsTest {
-    private final ListeningSockets sockets = ListeningSockets.parse(
-            """
+    private final ListeningSockets sockets = ListeningSockets.parse("""
               sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
                0: 65004D0A:0D06 00000000:0000 0A 00000000:00000000 00:00000000 00000000     0        0 111 1
                1: 66004D0A:0D06 00000000:0000 0A 00000000:00000000 00:00000000 00000000     0        0 112 1

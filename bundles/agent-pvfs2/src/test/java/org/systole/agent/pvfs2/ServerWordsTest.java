@@ -7,14 +7,11 @@ import org.junit.jupiter.api.Test;
 class ServerWordsTest {
     @Test
     void giveTheReasonAndNotWhatIsSaidLastEachTime() {
-        assertThat(
-                        ServerWords.reason(
-                                """
+        assertThat(ServerWords.reason("""
                                 [E 12:00:00.123456] Error: No host ID specified for alias virtual9
                                 [E 12:00:00.123460] Error: Could not initialize server; aborting.
                                 [*] halting logging interface
-                                """))
-                .isEqualTo("Error: No host ID specified for alias virtual9");
+                                """)).isEqualTo("Error: No host ID specified for alias virtual9");
     }
 
     @Test

@@ -122,7 +122,8 @@ class ServiceNotifierTest {
     void triesAgainWhenTheLogIsNotThere() throws Exception {
         exit = 1;
         assertThat(deliver(Kind.RESOURCE_STARTED, "node1", "1"))
-                .isInstanceOfSatisfying(Delivery.TryAgain.class, again -> assertThat(again.reason())
-                        .contains("no log here"));
+                .isInstanceOfSatisfying(
+                        Delivery.TryAgain.class,
+                        again -> assertThat(again.reason()).contains("no log here"));
     }
 }

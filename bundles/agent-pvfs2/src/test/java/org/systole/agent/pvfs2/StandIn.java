@@ -48,9 +48,7 @@ final class StandIn implements AutoCloseable {
 
     /** Writes the configuration of server v1 at this address, and of a server v2 that is not here. */
     void configure(String address, String fsName, int id) throws IOException {
-        Files.writeString(
-                config(),
-                """
+        Files.writeString(config(), """
                 <Defaults>
                     TCPBindSpecific yes
                     LogFile %1$s
@@ -75,8 +73,7 @@ final class StandIn implements AutoCloseable {
                         Range v1 3-2147483647
                     </MetaHandleRanges>
                 </Filesystem>
-                """
-                        .formatted(log(), address, data(), meta(), fsName, id));
+                """.formatted(log(), address, data(), meta(), fsName, id));
     }
 
     Path config() {

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.linux.MountTable;
 
 class StorageTest {
-    private final MountTable table = MountTable.parse(
-            """
+    private final MountTable table = MountTable.parse("""
             21 1 8:1 / / rw - ext4 /dev/sda1 rw
             22 21 8:2 / /var rw - ext4 /dev/sda2 rw
             30 21 7:0 / /san/1 rw - ext4 /dev/loop0 rw

@@ -91,9 +91,10 @@ public final class LazyStatus {
         return switch (agent) {
             case "bundle" -> "bundles are not managed";
             case "ocf:pacemaker:remote" -> "the worker is not connected";
-            default -> input.agents().values().stream().anyMatch(offered -> AgentTemplate.covers(offered, agent))
-                    ? ""
-                    : "agent missing";
+            default ->
+                input.agents().values().stream().anyMatch(offered -> AgentTemplate.covers(offered, agent))
+                        ? ""
+                        : "agent missing";
         };
     }
 }

@@ -135,8 +135,8 @@ public record Order(Kind kind, String object, String verb, String node) {
             case "stop" -> option("target-role", "Stopped");
             case "manage" -> option("is-managed", "true");
             case "unmanage" -> option("is-managed", "false");
-            case "failoverDrill", "fenceDrill" -> Stream.concat(words().stream(), Stream.of("--yes"))
-                    .toList();
+            case "failoverDrill", "fenceDrill" ->
+                Stream.concat(words().stream(), Stream.of("--yes")).toList();
             default -> words();
         };
     }

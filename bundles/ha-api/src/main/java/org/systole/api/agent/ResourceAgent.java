@@ -72,8 +72,8 @@ public interface ResourceAgent {
             return switch (this) {
                 case VALIDATE -> "validate-all";
                 case RELOAD -> "reload-agent";
-                case START, STOP, MONITOR, PROMOTE, DEMOTE, NOTIFY, MIGRATE_TO, MIGRATE_FROM -> name().toLowerCase(
-                                Locale.ROOT);
+                case START, STOP, MONITOR, PROMOTE, DEMOTE, NOTIFY, MIGRATE_TO, MIGRATE_FROM ->
+                    name().toLowerCase(Locale.ROOT);
             };
         }
 

@@ -27,31 +27,33 @@ final class EventMessage {
 
     private String ofKind() {
         return switch (event.kind()) {
-            case NODE_JOINED -> title.startsWith("unfencing ")
-                    ? fencingAttempt()
-                    : plain() + " It has joined the cluster.";
-            case NODE_LOST -> title.startsWith("fencing ")
-                    ? fencingAttempt()
-                    : plain() + " Its resources can start elsewhere only when it is known to be down.";
-            case NODE_LEFT -> "Node " + event.node() + " has left the cluster cleanly, because it was drained or"
-                    + " shut down.";
-            case NODE_FENCED -> text.startsWith(FENCED)
-                    ? "Node " + event.node() + " was fenced and is down." + reason(text.substring(FENCED.length()))
-                    : plain();
+            case NODE_JOINED ->
+                title.startsWith("unfencing ") ? fencingAttempt() : plain() + " It has joined the cluster.";
+            case NODE_LOST ->
+                title.startsWith("fencing ")
+                        ? fencingAttempt()
+                        : plain() + " Its resources can start elsewhere only when it is known to be down.";
+            case NODE_LEFT ->
+                "Node " + event.node() + " has left the cluster cleanly, because it was drained or" + " shut down.";
+            case NODE_FENCED ->
+                text.startsWith(FENCED)
+                        ? "Node " + event.node() + " was fenced and is down." + reason(text.substring(FENCED.length()))
+                        : plain();
             case FENCING_FAILED -> fencingFailure();
             case NETWORK_LOST, NETWORK_BACK -> sentence("The network " + title) + rest();
             case QUORUM_LOST, QUORUM_GAINED -> sentence("Node " + title) + rest();
             case RESOURCE_STARTED -> started();
-            case RESOURCE_STOPPED -> resource() + " has stopped on " + event.node()
-                    + (detail("cause").isEmpty() ? "." + why() : ", because " + sentence(detail("cause")));
-            case RESOURCE_FAILED -> resource() + " has failed on " + event.node() + "."
-                    + reason(text.equals("failed") ? "" : text);
+            case RESOURCE_STOPPED ->
+                resource() + " has stopped on " + event.node()
+                        + (detail("cause").isEmpty() ? "." + why() : ", because " + sentence(detail("cause")));
+            case RESOURCE_FAILED ->
+                resource() + " has failed on " + event.node() + "." + reason(text.equals("failed") ? "" : text);
             case RESOURCE_BLOCKED -> resource() + " is blocked, so the cluster cannot act on it." + reason(text);
             case CONFIGURATION_CHANGED -> configurationChange();
             case COORDINATOR_CHANGED -> plain() + " The nodes have elected it to decide for the cluster.";
             case ATTRIBUTE_CHANGED -> sentence("The " + title);
-            case PROBLEM_RAISED -> sentence("The cluster has a new problem: " + title)
-                    + (text.isEmpty() ? "" : " " + sentence(text));
+            case PROBLEM_RAISED ->
+                sentence("The cluster has a new problem: " + title) + (text.isEmpty() ? "" : " " + sentence(text));
             case PROBLEM_CLEARED -> sentence("This is " + title) + " It has ended, or was acknowledged.";
         };
     }
@@ -79,14 +81,13 @@ final class EventMessage {
     }
 
     private String started() {
-        String action =
-                switch (detail("task")) {
-                    case "start" -> " has started on ";
-                    case "promote" -> " was promoted on ";
-                    case "demote" -> " was demoted on ";
-                    case "migrate_from" -> " has migrated to ";
-                    default -> " is running on ";
-                };
+        String action = switch (detail("task")) {
+            case "start" -> " has started on ";
+            case "promote" -> " was promoted on ";
+            case "demote" -> " was demoted on ";
+            case "migrate_from" -> " has migrated to ";
+            default -> " is running on ";
+        };
         return resource() + action + event.node() + "." + (text.isEmpty() ? why() : rest());
     }
 

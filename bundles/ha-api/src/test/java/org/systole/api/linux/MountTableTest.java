@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class MountTableTest {
-    private final MountTable table = MountTable.parse(
-            """
+    private final MountTable table = MountTable.parse("""
             21 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw,errors=remount-ro
             30 21 7:0 / /san/1 rw,relatime - ext4 /dev/loop0 rw
             31 30 0:40 / /san/1/a\\040b rw master:3 propagate_from:2 - tmpfs none rw

@@ -22,37 +22,42 @@ class EventMessageTest {
             case NODE_JOINED -> new Case("n2 is online", "", "Node n2 is online. It has joined the cluster.");
             case NODE_LOST -> new Case("n2 is unclean: it left", "left", "Node n2 is unclean: it left. Its resources");
             case NODE_LEFT -> new Case("n2 is down: drained", "drained", "Node n2 has left the cluster cleanly");
-            case NODE_FENCED -> new Case(
-                    "n2 is down: fenced: left", "fenced: left", "Node n2 was fenced and is down. Reason: left.");
-            case NETWORK_LOST -> new Case(
-                    "eth1 no longer connects n2 with n1",
-                    "Check cables.",
-                    "The network eth1 no longer connects n2 with n1. Check cables.");
+            case NODE_FENCED ->
+                new Case("n2 is down: fenced: left", "fenced: left", "Node n2 was fenced and is down. Reason: left.");
+            case NETWORK_LOST ->
+                new Case(
+                        "eth1 no longer connects n2 with n1",
+                        "Check cables.",
+                        "The network eth1 no longer connects n2 with n1. Check cables.");
             case NETWORK_BACK -> new Case("eth1 connects n2 with n1 again", "", "The network eth1 connects n2 with");
-            case FENCING_FAILED -> new Case(
-                    "fencing is suspended by the circuit breaker",
-                    "too many",
-                    "Node n2 is not fenced, because fencing is suspended by the circuit breaker. Reason: too many.");
+            case FENCING_FAILED ->
+                new Case(
+                        "fencing is suspended by the circuit breaker",
+                        "too many",
+                        "Node n2 is not fenced, because fencing is suspended by the circuit breaker. Reason: too many.");
             case QUORUM_GAINED -> new Case("n1 has quorum again", "It sees n2.", "Node n1 has quorum again. It sees");
             case QUORUM_LOST -> new Case("n1 has no quorum", "It sees n1.", "Node n1 has no quorum. It sees n1.");
             case RESOURCE_STARTED -> new Case("web runs on n2", "", "Resource web of group site has started on n2.");
             case RESOURCE_STOPPED -> new Case("web stopped on n2", "", "Resource web of group site has stopped on n2.");
-            case RESOURCE_FAILED -> new Case(
-                    "web failed on n2: no disk",
-                    "no disk",
-                    "Resource web of group site has failed on n2. Reason: no disk.");
-            case RESOURCE_BLOCKED -> new Case(
-                    "web is blocked",
-                    "its stop failed",
-                    "Resource web of group site is blocked, so the cluster cannot act on it. Reason: its stop failed.");
-            case CONFIGURATION_CHANGED -> new Case(
-                    "configuration is now 0.14.0", "nobody systole 1798976981", "The configuration is now 0.14.0.");
+            case RESOURCE_FAILED ->
+                new Case(
+                        "web failed on n2: no disk",
+                        "no disk",
+                        "Resource web of group site has failed on n2. Reason: no disk.");
+            case RESOURCE_BLOCKED ->
+                new Case(
+                        "web is blocked",
+                        "its stop failed",
+                        "Resource web of group site is blocked, so the cluster cannot act on it. Reason: its stop failed.");
+            case CONFIGURATION_CHANGED ->
+                new Case(
+                        "configuration is now 0.14.0", "nobody systole 1798976981", "The configuration is now 0.14.0.");
             case COORDINATOR_CHANGED -> new Case("n2 is now the coordinator", "", "Node n2 is now the coordinator.");
             case ATTRIBUTE_CHANGED -> new Case("attribute a of n2 is now 1", "", "The attribute a of n2 is now 1.");
-            case PROBLEM_RAISED -> new Case(
-                    "n2 is in standby", "End it", "The cluster has a new problem: n2 is in standby. End it.");
-            case PROBLEM_CLEARED -> new Case(
-                    "no longer a problem: n2 is in standby", "", "This is no longer a problem: n2 is in standby.");
+            case PROBLEM_RAISED ->
+                new Case("n2 is in standby", "End it", "The cluster has a new problem: n2 is in standby. End it.");
+            case PROBLEM_CLEARED ->
+                new Case("no longer a problem: n2 is in standby", "", "This is no longer a problem: n2 is in standby.");
         };
     }
 

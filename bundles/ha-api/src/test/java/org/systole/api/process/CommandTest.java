@@ -113,8 +113,9 @@ class CommandTest {
         thread.interrupt();
 
         thread.join(10_000);
-        assertThat(thrown.get()).isInstanceOfSatisfying(GivenUp.class, givenUp -> assertThat(givenUp.evidence())
-                .contains(" sh S"));
+        assertThat(thrown.get())
+                .isInstanceOfSatisfying(
+                        GivenUp.class, givenUp -> assertThat(givenUp.evidence()).contains(" sh S"));
         awaitEnd(Files.readString(pid).strip());
     }
 

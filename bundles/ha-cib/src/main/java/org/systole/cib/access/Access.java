@@ -150,9 +150,11 @@ public final class Access {
         Element configuration = cib.childOrEmpty("configuration");
         return switch (element.name()) {
             case "acl_target" -> true;
-            case "node" -> configuration.childOrEmpty("resources").anyMatch(part -> part.id()
-                            .equals(element.id()))
-                    && !WorkerDeclarations.connections(configuration).contains(element.id());
+            case "node" ->
+                configuration
+                                .childOrEmpty("resources")
+                                .anyMatch(part -> part.id().equals(element.id()))
+                        && !WorkerDeclarations.connections(configuration).contains(element.id());
             default -> false;
         };
     }

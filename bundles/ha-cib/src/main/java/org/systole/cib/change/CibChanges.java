@@ -98,11 +98,10 @@ public final class CibChanges {
     private static Edit.Done withAclsInForce(Element before, Edit.Done edit, CibRequest request) {
         Element current = before.childOrEmpty("configuration");
         Element wanted = edit.cib().childOrEmpty("configuration");
-        boolean deletes =
-                switch (request.operation()) {
-                    case DELETE, DELETE_ALL, PATCH -> true;
-                    case CREATE, MODIFY, MODIFY_OR_CREATE, REPLACE, ERASE, BUMP, UPGRADE -> false;
-                };
+        boolean deletes = switch (request.operation()) {
+            case DELETE, DELETE_ALL, PATCH -> true;
+            case CREATE, MODIFY, MODIFY_OR_CREATE, REPLACE, ERASE, BUMP, UPGRADE -> false;
+        };
         return ProtectiveOptions.omitted(current, wanted).isEmpty()
                         || (deletes && ProtectiveOptions.keepsSets(current, wanted))
                 ? edit
@@ -137,8 +136,8 @@ public final class CibChanges {
             case REPLACE -> retaining.apply(placing.replace(request.target()));
             case DELETE -> delete(cib, request, true);
             case DELETE_ALL -> delete(cib, request, false);
-            case ERASE -> erase(cib)
-                    .then(next -> withRetainedSettings(cib, next, SettingRetention.Source.CIBADMIN_COPY));
+            case ERASE ->
+                erase(cib).then(next -> withRetainedSettings(cib, next, SettingRetention.Source.CIBADMIN_COPY));
             case PATCH -> patch(cib, payload);
             case BUMP -> new Edit.Done(cib);
             case UPGRADE -> upgrade(cib);

@@ -73,8 +73,9 @@ final class Finder {
     static List<String> alreadyThere(Element cib, Element payload) {
         Set<String> ids = new LinkedHashSet<>(declaredIds(payload));
         Set<String> taken = new LinkedHashSet<>();
-        cib.childOrEmpty("configuration").descendants().forEach(e -> key(e).filter(ids::contains)
-                .ifPresent(taken::add));
+        cib.childOrEmpty("configuration")
+                .descendants()
+                .forEach(e -> key(e).filter(ids::contains).ifPresent(taken::add));
         return payload.descendants()
                 .filter(e -> key(e).filter(taken::contains).isPresent())
                 .map(Element::id)

@@ -38,16 +38,13 @@ final class Holds {
     }
 
     private static boolean canHold(Element owner, Element set, Element pair) {
-        List<String> names =
-                switch (owner.name()) {
-                    case "crm_config" -> List.of("maintenance-mode", "stop-all-resources");
-                    case "node" -> set.name().equals("utilization") ? List.of() : List.of("standby", "maintenance");
-                    case "primitive", "group", "clone", "master", "bundle", "template", "rsc_defaults" -> set.name()
-                                    .equals(META)
-                            ? OF_RESOURCES
-                            : List.of();
-                    default -> List.of();
-                };
+        List<String> names = switch (owner.name()) {
+            case "crm_config" -> List.of("maintenance-mode", "stop-all-resources");
+            case "node" -> set.name().equals("utilization") ? List.of() : List.of("standby", "maintenance");
+            case "primitive", "group", "clone", "master", "bundle", "template", "rsc_defaults" ->
+                set.name().equals(META) ? OF_RESOURCES : List.of();
+            default -> List.of();
+        };
         return names.contains(name(pair)) && set.child("rule").isEmpty();
     }
 
@@ -65,15 +62,17 @@ final class Holds {
         Set<String> found = new TreeSet<>();
         Element resources = configuration.childOrEmpty("resources");
         List<Element> templates = resources.children("template").toList();
-        walk(resources, List.of(configuration.childOrEmpty("rsc_defaults")), (resource, parents) -> Stream.concat(
-                        parents.stream(), templates.stream())
-                .flatMap(parent -> parent.children(META))
-                .flatMap(set -> set.attribute("id-ref").isPresent()
-                        ? OF_RESOURCES.stream()
-                        : set.children("nvpair")
-                                .filter(pair -> OF_RESOURCES.contains(name(pair)) && !hasValue(pair, false))
-                                .map(Holds::name))
-                .forEach(name -> found.add(resource.id() + " " + name)));
+        walk(
+                resources,
+                List.of(configuration.childOrEmpty("rsc_defaults")),
+                (resource, parents) -> Stream.concat(parents.stream(), templates.stream())
+                        .flatMap(parent -> parent.children(META))
+                        .flatMap(set -> set.attribute("id-ref").isPresent()
+                                ? OF_RESOURCES.stream()
+                                : set.children("nvpair")
+                                        .filter(pair -> OF_RESOURCES.contains(name(pair)) && !hasValue(pair, false))
+                                        .map(Holds::name))
+                        .forEach(name -> found.add(resource.id() + " " + name)));
         return found;
     }
 

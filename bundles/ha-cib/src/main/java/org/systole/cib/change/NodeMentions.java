@@ -109,18 +109,18 @@ public final class NodeMentions {
     }
 
     private Element named(Element e) {
-        Element one =
-                switch (e.name()) {
-                    case "rsc_location" -> with(e, "node", old, next);
-                    case "fencing-level" -> with(e, "target", old, next);
-                    case "expression" -> switch (e.attribute("attribute", "")) {
-                        case "#uname" -> with(e, "value", old, next);
-                        case "#id" -> with(e, "value", oldId, nextId);
-                        default -> e;
-                    };
-                    case "acl_permission" -> permission(with(e, "reference", oldId, nextId));
+        Element one = switch (e.name()) {
+            case "rsc_location" -> with(e, "node", old, next);
+            case "fencing-level" -> with(e, "target", old, next);
+            case "expression" ->
+                switch (e.attribute("attribute", "")) {
+                    case "#uname" -> with(e, "value", old, next);
+                    case "#id" -> with(e, "value", oldId, nextId);
                     default -> e;
                 };
+            case "acl_permission" -> permission(with(e, "reference", oldId, nextId));
+            default -> e;
+        };
         return one.children().isEmpty() ? one : one.mapChildren(this::named);
     }
 

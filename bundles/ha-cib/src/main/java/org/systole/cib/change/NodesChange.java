@@ -15,19 +15,21 @@ public sealed interface NodesChange {
     /** What {@link #element} made. */
     static NodesChange of(Element e) {
         return switch (e.name()) {
-            case Replace.NAME -> new Replace(
-                    node(e, "old"),
-                    node(e, "next"),
-                    e.attribute("reached-at", "").isBlank()
-                            ? List.of()
-                            : List.of(e.attribute("reached-at", "").split(" ")),
-                    Boolean.parseBoolean(e.attribute("standby", "false")));
+            case Replace.NAME ->
+                new Replace(
+                        node(e, "old"),
+                        node(e, "next"),
+                        e.attribute("reached-at", "").isBlank()
+                                ? List.of()
+                                : List.of(e.attribute("reached-at", "").split(" ")),
+                        Boolean.parseBoolean(e.attribute("standby", "false")));
             case Witness.NAME -> new Witness(node(e, "node"), Boolean.parseBoolean(e.attribute("votes-only", "false")));
-            case AddWorkers.NAME -> new AddWorkers(
-                    e.children("worker").map(worker -> node(worker, "name")).toList(),
-                    Boolean.parseBoolean(e.attribute("may-be-active", "false")));
-            case AddDuplicate.NAME -> new AddDuplicate(
-                    node(e, "node"), e.attribute("machine", ""), e.attribute("address", ""));
+            case AddWorkers.NAME ->
+                new AddWorkers(
+                        e.children("worker").map(worker -> node(worker, "name")).toList(),
+                        Boolean.parseBoolean(e.attribute("may-be-active", "false")));
+            case AddDuplicate.NAME ->
+                new AddDuplicate(node(e, "node"), e.attribute("machine", ""), e.attribute("address", ""));
             case Identify.NAME -> new Identify(node(e, "node"), e.attribute("machine", ""));
             case Pace.NAME -> new Pace(number(e, "keepalive"), number(e, "deadtime"));
             default -> throw new IllegalArgumentException("<" + e.name() + "> is not a valid node change");

@@ -34,8 +34,9 @@ public record RebootTurnChanges(Element configuration, String user) {
     public static Element withoutTurns(Element configuration) {
         return configuration.mapChildren(section -> switch (section.name()) {
             case "nodes" -> section.mapChildren(RebootTurnChanges::withoutTurn);
-            case "constraints" -> section.mapChildren(
-                    constraint -> Authorship.ofConstraint(constraint) == Authorship.Kind.TURN ? null : constraint);
+            case "constraints" ->
+                section.mapChildren(
+                        constraint -> Authorship.ofConstraint(constraint) == Authorship.Kind.TURN ? null : constraint);
             default -> section;
         });
     }

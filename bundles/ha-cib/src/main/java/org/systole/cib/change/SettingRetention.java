@@ -43,8 +43,8 @@ public final class SettingRetention {
 
         private Set<Kind> retained() {
             return switch (this) {
-                case FILE -> EnumSet.of(
-                        Kind.INITIAL_OPTION, Kind.HOLD, Kind.RELEASE, Kind.TEMPORARY, Kind.RECORD, Kind.TURN);
+                case FILE ->
+                    EnumSet.of(Kind.INITIAL_OPTION, Kind.HOLD, Kind.RELEASE, Kind.TEMPORARY, Kind.RECORD, Kind.TURN);
                 case EDITOR -> EnumSet.of(Kind.INITIAL_OPTION, Kind.RECORD, Kind.TURN);
                 case HISTORY -> EnumSet.of(Kind.HOLD, Kind.INITIAL_OPTION, Kind.RECORD, Kind.TURN);
                 case CIBADMIN -> EnumSet.of(Kind.HOLD, Kind.INITIAL_OPTION, Kind.TURN);

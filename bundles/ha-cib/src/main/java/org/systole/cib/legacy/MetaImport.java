@@ -71,11 +71,12 @@ final class MetaImport {
 
     /** The value of an option, from wherever it stood. */
     Optional<String> value(String name) {
-        return Optional.ofNullable(added.get(name)).or(() -> metas.stream()
-                .flatMap(m -> m.children("nvpair"))
-                .filter(n -> n.attribute("name", "").equals(name))
-                .findFirst()
-                .flatMap(n -> n.attribute("value")));
+        return Optional.ofNullable(added.get(name))
+                .or(() -> metas.stream()
+                        .flatMap(m -> m.children("nvpair"))
+                        .filter(n -> n.attribute("name", "").equals(name))
+                        .findFirst()
+                        .flatMap(n -> n.attribute("value")));
     }
 
     /** Adds an option unless it is there. */
@@ -132,8 +133,9 @@ final class MetaImport {
     }
 
     private boolean inMetas(String name) {
-        boolean there = metas.stream().flatMap(m -> m.children("nvpair")).anyMatch(n -> n.attribute("name", "")
-                .equals(name));
+        boolean there = metas.stream()
+                .flatMap(m -> m.children("nvpair"))
+                .anyMatch(n -> n.attribute("name", "").equals(name));
         if (there) {
             added.remove(name);
         }
@@ -148,8 +150,8 @@ final class MetaImport {
         }
         return switch (name) {
             case "target-role" -> Optional.of(Map.entry(name, Words.role(value)));
-            case "resource-stickiness", "priority", "migration-threshold" -> Optional.of(
-                    Map.entry(name, Words.score(value)));
+            case "resource-stickiness", "priority", "migration-threshold" ->
+                Optional.of(Map.entry(name, Words.score(value)));
             case "resource-failure-stickiness" -> failureStickiness(at, Words.score(value));
             default -> Optional.of(Map.entry(name, value));
         };

@@ -56,8 +56,8 @@ final class ResourceImport {
             case "group" -> group(old);
             case "clone" -> Optional.of(clone(old, false));
             case "master_slave" -> Optional.of(clone(old, true));
-            case "master" -> Optional.of(
-                    heartbeat ? clone(old, true) : container(old, "master", new MetaImport(notes, old)));
+            case "master" ->
+                Optional.of(heartbeat ? clone(old, true) : container(old, "master", new MetaImport(notes, old)));
             default -> Optional.of(old);
         };
     }
@@ -135,8 +135,9 @@ final class ResourceImport {
         Element stop = Words.at(old, "op", "id", old.id() + "-stop", "name", "stop", "interval", "0", "on-fail", now);
         Optional<Element> operations =
                 rest.stream().filter(c -> c.name().equals("operations")).findFirst();
-        boolean hasStop = operations.stream().flatMap(o -> o.children("op")).anyMatch(o -> o.attribute("name", "")
-                .equals("stop"));
+        boolean hasStop = operations.stream()
+                .flatMap(o -> o.children("op"))
+                .anyMatch(o -> o.attribute("name", "").equals("stop"));
         if (hasStop) {
             notes.warning(
                     old,

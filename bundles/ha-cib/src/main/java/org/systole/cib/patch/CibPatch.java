@@ -266,8 +266,9 @@ public final class CibPatch {
                 case "modify" -> modify(change, place.get());
                 case "create" -> create(change, place.get());
                 case "move" -> move(change, place.get());
-                default -> Optional.of("the patch has the operation '" + change.attribute("operation", "")
-                        + "'; valid operations: create, modify, delete and move");
+                default ->
+                    Optional.of("the patch has the operation '" + change.attribute("operation", "")
+                            + "'; valid operations: create, modify, delete and move");
             };
         }
 

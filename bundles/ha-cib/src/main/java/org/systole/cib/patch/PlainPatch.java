@@ -56,8 +56,8 @@ public final class PlainPatch {
         switch (change.attribute("operation", "")) {
             case "modify" -> modifications.put(path, plain);
             case "move" -> moves.put(path, plain);
-            case "create" -> creations.put(
-                    path + "/" + Steps.key(change.children().get(0)), plain);
+            case "create" ->
+                creations.put(path + "/" + Steps.key(change.children().get(0)), plain);
             default -> deletions.put(path, plain);
         }
     }

@@ -10,8 +10,7 @@ public final class HtmlReport {
     private static final Pattern LINE = Pattern.compile("( +)\\* (.*)");
     private static final Pattern TITLED = Pattern.compile("(Stack|Current DC|Last updated|Last change): +(.*)");
     private static final Pattern TOGETHER = Pattern.compile("(Online|OFFLINE): \\[ (.*) ]");
-    private static final String STYLE =
-            """
+    private static final String STYLE = """
             <style>
             body { font-family: sans-serif; max-width: 60em; margin: 2em auto; padding: 0 1em; line-height: 1.5 }
             h1 { font-size: 1.5em } h2 { font-size: 1.15em; border-bottom: 1px solid #ccc }

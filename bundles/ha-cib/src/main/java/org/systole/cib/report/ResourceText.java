@@ -177,8 +177,9 @@ public final class ResourceText {
     private List<String> stopped(Clone clone) {
         boolean disabled = clone.disabled() || clone.copies().stream().allMatch(Group::disabled);
         Map<String, List<String>> byNote = new TreeMap<>();
-        clone.idleNodes().forEach((node, note) -> byNote.computeIfAbsent(note, n -> new ArrayList<>())
-                .add(node));
+        clone.idleNodes()
+                .forEach((node, note) ->
+                        byNote.computeIfAbsent(note, n -> new ArrayList<>()).add(node));
         List<String> lines = new ArrayList<>();
         byNote.forEach((note, nodes) ->
                 lines.add(nodeList("Stopped" + (note.isEmpty() && disabled ? " (disabled)" : note(note)), nodes)));

@@ -224,9 +224,10 @@ public final class TextReport {
             byAgent.forEach((agent, count) -> line(3, "* " + count + "\t(" + agent + "):\tActive "));
             return;
         }
-        report.instances().forEach(i -> i.places().stream()
-                .filter(p -> p.node().equals(node.name()))
-                .forEach(p -> line(3, ResourceText.onNode(i, p))));
+        report.instances()
+                .forEach(i -> i.places().stream()
+                        .filter(p -> p.node().equals(node.name()))
+                        .forEach(p -> line(3, ResourceText.onNode(i, p))));
     }
 
     private List<String> list(boolean withInactive) {
@@ -364,12 +365,11 @@ public final class TextReport {
         String by = f.executor().isEmpty() ? "" : " by " + f.executor();
         String device = f.device().isEmpty() ? "" : " with " + f.device();
         String when = f.ended() == 0 ? "pending since " + show.time(f.started()) : "at " + show.time(f.ended());
-        String outcome =
-                switch (f.outcome()) {
-                    case "confirmed" -> "successful";
-                    case "pending" -> "in progress";
-                    default -> f.outcome();
-                };
+        String outcome = switch (f.outcome()) {
+            case "confirmed" -> "successful";
+            case "pending" -> "in progress";
+            default -> f.outcome();
+        };
         return "* " + f.how() + " of " + f.target() + " " + outcome + by + device + " " + when
                 + (f.reason().isEmpty() ? "" : ": " + f.reason())
                 + (isMadeUpFor(f) ? " (a later attempt succeeded)" : "");

@@ -307,12 +307,11 @@ public final class XmlReport {
         for (ClusterReport.FencingLine f : report.fencing().stream()
                 .filter(f -> !f.outcome().equals("overtaken"))
                 .toList()) {
-            String status =
-                    switch (f.outcome()) {
-                        case "confirmed" -> "success";
-                        case "pending" -> "pending";
-                        default -> "failed";
-                    };
+            String status = switch (f.outcome()) {
+                case "confirmed" -> "success";
+                case "pending" -> "pending";
+                default -> "failed";
+            };
             Map<String, String> attributes = new TreeMap<>(Map.of(
                     "action", f.how(),
                     "target", f.target(),

@@ -2,8 +2,7 @@ package org.systole.cib.settings;
 
 /** The cluster options, in the format of {@link Setting#parse}. */
 final class ClusterOptionRows {
-    static final String ROWS =
-            """
+    static final String ROWS = """
             fencing-enabled stonith-enabled | boolean | true | FencingOptionsTest#aLostNodeIsFencedWhereTheSchedulerSeesFencingEnabled | Whether a lost node is fenced before its resources start elsewhere. With `false` a resource can run twice.
             fencing-action stonith-action | {reboot off poweroff} | reboot | FencingOptionsTest#theActionIsPartOfTheOrder | The action that fences a node; `poweroff` means `off`.
             fencing-timeout stonith-timeout | duration | 60s | FencingOptionsTest#theTimeoutIsPartOfTheOrder | The timeout of a fence device that has none of its own.

@@ -2,8 +2,7 @@ package org.systole.cib.settings;
 
 /** The parameters of fence devices and the attributes of alerts, in the format of {@link Setting#parse}. */
 final class DeviceAndAlertRows {
-    static final String DEVICES =
-            """
+    static final String DEVICES = """
             pcmk_host_list | text |  | FenceDeviceSettingsTest#theDriverGetsTheConfiguredPlugAndTheNodeName | The nodes that the device can fence.
             pcmk_host_map | text |  | FenceDeviceSettingsTest#theDriverGetsTheConfiguredPlugAndTheNodeName | The plugs of each node: `node1:1;node2:2,3`, also with `=`.
             pcmk_host_check | {static-list dynamic-list status none} |  | FenceTargetsTest#theHostCheckDecidesWhetherOtherNodesAreTried | How the nodes that the device can fence are determined.
@@ -37,8 +36,7 @@ final class DeviceAndAlertRows {
             pcmk_status_retries | count | 2 | FenceDeviceSettingsTest#queriesHaveTheirOwnTimeoutAndRetries | The maximum number of attempts for `status`.
             """;
 
-    static final String ALERTS =
-            """
+    static final String ALERTS = """
             enabled | boolean | true | SelectionTest#withoutAChoiceEverythingIsTold | Whether events are delivered.
             timeout | duration | 30s | AlertAgentsTest#anAgentIsKilledAtItsTimeoutAndAFailureIsNotRepeated | The time after which a delivery counts as failed.
             timestamp-format | text | %H:%M:%S.%06N | AlertAgentsIT#sampleAgentsReceivePacemakersEvents | The format of `CRM_alert_timestamp`. Only for alert agents, not for notifiers.

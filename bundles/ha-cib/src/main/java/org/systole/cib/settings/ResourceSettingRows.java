@@ -2,8 +2,7 @@ package org.systole.cib.settings;
 
 /** The meta attributes of resources and the attributes of operations, in the format of {@link Setting#parse}. */
 final class ResourceSettingRows {
-    static final String META_ATTRIBUTES =
-            """
+    static final String META_ATTRIBUTES = """
             target-role | {Started Stopped Promoted Unpromoted Master Slave} | Started | scenarios/target-role-stopped-group.txt | The highest role that the resource may have.
             is-managed | boolean | true | scenarios/group-held-by-unmanaged-member.txt | Whether the cluster may start and stop the resource. Monitors continue to run.
             maintenance | boolean | false | scenarios/maintenance-of-a-resource.txt | Whether the resource is in maintenance mode: the cluster does not start, stop or monitor it.
@@ -44,8 +43,7 @@ final class ResourceSettingRows {
             remote-allow-migrate | boolean | true | no effect | There are no guest nodes.
             """;
 
-    static final String OPERATIONS =
-            """
+    static final String OPERATIONS = """
             name | text |  | OperationSettingsTest#anOperationsOwnParametersApplyToItAlone | The action of the agent.
             interval | duration | 0 | OperationSettingsTest#everyOtherAttributeOfAMonitorChangesWithoutARestart | How often a monitor runs; 0 for a single operation.
             timeout | duration | 20s | OperationSettingsTest#aNewTimeoutReachesTheMonitorAndTheClusterBecomesIdle | The time after which the operation counts as failed. The default is longer if the agent recommends that.

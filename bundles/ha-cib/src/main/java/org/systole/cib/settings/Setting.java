@@ -52,12 +52,11 @@ public record Setting(
         if (columns.length != 5) {
             throw new IllegalArgumentException("a row of the table of settings needs five columns: " + row);
         }
-        Effect effect =
-                switch (columns[3]) {
-                    case "no effect" -> Effect.NONE;
-                    case "informational" -> Effect.INFORMATIONAL;
-                    default -> Effect.APPLIED;
-                };
+        Effect effect = switch (columns[3]) {
+            case "no effect" -> Effect.NONE;
+            case "informational" -> Effect.INFORMATIONAL;
+            default -> Effect.APPLIED;
+        };
         return new Setting(
                 scope,
                 List.of(columns[0].split(" ", -1)),

@@ -131,9 +131,10 @@ public final class ValueType {
     private String meaning(String value) {
         return switch (name) {
             case "boolean" -> Booleans.parse(value).map(String::valueOf).orElse(value);
-            case "duration", "signed duration" -> Literals.duration(value)
-                    .map(String::valueOf)
-                    .orElse(value.strip().startsWith("-") ? "-1" : value);
+            case "duration", "signed duration" ->
+                Literals.duration(value)
+                        .map(String::valueOf)
+                        .orElse(value.strip().startsWith("-") ? "-1" : value);
             default -> choices.isEmpty() ? value : lower(value);
         };
     }

@@ -137,14 +137,13 @@ final class CombinationRule implements Rule {
 
     private static void date(Occurrence at, Report report) {
         String operation = at.element().attribute("operation", "");
-        boolean good =
-                switch (operation) {
-                    case "gt" -> has(at, "start") && !has(at, "end");
-                    case "lt" -> has(at, "end") && !has(at, "start");
-                    case "in_range" -> has(at, "start") || has(at, "end");
-                    case "date_spec" -> at.children("date_spec").findAny().isPresent();
-                    default -> true;
-                };
+        boolean good = switch (operation) {
+            case "gt" -> has(at, "start") && !has(at, "end");
+            case "lt" -> has(at, "end") && !has(at, "start");
+            case "in_range" -> has(at, "start") || has(at, "end");
+            case "date_spec" -> at.children("date_spec").findAny().isPresent();
+            default -> true;
+        };
         if (!good) {
             bad(
                     at,

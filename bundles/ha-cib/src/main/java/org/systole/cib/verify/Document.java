@@ -144,8 +144,9 @@ final class Document {
         List<Element> out = new ArrayList<>();
         Element own = primitive.element();
         Element definition = definition(primitive);
-        Stream.of(own, definition).distinct().forEach(e -> e.children("operations")
-                .forEach(o -> out.addAll(resolved(o))));
+        Stream.of(own, definition)
+                .distinct()
+                .forEach(e -> e.children("operations").forEach(o -> out.addAll(resolved(o))));
         return out;
     }
 

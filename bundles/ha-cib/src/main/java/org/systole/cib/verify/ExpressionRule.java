@@ -30,28 +30,31 @@ final class ExpressionRule implements Rule {
     public void check(Document document, Report report) {
         for (Occurrence at : document.all()) {
             switch (at.name()) {
-                case "date_expression" -> require(
-                        at,
-                        List.of("start", "end"),
-                        text -> IsoTime.instant(text).isPresent(),
-                        "use an ISO 8601 date, such as 2030-01-31 18:00:00",
-                        report);
-                case "date_spec" -> require(
-                        at, RANGES, RANGE.asMatchPredicate(), "use a number or one range, such as 9-16", report);
-                case "duration" -> require(
-                        at, UNITS, text -> Literals.duration(text).isPresent(), "use a number", report);
-                case "rsc_location", "fencing-level" -> require(
-                        at,
-                        List.of("rsc-pattern", "target-pattern"),
-                        text -> isPattern(text.replaceFirst("^!", "")),
-                        "use a regular expression, such as ^web-.*",
-                        report);
-                case "rule" -> require(
-                        at,
-                        List.of("id-ref"),
-                        reference -> !at.parentName().equals("rule"),
-                        "a nested rule cannot be a reference; copy the conditions",
-                        report);
+                case "date_expression" ->
+                    require(
+                            at,
+                            List.of("start", "end"),
+                            text -> IsoTime.instant(text).isPresent(),
+                            "use an ISO 8601 date, such as 2030-01-31 18:00:00",
+                            report);
+                case "date_spec" ->
+                    require(at, RANGES, RANGE.asMatchPredicate(), "use a number or one range, such as 9-16", report);
+                case "duration" ->
+                    require(at, UNITS, text -> Literals.duration(text).isPresent(), "use a number", report);
+                case "rsc_location", "fencing-level" ->
+                    require(
+                            at,
+                            List.of("rsc-pattern", "target-pattern"),
+                            text -> isPattern(text.replaceFirst("^!", "")),
+                            "use a regular expression, such as ^web-.*",
+                            report);
+                case "rule" ->
+                    require(
+                            at,
+                            List.of("id-ref"),
+                            reference -> !at.parentName().equals("rule"),
+                            "a nested rule cannot be a reference; copy the conditions",
+                            report);
                 default -> {
                     // The grammar checks all other values.
                 }

@@ -24,8 +24,7 @@ final class Grammar {
     private static final String CONTAINER =
             "image! replicas=count replicas-per-host=count promoted-max=count masters=count run-command network options";
 
-    private static final String TEXT =
-            """
+    private static final String TEXT = """
             cib admin_epoch!=count epoch!=count num_updates!=count validate-with crm_feature_set have-quorum=bool \
               dc-uuid remote-tls-port=count remote-clear-port=count cib-last-written update-origin update-client \
               update-user execution-date no-quorum-panic=bool : configuration status?

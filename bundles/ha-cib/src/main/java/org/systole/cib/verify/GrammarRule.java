@@ -118,16 +118,15 @@ final class GrammarRule implements Rule {
     }
 
     private static void type(Occurrence at, String name, String value, String type, Report report) {
-        boolean good =
-                switch (type) {
-                    case "text" -> true;
-                    case "count" -> value.matches("\\d+");
-                    case "score" -> Values.isScore(value);
-                    case "bool" -> Values.isXmlBoolean(value);
-                    case "anybool" -> Booleans.parse(value).isPresent();
-                    case "time" -> Literals.duration(value).isPresent();
-                    default -> List.of(type.split("\\|")).contains(value);
-                };
+        boolean good = switch (type) {
+            case "text" -> true;
+            case "count" -> value.matches("\\d+");
+            case "score" -> Values.isScore(value);
+            case "bool" -> Values.isXmlBoolean(value);
+            case "anybool" -> Booleans.parse(value).isPresent();
+            case "time" -> Literals.duration(value).isPresent();
+            default -> List.of(type.split("\\|")).contains(value);
+        };
         if (!good) {
             report.error(code(type), at, at.text() + " has " + name + "=\"" + value + "\"", expected(value, type));
         }

@@ -117,13 +117,12 @@ final class LoopRule implements Rule {
     }
 
     private static Side inverse(Side side) {
-        String action =
-                switch (side.action()) {
-                    case "start" -> "stop";
-                    case "stop" -> "start";
-                    case "promote" -> "demote";
-                    default -> "promote";
-                };
+        String action = switch (side.action()) {
+            case "start" -> "stop";
+            case "stop" -> "start";
+            case "promote" -> "demote";
+            default -> "promote";
+        };
         return new Side(side.resources(), action);
     }
 

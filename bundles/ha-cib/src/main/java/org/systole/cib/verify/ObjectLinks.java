@@ -81,11 +81,12 @@ record ObjectLinks(List<String> keys, boolean plain) {
         }
         String name = element.attribute("name", "");
         return switch (element.name()) {
-            case "primitive" -> !element.id().isBlank()
-                    && element.attribute("template").isEmpty()
-                    && !element.attribute("class", "").equals("stonith")
-                    && !element.attribute("type", "").equals("remote")
-                    && (!element.attribute("type", "").startsWith("Filesystem") || hasDevice(element));
+            case "primitive" ->
+                !element.id().isBlank()
+                        && element.attribute("template").isEmpty()
+                        && !element.attribute("class", "").equals("stonith")
+                        && !element.attribute("type", "").equals("remote")
+                        && (!element.attribute("type", "").startsWith("Filesystem") || hasDevice(element));
             case "nvpair" -> !name.equals("requires") && !name.equals("remote-node");
             case "rsc_location" -> element.attribute("rsc-pattern").isEmpty();
             default -> true;

@@ -47,9 +47,11 @@ final class SettingRule implements Rule {
     @Override
     public void check(Document document, Report report) {
         document.all("nvpair").forEach(pair -> scope(document, pair).ifPresent(s -> pair(document, pair, s, report)));
-        document.all("op").forEach(op -> op.element().attributes().forEach((name, value) -> SettingsTable.find(
-                        Scope.OPERATION, name)
-                .ifPresent(setting -> attribute(op, setting, value, report))));
+        document.all("op")
+                .forEach(op -> op.element()
+                        .attributes()
+                        .forEach((name, value) -> SettingsTable.find(Scope.OPERATION, name)
+                                .ifPresent(setting -> attribute(op, setting, value, report))));
     }
 
     private static Optional<Scope> scope(Document document, Occurrence pair) {
@@ -57,8 +59,8 @@ final class SettingRule implements Rule {
         return switch (pair.parentName()) {
             case "cluster_property_set" -> Optional.of(Scope.CLUSTER);
             case "meta_attributes" -> owner.map(o -> META_SCOPES.get(o.name()));
-            case "instance_attributes" -> owner.filter(o -> isDevice(document, o))
-                    .map(o -> Scope.DEVICE);
+            case "instance_attributes" ->
+                owner.filter(o -> isDevice(document, o)).map(o -> Scope.DEVICE);
             default -> Optional.empty();
         };
     }
@@ -66,9 +68,8 @@ final class SettingRule implements Rule {
     /** Members inherit the parameters of their group or clone. */
     private static boolean isDevice(Document document, Occurrence owner) {
         return switch (owner.name()) {
-            case "primitive", "template" -> document.definition(owner)
-                    .attribute("class", "")
-                    .equals("stonith");
+            case "primitive", "template" ->
+                document.definition(owner).attribute("class", "").equals("stonith");
             case "group", "clone" -> Document.primitivesIn(owner).anyMatch(p -> isDevice(document, p));
             default -> false;
         };

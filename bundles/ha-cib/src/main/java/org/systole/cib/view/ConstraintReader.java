@@ -56,16 +56,18 @@ final class ConstraintReader {
 
     private List<ResourceId> members(Element target) {
         return switch (target.name()) {
-            case "tag" -> target.children("obj_ref")
-                    .map(Element::id)
-                    .filter(resources::containsKey)
-                    .map(ResourceId::new)
-                    .toList();
-            case "template" -> resources.values().stream()
-                    .filter(r -> r instanceof Primitive p
-                            && p.element().attribute("template", "").equals(target.id()))
-                    .map(Resource::id)
-                    .toList();
+            case "tag" ->
+                target.children("obj_ref")
+                        .map(Element::id)
+                        .filter(resources::containsKey)
+                        .map(ResourceId::new)
+                        .toList();
+            case "template" ->
+                resources.values().stream()
+                        .filter(r -> r instanceof Primitive p
+                                && p.element().attribute("template", "").equals(target.id()))
+                        .map(Resource::id)
+                        .toList();
             default -> List.of();
         };
     }
@@ -80,8 +82,10 @@ final class ConstraintReader {
         c.attribute("rsc")
                 .ifPresent(r -> expand(r, c.id()).forEach(id -> all.add(location(c, id, role(c), List.of()))));
         c.attribute("rsc-pattern").ifPresent(p -> patterned(c, p, all));
-        c.children("resource_set").map(this::dereference).forEach(set -> references(set, c.id())
-                .forEach(id -> all.add(location(c, id, set.attribute("role", role(c)), List.of()))));
+        c.children("resource_set")
+                .map(this::dereference)
+                .forEach(set -> references(set, c.id())
+                        .forEach(id -> all.add(location(c, id, set.attribute("role", role(c)), List.of()))));
     }
 
     private static String role(Element constraint) {
@@ -326,9 +330,10 @@ final class ConstraintReader {
         constraints("rsc_ticket").forEach(c -> {
             String policy = c.attribute("loss-policy", "stop");
             String ticket = c.attribute("ticket", "");
-            c.attribute("rsc").ifPresent(r -> expand(r, c.id())
-                    .forEach(id ->
-                            all.add(new TicketConstraint(c.id(), ticket, id, c.attribute("rsc-role", ""), policy))));
+            c.attribute("rsc")
+                    .ifPresent(r -> expand(r, c.id())
+                            .forEach(id -> all.add(
+                                    new TicketConstraint(c.id(), ticket, id, c.attribute("rsc-role", ""), policy))));
             sets(c).forEach(set ->
                     set.members.forEach(id -> all.add(new TicketConstraint(c.id(), ticket, id, set.role, policy))));
         });

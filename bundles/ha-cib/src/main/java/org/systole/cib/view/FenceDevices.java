@@ -67,11 +67,14 @@ public final class FenceDevices {
             }
         }
         view.nodes().forEach(node -> configured.putIfAbsent(node.id(), node));
-        view.locations().stream().filter(location -> !location.promotedOnly()).forEach(location -> locations
-                .computeIfAbsent(location.resource(), id -> new ArrayList<>())
-                .add(location));
-        this.hasLocationRules = primitives.stream().flatMap(this::locations).anyMatch(location -> !location.rules()
-                .isEmpty());
+        view.locations().stream()
+                .filter(location -> !location.promotedOnly())
+                .forEach(location -> locations
+                        .computeIfAbsent(location.resource(), id -> new ArrayList<>())
+                        .add(location));
+        this.hasLocationRules = primitives.stream()
+                .flatMap(this::locations)
+                .anyMatch(location -> !location.rules().isEmpty());
     }
 
     /** Reads the {@code <cib>}; date rules are evaluated at the given moment. */

@@ -5,8 +5,7 @@ import java.util.List;
 /** The fence programs whose effect is known from their metadata or their manual. */
 final class KnownFenceAgents {
     /** They stop a physical or virtual machine. {@code fence_dummy} simulates a power switch. */
-    static final List<String> POWER = names(
-            """
+    static final List<String> POWER = names("""
             fence_aliyun fence_alom fence_amt fence_apc fence_apc_snmp fence_aws fence_azure_arm fence_bladecenter
             fence_cdu fence_cisco_ucs fence_cyberpower_ssh fence_docker fence_drac fence_drac5 fence_dummy
             fence_eaton_snmp fence_ecloud fence_emerson fence_eps fence_gce fence_hds_cb fence_hpblade

@@ -51,9 +51,10 @@ public final class MembersOnly {
         return switch (section.name()) {
             case "nodes" -> section.mapChildren(n -> n.attribute("type", "").equals("remote") ? null : n);
             case "resources" -> section.mapChildren(r -> resource(r, alone));
-            case "constraints" -> alone.isEmpty()
-                    ? section
-                    : section.mapChildren(c -> constraint(c, alone)).and(nowhere(alone));
+            case "constraints" ->
+                alone.isEmpty()
+                        ? section
+                        : section.mapChildren(c -> constraint(c, alone)).and(nowhere(alone));
             default -> section;
         };
     }

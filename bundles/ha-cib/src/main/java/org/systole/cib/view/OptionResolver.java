@@ -57,8 +57,8 @@ final class OptionResolver {
                 .filter(Objects::nonNull)
                 .toList();
         return switch (setting.name()) {
-            case ClusterOptions.FENCING_ENABLED -> Optional.of(
-                    String.valueOf(values.stream().anyMatch(value -> Booleans.parse(value, true))));
+            case ClusterOptions.FENCING_ENABLED ->
+                Optional.of(String.valueOf(values.stream().anyMatch(value -> Booleans.parse(value, true))));
             case ClusterOptions.WATCHDOG_TIMEOUT -> watchdogTimeout(setting, values);
             default -> values.stream().filter(setting.type()::accepts).findFirst();
         };
@@ -71,7 +71,8 @@ final class OptionResolver {
                         || Literals.duration(value).filter(Duration::isZero).isPresent());
         return off
                 ? Optional.of("0")
-                : values.stream().max(Comparator.comparing(value -> Literals.duration(value)
-                        .orElse(Duration.ZERO)));
+                : values.stream()
+                        .max(Comparator.comparing(
+                                value -> Literals.duration(value).orElse(Duration.ZERO)));
     }
 }

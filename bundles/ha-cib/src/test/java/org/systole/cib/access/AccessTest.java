@@ -13,9 +13,7 @@ import org.systole.cib.Xml;
 
 class AccessTest {
     private static Element cib(String permissions) throws Xml.Malformed {
-        return Xml.parse(
-                "test",
-                """
+        return Xml.parse("test", """
                 <cib>
                   <configuration>
                     <crm_config><s id="s"><nvpair id="e" name="enable-acl" value="true"/></s></crm_config>
@@ -26,8 +24,7 @@ class AccessTest {
                     </acls>
                   </configuration>
                 </cib>
-                """
-                        .formatted(permissions));
+                """.formatted(permissions));
     }
 
     private static String readable(String permissions) throws Xml.Malformed {
@@ -56,13 +53,10 @@ class AccessTest {
     @CsvSource({"web, remote, true", "w, remote, true", "w, Dummy, false"})
     void aReferenceToAnOrdinaryResourceGrantsNothingOnANodeOfItsName(String resource, String type, boolean granted)
             throws Xml.Malformed {
-        Element cib = Xml.parse(
-                "test",
-                """
+        Element cib = Xml.parse("test", """
                 <cib><configuration><nodes><node id='w' uname='w' type='remote'/></nodes>
                 <resources><primitive id='%s' class='ocf' provider='pacemaker' type='%s'/></resources>
-                </configuration></cib>"""
-                        .formatted(resource, type));
+                </configuration></cib>""".formatted(resource, type));
         Element permission = Element.of("acl_permission", "kind", "write", "reference", "w");
 
         Element readable =

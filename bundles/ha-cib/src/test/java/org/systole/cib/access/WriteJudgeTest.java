@@ -21,9 +21,7 @@ class WriteJudgeTest {
 
     private static Element cib(String resources, String permissions) {
         try {
-            return Xml.parse(
-                    "test",
-                    """
+            return Xml.parse("test", """
                     <cib admin_epoch="0" epoch="3" num_updates="0">
                       <configuration>
                         <crm_config><s id="s"><nvpair id="e" name="enable-acl" value="true"/></s></crm_config>
@@ -34,8 +32,7 @@ class WriteJudgeTest {
                         </acls>
                       </configuration>
                     </cib>
-                    """
-                            .formatted(resources, permissions));
+                    """.formatted(resources, permissions));
         } catch (Xml.Malformed e) {
             throw new IllegalStateException(e);
         }

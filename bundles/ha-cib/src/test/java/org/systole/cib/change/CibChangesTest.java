@@ -73,9 +73,10 @@ class CibChangesTest {
         Outcome second = CibChanges.apply(first.cib(), request(Operation.CREATE, "", unmonitored));
 
         assertThat(first.sentence()).contains("\n  ", "warning [unknown-option]", "did you mean 'no-quorum-policy'?");
-        assertThat(second).isInstanceOfSatisfying(Changed.class, c -> assertThat(c.sentence())
-                .contains("[no-monitor]")
-                .doesNotContain("unknown-option"));
+        assertThat(second)
+                .isInstanceOfSatisfying(
+                        Changed.class,
+                        c -> assertThat(c.sentence()).contains("[no-monitor]").doesNotContain("unknown-option"));
     }
 
     @Nested
@@ -372,8 +373,9 @@ class CibChangesTest {
         @Test
         void erasesTheConfigurationAndRaisesTheAdminEpoch() {
             Element out = changed(Operation.ERASE, "", "");
-            assertThat(out.childOrEmpty("configuration").children()).hasSize(4).allMatch(s -> s.children()
-                    .isEmpty());
+            assertThat(out.childOrEmpty("configuration").children())
+                    .hasSize(4)
+                    .allMatch(s -> s.children().isEmpty());
             assertThat(CibVersion.of(out).adminEpoch()).isEqualTo(1);
         }
 
@@ -407,8 +409,9 @@ class CibChangesTest {
             Element patch = CibPatch.between(cib, after);
             Element later = cib.with("num_updates", "77");
             Outcome outcome = CibChanges.apply(later, request(Operation.PATCH, "", patch.toString()));
-            assertThat(outcome).isInstanceOfSatisfying(Changed.class, c -> assertThat(c.cib())
-                    .isEqualTo(after));
+            assertThat(outcome)
+                    .isInstanceOfSatisfying(
+                            Changed.class, c -> assertThat(c.cib()).isEqualTo(after));
         }
 
         @Test

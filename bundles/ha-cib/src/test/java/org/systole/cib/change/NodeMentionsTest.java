@@ -7,8 +7,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 
 class NodeMentionsTest {
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             <configuration>
               <nodes>
                 <node id="1" uname="n1"/>

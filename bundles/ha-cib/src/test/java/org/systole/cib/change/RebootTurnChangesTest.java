@@ -21,8 +21,7 @@ import org.systole.cib.view.Turns;
 class RebootTurnChangesTest {
     private static final String DRILL = "<rsc_location id='cli-drill-%s' rsc='web' node='a' score='1'/>";
 
-    private final Element start = parse(
-            """
+    private final Element start = parse("""
             <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
               <crm_config/>
               <nodes><node id="1" uname="a"/><node id="2" uname="b"/><node id="3" uname="c"/></nodes>

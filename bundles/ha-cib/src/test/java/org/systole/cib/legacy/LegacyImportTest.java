@@ -255,8 +255,9 @@ class LegacyImportTest {
         @Test
         void saysWhereEverythingStood() {
             assertThat(imported.notes()).allMatch(n -> n.location().line() > 0);
-            assertThat(imported.notes()).isSortedAccordingTo(java.util.Comparator.comparingInt(n -> n.location()
-                    .line()));
+            assertThat(imported.notes())
+                    .isSortedAccordingTo(
+                            java.util.Comparator.comparingInt(n -> n.location().line()));
         }
 
         /** Every name and value of the old document is in the new one, or is mentioned in a note. */
@@ -272,19 +273,20 @@ class LegacyImportTest {
             Stream<String> ids = old.descendants()
                     .filter(e -> !e.id().isEmpty() && !e.name().matches("nvpair|instance_attributes|op"))
                     .map(Element::id);
-            Stream.concat(values, ids).forEach(v -> assertThat(modern.contains(v)
-                            || said.contains(v)
-                            || said.contains(v.replace('_', '-'))
-                            || modern.toLowerCase().contains(v.toLowerCase().replace('_', '-')))
-                    .as(v)
-                    .isTrue());
+            Stream.concat(values, ids)
+                    .forEach(v -> assertThat(modern.contains(v)
+                                    || said.contains(v)
+                                    || said.contains(v.replace('_', '-'))
+                                    || modern.toLowerCase()
+                                            .contains(v.toLowerCase().replace('_', '-')))
+                            .as(v)
+                            .isTrue());
         }
     }
 
     @Test
     void leavesWhatIsWrongForTheVerifier() {
-        Element old = Samples.parse(
-                """
+        Element old = Samples.parse("""
                 <cib admin_epoch="0" epoch="0" num_updates="0">
                   <configuration>
                     <crm_config/><nodes/>
@@ -300,8 +302,7 @@ class LegacyImportTest {
 
     @Test
     void bringsPacemakersOwnOlderSchemasUpToDateWithoutHeartbeatsDefaults() {
-        Element old = Samples.parse(
-                """
+        Element old = Samples.parse("""
                 <cib validate-with="pacemaker-1.2" admin_epoch="0" epoch="3" num_updates="0">
                   <configuration>
                     <crm_config>

@@ -12,8 +12,7 @@ import org.systole.cib.change.Outcome;
 
 /** Heartbeat 2 was filled by {@code cibadmin -C -o resources -x host1.xml}, one file for each resource. */
 class PartImportTest {
-    private static final String OLD =
-            """
+    private static final String OLD = """
             <primitive id="vm" class="ocf" type="Dummy" provider="heartbeat">
               <operations><op id="vm-1" name="monitor" interval="10s" timeout="60s" prereq="nothing"/></operations>
               <instance_attributes id="vm"><attributes>

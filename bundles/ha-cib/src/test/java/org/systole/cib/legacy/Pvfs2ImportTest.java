@@ -11,14 +11,11 @@ import org.systole.cib.Xml;
 
 class Pvfs2ImportTest {
     private static LegacyImport.Imported imported(String type, String name, String value) throws Xml.Malformed {
-        return PartImport.modernise(Xml.parse(
-                "old.xml",
-                """
+        return PartImport.modernise(Xml.parse("old.xml", """
                 <primitive id="p" class="ocf" provider="external" type="%s">
                 <instance_attributes id="i"><attributes>
                 <nvpair id="n" name="%s" value="%s"/>
-                </attributes></instance_attributes></primitive>"""
-                        .formatted(type, name, value)));
+                </attributes></instance_attributes></primitive>""".formatted(type, name, value)));
     }
 
     @Test
@@ -38,9 +35,10 @@ class Pvfs2ImportTest {
 
     @Test
     void warnsOfEachChangedPathWithItsLine() throws Xml.Malformed {
-        assertThat(notes(imported("PVFS2", "fsconfig", "etc//fs.conf"))).anySatisfy(note -> assertThat(note)
-                .startsWith("old.xml:3:")
-                .contains("warning", "fsconfig=etc//fs.conf", "/etc/fs.conf"));
+        assertThat(notes(imported("PVFS2", "fsconfig", "etc//fs.conf")))
+                .anySatisfy(note -> assertThat(note)
+                        .startsWith("old.xml:3:")
+                        .contains("warning", "fsconfig=etc//fs.conf", "/etc/fs.conf"));
     }
 
     @Test

@@ -99,8 +99,9 @@ class CibPatchTest {
         Element patch = CibPatch.between(before, change(before, path, "uname", "bravo"));
         Element meanwhile = change(before, path, "uname", "beta2");
         assertThat(CibPatch.apply(meanwhile, patch))
-                .isInstanceOfSatisfying(Application.Refused.class, r -> assertThat(r.sentence())
-                        .contains("a concurrent update changed " + path));
+                .isInstanceOfSatisfying(
+                        Application.Refused.class,
+                        r -> assertThat(r.sentence()).contains("a concurrent update changed " + path));
         assertThat(CibPatch.applyToObjects(meanwhile, patch)).isInstanceOf(Application.Refused.class);
     }
 
@@ -140,8 +141,7 @@ class CibPatchTest {
 
     @Test
     void holdsForeignPatchesToTheConfigurationVersionButNotToStatus() {
-        Element foreign = Samples.parse(
-                """
+        Element foreign = Samples.parse("""
                 <diff format="2">
                   <version>
                     <source admin_epoch="0" epoch="7" num_updates="1"/>

@@ -15,8 +15,7 @@ final class Everything {
         return Samples.parse(TEXT);
     }
 
-    private static final String TEXT =
-            """
+    private static final String TEXT = """
             <cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9" crm_feature_set="3.16.2"
                  have-quorum="1" dc-uuid="1" remote-tls-port="0" remote-clear-port="0" cib-last-written="x"
                  update-origin="a" update-client="b" update-user="c" execution-date="1" no-quorum-panic="0">

@@ -76,12 +76,14 @@ class GrammarAgainstPacemakerTest {
         return switch (random.nextInt(6)) {
             case 0 -> place.remove(cib);
             case 1 -> place.set(cib, there.with("bogus", "1"));
-            case 2 -> attributes.isEmpty()
-                    ? place.remove(cib)
-                    : place.set(cib, there.without(attributes.get(random.nextInt(attributes.size()))));
-            case 3 -> attributes.isEmpty()
-                    ? place.remove(cib)
-                    : place.set(cib, there.with(attributes.get(random.nextInt(attributes.size())), "1 2"));
+            case 2 ->
+                attributes.isEmpty()
+                        ? place.remove(cib)
+                        : place.set(cib, there.without(attributes.get(random.nextInt(attributes.size()))));
+            case 3 ->
+                attributes.isEmpty()
+                        ? place.remove(cib)
+                        : place.set(cib, there.with(attributes.get(random.nextInt(attributes.size())), "1 2"));
             case 4 -> place.set(cib, there.and(Element.of("bogus")));
             default -> {
                 Place other = places.get(random.nextInt(places.size()));

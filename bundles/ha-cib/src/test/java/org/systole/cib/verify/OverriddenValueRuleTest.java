@@ -11,8 +11,7 @@ class OverriddenValueRuleTest {
             "<rule id='r' score='0'><date_expression id='d' operation='gt' start='2030-01-01'/></rule>";
 
     private static List<String> overridden(String score, String rule, String value) throws Xml.Malformed {
-        String cib =
-                """
+        String cib = """
                 <cib><configuration><crm_config/><nodes/><resources/><constraints/><rsc_defaults>
                   <meta_attributes id='first'><nvpair id='a' name='priority' value='1'/></meta_attributes>
                   <meta_attributes id='second' score='%s'>%s

@@ -64,8 +64,9 @@ class SecretsTest {
     @Test
     void starsForWhatHasNoSecretAreRefused() {
         assertThat(apply(Operation.CREATE, strip("copy", "***")))
-                .isInstanceOfSatisfying(Outcome.Refused.class, no -> assertThat(no.sentence())
-                        .contains("passwd (copy-p)", "specify the actual secret"));
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        no -> assertThat(no.sentence()).contains("passwd (copy-p)", "specify the actual secret"));
     }
 
     /** Another object must not get the secret, unless it is the same one under a new name. */
@@ -80,8 +81,7 @@ class SecretsTest {
 
     @Test
     void secretsInsideValuesAndRecipientsSurviveAnEdit() {
-        Element stored = Samples.parse(
-                """
+        Element stored = Samples.parse("""
                 <configuration><primitive id='fs' description='pass=first'><instance_attributes id='a'>
                   <nvpair id='o' name='options' value='ro,password=second'/></instance_attributes></primitive>
                 <bundle id='b'><podman image='i' options='-e TOKEN=third'/></bundle>

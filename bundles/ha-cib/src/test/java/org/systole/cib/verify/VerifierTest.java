@@ -27,12 +27,7 @@ class VerifierTest {
     @Test
     void sortsErrorsFirstThenByLine() {
         Element cib = Samples.pair()
-                .replacing(
-                        Samples.pair()
-                                .childOrEmpty("configuration")
-                                .replacing(
-                                        Samples.parse(
-                                                """
+                .replacing(Samples.pair().childOrEmpty("configuration").replacing(Samples.parse("""
                         <constraints>
                           <rsc_location id="l" rsc="mail" node="nowhere" score="1"/>
                           <rsc_order id="o" first="web" then="nothing"/>

@@ -98,12 +98,7 @@ class VerifyStructureTest {
 
     @Test
     void checksWhatLevelsTagsAndRolesName() {
-        Element cib = Samples.cib(
-                "",
-                "",
-                FENCE + dummy("a"),
-                "",
-                """
+        Element cib = Samples.cib("", "", FENCE + dummy("a"), "", """
                 <fencing-topology>
                   <fencing-level id="f1" target="x" index="1" devices="fance"/>
                   <fencing-level id="f2" target="x" index="2" devices="a"/>

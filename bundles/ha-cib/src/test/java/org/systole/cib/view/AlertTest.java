@@ -10,8 +10,7 @@ import org.systole.cib.Xml;
 import org.systole.cib.view.rule.RuleContext;
 
 class AlertTest {
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             <configuration>
               <rsc_defaults><meta_attributes id="d"><nvpair id="shared" name="site" value="north"/></meta_attributes></rsc_defaults>
               <alerts>

@@ -30,8 +30,7 @@ class DateRulesAgainstPacemakerTest {
             "2020-07-05T22:30:00Z",
             "2020-12-31T23:30:00Z");
 
-    private static final String FILE =
-            """
+    private static final String FILE = """
             <cib crm_feature_set="3.16.2" validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0"
              have-quorum="1" execution-date="%d"><configuration><crm_config><cluster_property_set id="c">
             <nvpair id="c1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>

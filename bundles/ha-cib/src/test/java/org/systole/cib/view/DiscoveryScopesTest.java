@@ -21,16 +21,13 @@ class DiscoveryScopesTest {
     })
     void onlyFixedAttributesLimitTheScopeOfAGroupsMembers(
             String discovery, String attribute, String value, String expected) throws Xml.Malformed {
-        DiscoveryScopes scopes = Configuration.of(Xml.parse(
-                        "test",
-                        """
+        DiscoveryScopes scopes = Configuration.of(Xml.parse("test", """
     <cib><configuration>
     <nodes><node id='1' uname='a'/><node id='2' uname='b'/><node id='c' uname='c' type='remote'/></nodes>
     <resources><group id='g'><primitive id='p' class='ocf' provider='x' type='Y'/></group></resources>
     <constraints><rsc_location id='l' rsc='g' resource-discovery='%s'><rule id='r' score='0'>
     <expression id='e' attribute='%s' operation='eq' value='%s'/></rule></rsc_location></constraints>
-    </configuration></cib>"""
-                                .formatted(discovery, attribute, value)))
+    </configuration></cib>""".formatted(discovery, attribute, value)))
                 .scopes();
 
         assertThat(Stream.of("a", "b", "c").filter(node -> scopes.includes(new ResourceId("p"), new NodeId(node))))

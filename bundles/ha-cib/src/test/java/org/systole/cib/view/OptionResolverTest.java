@@ -33,12 +33,10 @@ class OptionResolverTest {
         "watchdog-timeout, 3O, 30s, 0"
     })
     void bothNamesHaveOneValue(String suffix, String current, String old, String expected) throws Xml.Malformed {
-        ClusterOptions options = read(
-                """
+        ClusterOptions options = read("""
                 <cluster_property_set id="s">
                   <nvpair id="a" name="stonith-%s" value="%s"/><nvpair id="b" name="fencing-%s" value="%s"/>
-                </cluster_property_set>"""
-                        .formatted(suffix, old, suffix, current));
+                </cluster_property_set>""".formatted(suffix, old, suffix, current));
 
         assertThat(options.value("fencing-" + suffix)).isEqualTo(expected);
         assertThat(options.value("stonith-" + suffix)).isEqualTo(expected);
@@ -46,8 +44,7 @@ class OptionResolverTest {
 
     @Test
     void accessControlStaysInForceWhenItsRuleHasExpired() throws Xml.Malformed {
-        ClusterOptions options = read(
-                """
+        ClusterOptions options = read("""
                 <cluster_property_set id="s">
                   <rule id="r" score="0"><date_expression id="d" operation="lt" end="2020-01-01"/></rule>
                   <nvpair id="a" name="enable-acl" value="true"/><nvpair id="m" name="maintenance-mode" value="true"/>

@@ -12,8 +12,7 @@ import org.systole.cib.view.RemovedResources.Removed;
 import org.systole.cib.view.resource.Primitive;
 
 class RemovedResourcesTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib><configuration><resources>
               <group id="g">
                 <primitive id="disk" class="lsb" type="x"><operations>

@@ -40,11 +40,15 @@ final class MetadataText {
     static String text(String agent, Metadata metadata) {
         StringBuilder text = new StringBuilder(agent + ": " + metadata.shortDescription() + "\n\nParameters:");
         text.append(metadata.parameters().isEmpty() ? " none\n" : "\n");
-        metadata.parameters().forEach(parameter -> text.append("  " + parameter.name())
-                .append(parameter.required() ? " (required)" : "")
-                .append(parameter.secret() ? " (secret)" : "")
-                .append(parameter.defaultValue().isEmpty() ? "" : " (default: " + parameter.defaultValue() + ")")
-                .append("\n      " + parameter.description() + "\n"));
+        metadata.parameters()
+                .forEach(parameter -> text.append("  " + parameter.name())
+                        .append(parameter.required() ? " (required)" : "")
+                        .append(parameter.secret() ? " (secret)" : "")
+                        .append(
+                                parameter.defaultValue().isEmpty()
+                                        ? ""
+                                        : " (default: " + parameter.defaultValue() + ")")
+                        .append("\n      " + parameter.description() + "\n"));
         text.append("\nRecommended timeouts:\n");
         operations(metadata)
                 .forEach(operation -> text.append("  " + operation.key() + " "

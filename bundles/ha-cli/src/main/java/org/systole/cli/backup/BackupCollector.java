@@ -105,17 +105,19 @@ public final class BackupCollector {
         String value = element.attribute("value", "");
         String name = element.attribute("name", "");
         return switch (element.name()) {
-            case "primitive", "template" -> element
-                    .attribute("provider")
-                    .filter(provider -> !provider.matches("heartbeat|pacemaker"))
-                    .map(provider -> "/usr/lib/ocf/resource.d/" + provider + "/")
-                    .stream();
+            case "primitive", "template" ->
+                element
+                        .attribute("provider")
+                        .filter(provider -> !provider.matches("heartbeat|pacemaker"))
+                        .map(provider -> "/usr/lib/ocf/resource.d/" + provider + "/")
+                        .stream();
             case "alert" -> Stream.concat(element.attribute("path").stream(), alertPrograms(element));
-            case "nvpair" -> SecretFile.isReference(value)
-                    ? Stream.of(value.substring("file:".length()))
-                    : Stream.of(value)
-                            .filter(any -> name.matches("identity_file|(smtp_)?ca_file")
-                                    || (SecretNames.matches(name) && !SecretNames.holdsSecret(name)));
+            case "nvpair" ->
+                SecretFile.isReference(value)
+                        ? Stream.of(value.substring("file:".length()))
+                        : Stream.of(value)
+                                .filter(any -> name.matches("identity_file|(smtp_)?ca_file")
+                                        || (SecretNames.matches(name) && !SecretNames.holdsSecret(name)));
             default -> Stream.empty();
         };
     }

@@ -113,8 +113,11 @@ final class Handling {
         return switch (state) {
             case "on" -> read;
             case "off" -> with(read, Result.CONFIRMED_OFF, "");
-            default -> with(
-                    read, Result.UNKNOWN, "the device reports neither on nor off: " + Report.describe(read.observed()));
+            default ->
+                with(
+                        read,
+                        Result.UNKNOWN,
+                        "the device reports neither on nor off: " + Report.describe(read.observed()));
         };
     }
 

@@ -19,10 +19,11 @@ import org.systole.cib.view.resource.Primitive;
  */
 record AddressCheck(NodeShell shell, String systole, Consumer<String> changes, Consumer<String> notes) {
     void run(Configuration configuration, CrmMonStatus status) {
-        status.activeNodes().forEach((id, node) -> configuration
-                .primitive(new ResourceId(id))
-                .filter(resource -> resource.agent().matches("ocf:heartbeat:IPaddr2?"))
-                .ifPresent(resource -> check(resource, node)));
+        status.activeNodes()
+                .forEach((id, node) -> configuration
+                        .primitive(new ResourceId(id))
+                        .filter(resource -> resource.agent().matches("ocf:heartbeat:IPaddr2?"))
+                        .ifPresent(resource -> check(resource, node)));
     }
 
     private void check(Primitive resource, String node) {

@@ -48,8 +48,9 @@ record CrmMonStatus(Element xml) {
     /** One node for each resource that is active. */
     SortedMap<String, String> activeNodes() {
         SortedMap<String, String> nodes = new TreeMap<>();
-        services().forEach(resource -> resource.children("node")
-                .forEach(node -> nodes.putIfAbsent(resource.id(), node.attribute("name", ""))));
+        services()
+                .forEach(resource -> resource.children("node")
+                        .forEach(node -> nodes.putIfAbsent(resource.id(), node.attribute("name", ""))));
         return nodes;
     }
 

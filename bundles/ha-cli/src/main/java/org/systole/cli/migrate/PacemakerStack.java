@@ -54,8 +54,7 @@ final class PacemakerStack extends ClusterStack {
 
     @Override
     void install(Element cib) {
-        installation.onAllNodes(
-                """
+        installation.onAllNodes("""
                 %s clients --remove < /dev/null
                 [ ! -e %2$s ] || mv %2$s "$(mktemp -d %2$s.before-migration.XXXXXX)"
                 install -d -o hacluster -g haclient -m 750 %2$s
@@ -63,9 +62,7 @@ final class PacemakerStack extends ClusterStack {
                 cat > %2$s/cib.xml
                 chown hacluster:haclient %2$s/cib.xml
                 sync %2$s/cib.xml
-                """
-                        .formatted(installation.systoleTool("systole"), STORE),
-                Xml.print(compatible(cib)));
+                """.formatted(installation.systoleTool("systole"), STORE), Xml.print(compatible(cib)));
     }
 
     /** Pacemaker would fence a node that is not yet a member of Corosync. */

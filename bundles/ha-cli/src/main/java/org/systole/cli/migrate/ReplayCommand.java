@@ -106,10 +106,15 @@ record ReplayCommand(Parsed arguments, Duration timeout, Terminal terminal) {
     }
 
     private Optional<Path> corosyncConf(Path directory) {
-        return arguments.value("corosync-conf").map(Path::of).or(() -> Stream.of(
-                        directory.resolve("corosync.conf"), Path.of(COROSYNC_CONF + RENAMED), Path.of(COROSYNC_CONF))
-                .filter(Files::isReadable)
-                .findFirst());
+        return arguments
+                .value("corosync-conf")
+                .map(Path::of)
+                .or(() -> Stream.of(
+                                directory.resolve("corosync.conf"),
+                                Path.of(COROSYNC_CONF + RENAMED),
+                                Path.of(COROSYNC_CONF))
+                        .filter(Files::isReadable)
+                        .findFirst());
     }
 
     private static Element parse(Path file) throws Refusal {

@@ -56,8 +56,7 @@ final class SystoleStack extends ClusterStack {
 
     @Override
     void install(Element cib) {
-        installation.onAllNodes(
-                """
+        installation.onAllNodes("""
                 cd %s
                 if [ -e var/raft ] || [ -e cib.xml ]; then
                     backup=$(mktemp -d before-migration.XXXXXX)
@@ -66,9 +65,7 @@ final class SystoleStack extends ClusterStack {
                 (umask 077; mkdir -p var/log; cat > cib.xml)
                 sync cib.xml
                 %s clients
-                """
-                        .formatted(base(), tool("systole")),
-                Xml.print(CibFile.seed(converted(cib))));
+                """.formatted(base(), tool("systole")), Xml.print(CibFile.seed(converted(cib))));
     }
 
     @Override

@@ -21,8 +21,7 @@ class ActiveResourcesTest {
         String[] parts = agent.split(":", -1);
         String type = "class='%s' %s type='%s'"
                 .formatted(parts[0], parts.length == 3 ? "provider='" + parts[1] + "'" : "", parts[parts.length - 1]);
-        return new ActiveResources(() -> Optional.of(
-                """
+        return new ActiveResources(() -> Optional.of("""
                 <cib><configuration><nodes><node id="2" uname="node2"/></nodes><resources>
                 <primitive id="r" %1$s><instance_attributes id="p"><nvpair id="n" name="%2$s" value="%3$s"/>
                 <nvpair id="d" name="directory" value="/srv"/></instance_attributes></primitive>
@@ -32,8 +31,7 @@ class ActiveResourcesTest {
                 <lrm_rsc_op id="r_last_0" operation="monitor" call-id="1" rc-code="%4$d" op-status="0" interval="0"
                  transition-key="1:1:7:x"/>
                 </lrm_resource></lrm_resources></lrm></node_state></status></cib>
-                """
-                        .formatted(type, name, value, probed)));
+                """.formatted(type, name, value, probed)));
     }
 
     @Test

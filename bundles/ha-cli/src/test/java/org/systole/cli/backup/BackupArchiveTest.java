@@ -63,8 +63,7 @@ class BackupArchiveTest {
 
     @Test
     void namesTheSecretsThatTheBackupLacks() throws IOException {
-        String cib =
-                """
+        String cib = """
                 <cib><configuration><resources><primitive id="app" class="ocf" provider="x" type="Y">
                 <instance_attributes id="set"><nvpair id="a" name="password" value="lrm://"/>
                 <nvpair id="b" name="pin" value="lrm://"/></instance_attributes>
@@ -103,8 +102,7 @@ class BackupArchiveTest {
 
     @Test
     void restoresABackupOfTheVersionThatDidNotStream() throws IOException {
-        String stored =
-                """
+        String stored = """
                 c3lzdG9sZS1iYWNrdXAgMSAyMTUzNzgyNzAxODgxNzZmZWJkODM5ZTZkZmMwYjI1M2I4YjQwZWFlODVjOTZlMDlmNWVmOTUzMmNi
                 Yjk4ODdhClBLAwQUAAgICABARiReAAAAAAAAAAAAAAAAEAAAAG1vZGVzLnByb3BlcnRpZXNT9s3PU/BKzFMwMFEwsLAyNbAyMFII
                 DXFWMDIwMudKSixO1c9I1EtOsy0q1y3SBSGuovz8Ev3E9NS8EqBghS4YcAEAUEsHCLwk57JDAAAASAAAAFBLAwQUAAgICABBRiRe

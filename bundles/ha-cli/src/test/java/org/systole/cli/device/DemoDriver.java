@@ -28,13 +28,12 @@ public final class DemoDriver implements FencingDriver {
                 request.kind() + " with " + request.parameter("password").length() + " characters on port "
                         + request.parameter("snmp_port"),
                 Duration.ofMillis(12)));
-        String answer =
-                switch (request.kind()) {
-                    case OFF -> request.parameter("off");
-                    case ON -> request.parameter("on");
-                    case STATUS, LIST -> request.parameter("status");
-                    case MONITOR -> "ON";
-                };
+        String answer = switch (request.kind()) {
+            case OFF -> request.parameter("off");
+            case ON -> request.parameter("on");
+            case STATUS, LIST -> request.parameter("status");
+            case MONITOR -> "ON";
+        };
         TreeMap<String, PowerState> observed = new TreeMap<>();
         if (answer.equals("failed")) {
             return new Outcome.Failed("it said\n\"no\"", steps);

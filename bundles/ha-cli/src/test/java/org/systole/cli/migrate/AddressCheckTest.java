@@ -13,8 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AddressCheckTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib><configuration><resources>
               <primitive id='address' class='ocf' provider='heartbeat' type='IPaddr2'><instance_attributes id='a'>
                 <nvpair id='a1' name='ip' value='192.0.2.9'/><nvpair id='a2' name='arp_count_refresh' value='3'/>
@@ -23,8 +22,7 @@ class AddressCheckTest {
               <primitive id='web' class='ocf' provider='heartbeat' type='Dummy'/>
             </resources></configuration></cib>""";
 
-    private static final String STATUS =
-            """
+    private static final String STATUS = """
             <result><resources><resource id='stopped'/>
               <resource id='address'><node name='n2'/></resource><resource id='web'><node name='n1'/></resource>
             </resources></result>""";

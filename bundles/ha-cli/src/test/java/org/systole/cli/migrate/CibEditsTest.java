@@ -8,9 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
 
 class CibEditsTest {
-    private static final Element CIB = CibEdits.parse(
-            "test",
-            """
+    private static final Element CIB = CibEdits.parse("test", """
             <cib><configuration><resources><primitive id='pdu' class='stonith' type='x'/></resources></configuration>
             <status><node_state uname='n1'><transient_attributes><instance_attributes>
             <nvpair name='master-db' value='10'/><nvpair name='#health-disk' value='red'/>

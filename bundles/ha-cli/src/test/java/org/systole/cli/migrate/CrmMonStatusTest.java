@@ -7,10 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
 
 class CrmMonStatusTest {
-    private static final CrmMonStatus STATUS = new CrmMonStatus(
-            CibEdits.parse(
-                    "test",
-                    """
+    private static final CrmMonStatus STATUS = new CrmMonStatus(CibEdits.parse("test", """
             <result><summary><current_dc with_quorum='true'/></summary>
             <nodes><node name='n1' online='true'/><node name='n2' online='true' unclean='true'/>
             <node name='n3' online='true'/></nodes><resources>

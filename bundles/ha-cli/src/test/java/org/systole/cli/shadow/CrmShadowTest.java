@@ -103,9 +103,7 @@ class CrmShadowTest {
         Path copy = directory.resolve("shadow.try");
         Files.writeString(copy, CLUSTER.replace("<resources/>", "<resources>\n<a id=\"x\"><b/></a></resources>"));
         assertThat(run("--diff")).isEqualTo(1);
-        assertThat(out.toString())
-                .isEqualTo(
-                        """
+        assertThat(out.toString()).isEqualTo("""
                           : Local-only Change: 0.5.0
                         ++ /cib/configuration/resources:  <a id="x">
                         ++                                  <b/>

@@ -224,8 +224,9 @@ public final class Detector {
         condemned.removeIf(node -> {
             Peer silent = peers.get(node);
             long silence = silent.silence(silent.time(now));
-            return listeners.stream().filter(peers::containsKey).anyMatch(member -> peers.get(member)
-                    .mayReach(node, silence, now));
+            return listeners.stream()
+                    .filter(peers::containsKey)
+                    .anyMatch(member -> peers.get(member).mayReach(node, silence, now));
         });
         return condemned;
     }

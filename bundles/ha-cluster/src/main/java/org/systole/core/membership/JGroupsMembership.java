@@ -43,8 +43,9 @@ public final class JGroupsMembership implements Membership {
         channel.onExit(node -> exitListeners.forEach(listener -> listener.accept(node)));
         channel.onView(next -> {
             SortedMap<NodeId, Incarnation> members = new TreeMap<>();
-            next.getMembers().forEach(address -> MemberAddress.of(address)
-                    .ifPresent(member -> members.putIfAbsent(member.node(), member.incarnation())));
+            next.getMembers()
+                    .forEach(address -> MemberAddress.of(address)
+                            .ifPresent(member -> members.putIfAbsent(member.node(), member.incarnation())));
             members.put(self, incarnation);
             take(members);
         });

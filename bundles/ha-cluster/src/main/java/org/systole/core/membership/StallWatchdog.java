@@ -52,8 +52,9 @@ public final class StallWatchdog {
         last = now;
         for (Progress progress : watched) {
             switch (progress.look(ran, limit.toNanos())) {
-                case STALLED -> stalled.accept(
-                        progress.name + " has been blocked in one step for more than " + limit.toMillis() + " ms");
+                case STALLED ->
+                    stalled.accept(
+                            progress.name + " has been blocked in one step for more than " + limit.toMillis() + " ms");
                 case GOES_ON -> goesOn.accept(progress.name);
                 case NOTHING_NEW -> {}
             }

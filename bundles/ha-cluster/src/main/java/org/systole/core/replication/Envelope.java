@@ -157,8 +157,9 @@ sealed interface Envelope {
             }
             case 2, 3 -> Admission.decode(kind == 2, bytes);
             case Change.KIND -> Change.decode(bytes);
-            default -> throw new IllegalStateException(
-                    "a Raft log entry has unknown type " + kind + "; it was written by a newer version of Systole");
+            default ->
+                throw new IllegalStateException(
+                        "a Raft log entry has unknown type " + kind + "; it was written by a newer version of Systole");
         };
     }
 }

@@ -94,8 +94,10 @@ public record CorosyncNames(LocalNetwork network, Consumer<String> notes) {
     /** The node of this host name, or else the one whose address this machine has, as Corosync decides. */
     public Optional<String> local(Element conf, String hostName) throws BadSettings {
         Map<String, String> addresses = addresses(conf);
-        return Optional.of(hostName).filter(addresses::containsKey).or(() -> addresses.keySet().stream()
-                .filter(name -> network.deviceOf(addresses.get(name)).isPresent())
-                .findFirst());
+        return Optional.of(hostName)
+                .filter(addresses::containsKey)
+                .or(() -> addresses.keySet().stream()
+                        .filter(name -> network.deviceOf(addresses.get(name)).isPresent())
+                        .findFirst());
     }
 }

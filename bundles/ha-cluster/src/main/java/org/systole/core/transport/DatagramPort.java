@@ -140,9 +140,11 @@ final class DatagramPort implements Closeable {
             try {
                 try {
                     allowSharing(true);
-                    peers.put(to, open(channel -> channel.setOption(StandardSocketOptions.SO_REUSEADDR, true)
-                            .bind(local)
-                            .connect(to)));
+                    peers.put(
+                            to,
+                            open(channel -> channel.setOption(StandardSocketOptions.SO_REUSEADDR, true)
+                                    .bind(local)
+                                    .connect(to)));
                 } finally {
                     allowSharing(false); // or any other program could bind to the port
                 }

@@ -81,8 +81,9 @@ public final class JGroupsMessenger implements Messenger {
         message.get(content);
         switch (kind) {
             case QUESTION -> answer(over, from, number, content);
-            case ANSWER -> Optional.ofNullable(pending.remove(number))
-                    .ifPresent(question -> question.answer().complete(content));
+            case ANSWER ->
+                Optional.ofNullable(pending.remove(number))
+                        .ifPresent(question -> question.answer().complete(content));
             case FAILURE -> fail(number, new String(content, StandardCharsets.UTF_8));
             default -> log.warn("SY-1114 Ignoring a message from {} of unknown type {}", from, kind);
         }

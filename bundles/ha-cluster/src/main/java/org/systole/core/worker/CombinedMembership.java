@@ -86,17 +86,21 @@ final class CombinedMembership implements Membership {
     /** The number stays that of the JGroups view, to which a two-node takeover refers. */
     private void publish() {
         SortedMap<NodeId, Incarnation> all = new TreeMap<>();
-        withoutWorkers.members().keySet().forEach(voter -> workersByVoter
-                .getOrDefault(voter, Collections.emptySortedMap())
-                .forEach((worker, incarnation) -> {
-                    NodeRecord node = state.get().node(worker);
-                    if (!RebootClaims.isLoggedCopy(node, incarnation)) {
-                        all.merge(
-                                worker,
-                                incarnation,
-                                (one, other) -> one.equals(other) ? one : WorkerLeases.preferred(node, one, other));
-                    }
-                }));
+        withoutWorkers
+                .members()
+                .keySet()
+                .forEach(voter -> workersByVoter
+                        .getOrDefault(voter, Collections.emptySortedMap())
+                        .forEach((worker, incarnation) -> {
+                            NodeRecord node = state.get().node(worker);
+                            if (!RebootClaims.isLoggedCopy(node, incarnation)) {
+                                all.merge(
+                                        worker,
+                                        incarnation,
+                                        (one, other) ->
+                                                one.equals(other) ? one : WorkerLeases.preferred(node, one, other));
+                            }
+                        }));
         all.putAll(withoutWorkers.members());
         View next = new View(withoutWorkers.number(), all);
         if (!next.equals(view)) {

@@ -89,8 +89,8 @@ final class LogFollower implements AutoCloseable {
                 }
                 fetch();
             }
-            case LogFeed.SNAPSHOT -> download(
-                    voter, new Position(in.readLong(), in.readLong()), in.readInt(), new ByteArrayOutputStream());
+            case LogFeed.SNAPSHOT ->
+                download(voter, new Position(in.readLong(), in.readLong()), in.readInt(), new ByteArrayOutputStream());
             case LogFeed.VIEW -> {
                 applyView(in, (ViewReceiver) machine);
                 fetch();

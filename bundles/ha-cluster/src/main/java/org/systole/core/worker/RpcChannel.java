@@ -165,8 +165,8 @@ final class RpcChannel implements WorkerChannel {
                 long number = frame.getLong();
                 byte[] body = Arrays.copyOfRange(frame.array(), HEADER_BYTES, frame.limit());
                 switch (kind) {
-                    case RESPONSE -> Optional.ofNullable(pending.remove(number))
-                            .ifPresent(response -> response.complete(body));
+                    case RESPONSE ->
+                        Optional.ofNullable(pending.remove(number)).ifPresent(response -> response.complete(body));
                     case FAILURE -> fail(number, new String(body, StandardCharsets.UTF_8));
                     default -> respond(handler, kind, number, body);
                 }

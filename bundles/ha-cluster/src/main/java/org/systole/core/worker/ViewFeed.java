@@ -60,11 +60,11 @@ final class ViewFeed {
      */
     Optional<CompletableFuture<byte[]>> changes(NodeId worker, Optional<Position> has) {
         Optional<Sent> last = Optional.ofNullable(sent.get(worker));
-        Optional<WorkerView> base = has.flatMap(
-                position -> last.filter(previous -> previous.position().equals(position))
-                        .map(Sent::view)
-                        .or(() -> Optional.ofNullable(recent.get(position.index()))
-                                .map(old -> new WorkerView(old, worker, Optional.empty()))));
+        Optional<WorkerView> base = has.flatMap(position -> last.filter(
+                        previous -> previous.position().equals(position))
+                .map(Sent::view)
+                .or(() -> Optional.ofNullable(recent.get(position.index()))
+                        .map(old -> new WorkerView(old, worker, Optional.empty()))));
         if (base.isEmpty() && last.filter(this::isRecent).isPresent()) {
             return Optional.empty();
         }

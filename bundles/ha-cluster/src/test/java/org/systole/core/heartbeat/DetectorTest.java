@@ -116,8 +116,9 @@ class DetectorTest {
             wires.run(pause);
             wires.paused.clear();
             wires.run(1000);
-            assertThat(wires.judged.values()).as("after %d ms", pause).allSatisfy(j -> assertThat(j.losses())
-                    .isEmpty());
+            assertThat(wires.judged.values())
+                    .as("after %d ms", pause)
+                    .allSatisfy(j -> assertThat(j.losses()).isEmpty());
         }
     }
 

@@ -59,8 +59,9 @@ class BlockedLeaderTest {
         leader.propose("blocked");
 
         await().atMost(LIMIT).until(() -> others.stream().anyMatch(FaultyNode::leads));
-        assertThat(nodes).as("no disk is blamed").allMatch(node -> node.stalledMembers()
-                .isEmpty());
+        assertThat(nodes)
+                .as("no disk is blamed")
+                .allMatch(node -> node.stalledMembers().isEmpty());
         others.forEach(node -> node.propose("second"));
         await().atMost(LIMIT).until(() -> others.get(0).entries().contains("second"));
         assertThat(nodes).allMatch(node -> node.viewSize() == 3);

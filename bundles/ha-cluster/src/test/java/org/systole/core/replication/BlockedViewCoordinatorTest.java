@@ -46,8 +46,10 @@ class BlockedViewCoordinatorTest {
     }
 
     private void awaitViewOf(int size) {
-        await().atMost(LIMIT).until(() -> cluster.members().stream()
-                .allMatch(member -> member.node.membership().view().members().size() == size));
+        await().atMost(LIMIT)
+                .until(() -> cluster.members().stream()
+                        .allMatch(member ->
+                                member.node.membership().view().members().size() == size));
     }
 
     private static CompletableFuture<?> propose(TestCluster.Member member, String entry) {
@@ -66,9 +68,11 @@ class BlockedViewCoordinatorTest {
 
         cluster.stop(leaving);
         awaitViewOf(4);
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.members())
-                .filteredOn(member -> !member.equals(cluster.member(faulty)))
-                .anySatisfy(member -> assertThat(propose(member, "without it")).succeedsWithin(Duration.ofSeconds(5))));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(cluster.members())
+                        .filteredOn(member -> !member.equals(cluster.member(faulty)))
+                        .anySatisfy(member ->
+                                assertThat(propose(member, "without it")).succeedsWithin(Duration.ofSeconds(5))));
         cluster.start(leaving);
         awaitViewOf(5);
         assertThat(cluster.member(faulty).blocked)
@@ -77,7 +81,8 @@ class BlockedViewCoordinatorTest {
 
         disk.thaw();
         cluster.write("last");
-        await().atMost(LIMIT).until(() -> cluster.members().stream()
-                .allMatch(member -> member.machine.entries().contains("last")));
+        await().atMost(LIMIT)
+                .until(() -> cluster.members().stream()
+                        .allMatch(member -> member.machine.entries().contains("last")));
     }
 }

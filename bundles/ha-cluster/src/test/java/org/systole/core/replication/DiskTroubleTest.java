@@ -108,10 +108,12 @@ class DiskTroubleTest {
     /** All present nodes become equal, hold what was acknowledged, and nothing twice. */
     private void check() {
         write("");
-        await().atMost(LONG).until(() -> cluster.members().stream()
-                .map(member -> member.machine.entries())
-                .allMatch(entries -> entries.containsAll(acknowledged)
-                        && entries.equals(cluster.members().get(0).machine.entries())));
+        await().atMost(LONG)
+                .until(() -> cluster.members().stream()
+                        .map(member -> member.machine.entries())
+                        .allMatch(entries -> entries.containsAll(acknowledged)
+                                && entries.equals(
+                                        cluster.members().get(0).machine.entries())));
         assertThat(cluster.members().get(0).machine.entries()).doesNotHaveDuplicates();
     }
 
@@ -198,12 +200,14 @@ class DiskTroubleTest {
                 .until(() ->
                         cluster.member(1).node.membership().view().members().size() == 2);
         // Longer than a majority of really empty disks waits before it founds a cluster.
-        await().during(Duration.ofSeconds(6)).atMost(Duration.ofSeconds(8)).until(() -> cluster.members().stream()
-                .noneMatch(Member::leads));
+        await().during(Duration.ofSeconds(6))
+                .atMost(Duration.ofSeconds(8))
+                .until(() -> cluster.members().stream().noneMatch(Member::leads));
         startFaulty(3);
         // One sound log of three is no majority: nobody knows whether it has all that was acknowledged.
-        await().during(Duration.ofSeconds(3)).atMost(Duration.ofSeconds(5)).until(() -> cluster.members().stream()
-                .noneMatch(Member::leads));
+        await().during(Duration.ofSeconds(3))
+                .atMost(Duration.ofSeconds(5))
+                .until(() -> cluster.members().stream().noneMatch(Member::leads));
     }
 
     @Test

@@ -93,13 +93,12 @@ public final class FaultyFiles implements FileOperations {
                 continue;
             }
             boolean wasZero = Arrays.equals(before, at, end, new byte[SECTOR], 0, end - at);
-            int written =
-                    switch (random.nextInt(3)) {
-                        case 0 -> 0;
-                        case 1 -> end - at;
-                            // A disk writes a sector in one piece; one that was never written may hold part of it.
-                        default -> wasZero ? random.nextInt(end - at) : 0;
-                    };
+            int written = switch (random.nextInt(3)) {
+                case 0 -> 0;
+                case 1 -> end - at;
+                // A disk writes a sector in one piece; one that was never written may hold part of it.
+                default -> wasZero ? random.nextInt(end - at) : 0;
+            };
             System.arraycopy(inode.content, at, before, at, written);
         }
         return before;

@@ -54,8 +54,9 @@ class GivenUpLogsTest {
             Member survivor = cluster.start(1);
 
             await().atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(givenUp).allSatisfy(member -> assertThat(member.failures)
-                            .anyMatch(reason -> reason.contains(" reports that the cluster has continued"))));
+                    .untilAsserted(() -> assertThat(givenUp)
+                            .allSatisfy(member -> assertThat(member.failures)
+                                    .anyMatch(reason -> reason.contains(" reports that the cluster has continued"))));
             // The second node can learn it from the first.
             assertThat(givenUp.stream().flatMap(member -> member.failures.stream()))
                     .anyMatch(reason -> reason.startsWith("n1 reports"));

@@ -114,8 +114,9 @@ class HangingDiskTest {
         disks.forEach(FaultyFiles::freeze);
         assertThat(propose(leader, "delayed")).isNotDone();
 
-        await().during(StallMonitor.LEAVE_AFTER.plusSeconds(5)).atMost(LIMIT).until(() -> cluster.members().stream()
-                .allMatch(member -> viewSize(member) == 3));
+        await().during(StallMonitor.LEAVE_AFTER.plusSeconds(5))
+                .atMost(LIMIT)
+                .until(() -> cluster.members().stream().allMatch(member -> viewSize(member) == 3));
         disks.forEach(FaultyFiles::thaw);
 
         await().atMost(LIMIT).until(() -> cluster.members().stream().allMatch(member -> has(member, "delayed")));

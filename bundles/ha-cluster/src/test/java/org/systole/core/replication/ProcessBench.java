@@ -338,8 +338,9 @@ final class ProcessBench implements LogBench {
                     restored = true;
                     caughtUpBySnapshot |= up;
                 }
-                case "L" -> leaderships.add(new Leadership(
-                        Long.parseLong(words[1]), java.util.Optional.empty(), Boolean.parseBoolean(words[2])));
+                case "L" ->
+                    leaderships.add(new Leadership(
+                            Long.parseLong(words[1]), java.util.Optional.empty(), Boolean.parseBoolean(words[2])));
                 case "R" -> answered(words[1], words[2]);
                 case "UP" -> up = true;
                 case "F", "O" -> faults.add(line);

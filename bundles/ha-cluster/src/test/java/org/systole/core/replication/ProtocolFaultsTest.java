@@ -175,8 +175,9 @@ class ProtocolFaultsTest {
                 node.start();
             }
         }
-        await("all nodes are in one view").atMost(LIMIT).until(() -> nodes.stream()
-                .allMatch(node -> node.viewSize() == nodes.size()));
+        await("all nodes are in one view")
+                .atMost(LIMIT)
+                .until(() -> nodes.stream().allMatch(node -> node.viewSize() == nodes.size()));
         awaitProgress("the whole cluster commits");
         int length =
                 nodes.stream().mapToInt(node -> node.entries().size()).max().orElseThrow();

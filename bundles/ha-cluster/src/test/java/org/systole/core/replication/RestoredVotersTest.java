@@ -46,13 +46,16 @@ class RestoredVotersTest {
     }
 
     private void awaitView(int size) {
-        await().atMost(LIMIT).until(() -> cluster.members().stream()
-                .allMatch(member -> member.node.membership().view().members().size() == size));
+        await().atMost(LIMIT)
+                .until(() -> cluster.members().stream()
+                        .allMatch(member ->
+                                member.node.membership().view().members().size() == size));
     }
 
     private void awaitOnAll(String entry) {
-        await().atMost(LIMIT).until(() -> cluster.members().stream()
-                .allMatch(member -> member.machine.entries().contains(entry)));
+        await().atMost(LIMIT)
+                .until(() -> cluster.members().stream()
+                        .allMatch(member -> member.machine.entries().contains(entry)));
     }
 
     private static void copy(Path from, Path to) throws IOException {
@@ -92,8 +95,9 @@ class RestoredVotersTest {
             await().atMost(LIMIT).until(member.node::hasJoined);
         }
         awaitView(2);
-        await().during(Duration.ofSeconds(3)).atMost(LIMIT).until(() -> cluster.members().stream()
-                .noneMatch(Member::leads));
+        await().during(Duration.ofSeconds(3))
+                .atMost(LIMIT)
+                .until(() -> cluster.members().stream().noneMatch(Member::leads));
         assertThat(cluster.member(3).node.restoredMembers()).containsExactly("n2");
 
         cluster.start(1);

@@ -49,8 +49,9 @@ class SoleVoterEntryTest {
 
     private void writeEverywhere(String text) {
         cluster.write(text);
-        await().atMost(LIMIT).until(() -> cluster.members().stream()
-                .allMatch(member -> member.machine.entries().contains(text)));
+        await().atMost(LIMIT)
+                .until(() -> cluster.members().stream()
+                        .allMatch(member -> member.machine.entries().contains(text)));
     }
 
     private long awaitAlone(int number) {
@@ -117,9 +118,13 @@ class SoleVoterEntryTest {
     @Test
     void aVoteIsRemovedOnlyAfterItsRelease() {
         writeEverywhere("two-node");
-        await().atMost(LIMIT).untilAsserted(() -> assertThatThrownBy(() ->
-                        cluster.leader().node.log().propose(bytes("voters n1")).get())
-                .hasMessageContaining("n2 has not released its vote"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThatThrownBy(() -> cluster.leader()
+                                .node
+                                .log()
+                                .propose(bytes("voters n1"))
+                                .get())
+                        .hasMessageContaining("n2 has not released its vote"));
 
         cluster.write("n2 releases");
         cluster.write("voters n1");
@@ -165,9 +170,10 @@ class SoleVoterEntryTest {
 
         Member returned = cluster.start(1);
 
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(returned.machine.entries())
-                .contains("afterwards")
-                .doesNotContain("only on n1"));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(returned.machine.entries())
+                        .contains("afterwards")
+                        .doesNotContain("only on n1"));
     }
 
     /** These logs have no cluster state, so neither node serves, and their IDs decide. */

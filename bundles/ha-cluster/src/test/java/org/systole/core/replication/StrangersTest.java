@@ -48,9 +48,10 @@ class StrangersTest {
 
             current.forEach(member -> member.node.show(() -> new Passport("ours", 7, 7)));
 
-            await().atMost(Duration.ofSeconds(30)).until(() -> current.stream()
-                    .allMatch(
-                            member -> member.node.membership().view().members().size() == 2));
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> current.stream()
+                            .allMatch(member ->
+                                    member.node.membership().view().members().size() == 2));
             cluster.write("after");
             assertThat(outdated.machine.entries()).doesNotContain("after");
         }
@@ -65,8 +66,10 @@ class StrangersTest {
             cluster.startWith(new Passport("ours", 7, 6));
             List<ClusterNode> upgraded = List.of(cluster.start(1).node, cluster.start(2).node);
 
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(upgraded)
-                    .allSatisfy(node -> assertThat(node.olderPeers().refusal()).contains("n3 " + OlderPeers.REFUSAL)));
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(upgraded)
+                            .allSatisfy(node ->
+                                    assertThat(node.olderPeers().refusal()).contains("n3 " + OlderPeers.REFUSAL)));
             assertThat(upgraded).noneMatch(ClusterNode::hasJoined);
 
             cluster.stop(3);

@@ -169,9 +169,12 @@ final class TestCluster implements AutoCloseable {
 
     /** Waits until every member knows that the logs of all nodes vote. */
     void awaitAllAdmitted() {
-        await().atMost(Duration.ofSeconds(60)).until(() -> members().stream()
-                .allMatch(member ->
-                        ((RaftLog) member.node.log()).logsOfOthers(List.of()).size() == names.size()));
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> members().stream()
+                        .allMatch(member -> ((RaftLog) member.node.log())
+                                        .logsOfOthers(List.of())
+                                        .size()
+                                == names.size()));
     }
 
     /** Proposes until it is committed. */

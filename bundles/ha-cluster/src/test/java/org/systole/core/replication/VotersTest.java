@@ -93,11 +93,13 @@ class VotersTest {
             for (int number = 1; number <= 3; number++) {
                 cluster.join(number);
             }
-            await().atMost(Duration.ofSeconds(30)).until(() -> cluster.members().stream()
-                    .allMatch(
-                            member -> member.node.membership().view().members().size() == 3));
-            await().during(Duration.ofSeconds(6)).atMost(Duration.ofSeconds(20)).until(() -> cluster.members().stream()
-                    .noneMatch(TestCluster.Member::leads));
+            await().atMost(Duration.ofSeconds(30))
+                    .until(() -> cluster.members().stream()
+                            .allMatch(member ->
+                                    member.node.membership().view().members().size() == 3));
+            await().during(Duration.ofSeconds(6))
+                    .atMost(Duration.ofSeconds(20))
+                    .until(() -> cluster.members().stream().noneMatch(TestCluster.Member::leads));
             assertThat(Files.exists(Newcomer.mark(base.resolve("n1")))).isTrue();
         }
     }

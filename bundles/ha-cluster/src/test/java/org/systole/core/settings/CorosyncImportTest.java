@@ -13,8 +13,7 @@ import org.systole.cib.Element;
 
 /** Also covers {@link CorosyncConf}. */
 class CorosyncImportTest {
-    static final String CONF =
-            """
+    static final String CONF = """
             # written by pcs
             totem {
                 token: 10000
@@ -66,10 +65,7 @@ class CorosyncImportTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             key:                 | key         | conf:4: expected
             two_node: 1          | device {    | conf:18: the section 'quorum' is not closed
             name: node2          | nodeid: 2   | conf:12: this node has no unique host name

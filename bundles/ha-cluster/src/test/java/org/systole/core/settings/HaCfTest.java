@@ -12,8 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.settings.HaCf.Medium;
 
 class HaCfTest {
-    private static final String GOOD =
-            """
+    private static final String GOOD = """
             # the cluster
             use_logd yes
             mcast eth0 225.0.0.1 3335 1 0   # group

@@ -15,8 +15,7 @@ import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Verifier;
 
 class HaResourcesImportTest {
-    private static final String LINES =
-            """
+    private static final String LINES = """
             # web
             NODE1 192.0.2.30/24/eth0/192.0.2.255 \\
             #   old \\

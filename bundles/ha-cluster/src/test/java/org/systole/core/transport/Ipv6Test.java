@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("cluster")
 @Timeout(120)
 class Ipv6Test {
-    private static final String CABLE =
-            """
+    private static final String CABLE = """
             export END=$1
             shift
             if [ $END = 1 ]; then

@@ -18,8 +18,9 @@ final class MulticastChild {
         for (int node = 1; node <= 2; node++) {
             ends.add(channels.connect(node, TestChannels.keys(1, "secret")));
         }
-        Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> ends.stream()
-                .allMatch(end -> end.members() == 2));
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> ends.stream().allMatch(end -> end.members() == 2));
         End stranger = channels.connect(3, TestChannels.keys(1, "guess"));
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))

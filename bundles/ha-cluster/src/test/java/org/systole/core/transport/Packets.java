@@ -49,8 +49,9 @@ public final class Packets {
         switch (random.nextInt(5)) {
             case 0 -> copy = Arrays.copyOf(packet, 1 + random.nextInt(packet.length - 1));
             case 1 -> copy = Arrays.copyOf(packet, packet.length + 1 + random.nextInt(2000));
-            case 2 -> ByteBuffer.wrap(copy)
-                    .putInt(random.nextInt(copy.length - 3), random.nextBoolean() ? Integer.MAX_VALUE : -2);
+            case 2 ->
+                ByteBuffer.wrap(copy)
+                        .putInt(random.nextInt(copy.length - 3), random.nextBoolean() ? Integer.MAX_VALUE : -2);
             case 3 -> copy[random.nextInt(copy.length)] = (byte) random.nextInt();
             default -> random.nextBytes(copy);
         }

@@ -155,12 +155,13 @@ public final class ClusterEvents {
                     add(ClusterEvent.Kind.NODE_LOST, node, "", node + " is unclean: it " + after.why(), after.why());
                 }
             }
-            case DOWN -> add(
-                    after.drained() ? ClusterEvent.Kind.NODE_LEFT : ClusterEvent.Kind.NODE_FENCED,
-                    node,
-                    "",
-                    node + " is down: " + after.why(),
-                    after.why());
+            case DOWN ->
+                add(
+                        after.drained() ? ClusterEvent.Kind.NODE_LEFT : ClusterEvent.Kind.NODE_FENCED,
+                        node,
+                        "",
+                        node + " is down: " + after.why(),
+                        after.why());
             case UNSEEN -> {
                 // never seen stays never seen: nothing to tell
             }
@@ -174,8 +175,8 @@ public final class ClusterEvents {
         }
         boolean wasActive = was == Known.STARTED || was == Known.PROMOTED || was.failed();
         switch (after.known()) {
-            case STARTED, PROMOTED -> add(
-                    ClusterEvent.Kind.RESOURCE_STARTED, node, resource, after, resource + " runs on " + node, "");
+            case STARTED, PROMOTED ->
+                add(ClusterEvent.Kind.RESOURCE_STARTED, node, resource, after, resource + " runs on " + node, "");
             case STOPPED -> {
                 if (wasActive) {
                     add(

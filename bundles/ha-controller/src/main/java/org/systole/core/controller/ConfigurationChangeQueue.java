@@ -98,9 +98,9 @@ final class ConfigurationChangeQueue {
         String sentence = onlySecrets ? "the new secret is stored in the cluster" : summary;
         Entry entry =
                 new Entry.Configure(patch, request.user(), request.client(), request.reason(), known.at(), secrets);
-        Optional<String> refusal =
-                WorkerUnfencing.refusal(known.state, () -> Applier.apply(known.state, new Position(term, 1), entry)
-                        .state());
+        Optional<String> refusal = WorkerUnfencing.refusal(
+                known.state,
+                () -> Applier.apply(known.state, new Position(term, 1), entry).state());
         if (refusal.isPresent()) {
             known.effect(NodeController.refuse(change.ticket(), Outcome.INVALID, refusal.get()));
             return;

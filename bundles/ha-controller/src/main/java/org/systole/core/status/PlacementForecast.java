@@ -316,12 +316,15 @@ public final class PlacementForecast {
         private final Map<String, Map<String, Operation>> nodes = new TreeMap<>();
 
         Places(ClusterReport report, Set<String> lost) {
-            report.instances().forEach(instance -> instance.places().stream()
-                    .filter(place -> !lost.contains(place.node()))
-                    .forEach(place -> of(instance.id())
-                            .put(
-                                    place.node(),
-                                    place.role().startsWith("Promot") ? Operation.PROMOTE : Operation.MONITOR)));
+            report.instances()
+                    .forEach(instance -> instance.places().stream()
+                            .filter(place -> !lost.contains(place.node()))
+                            .forEach(place -> of(instance.id())
+                                    .put(
+                                            place.node(),
+                                            place.role().startsWith("Promot")
+                                                    ? Operation.PROMOTE
+                                                    : Operation.MONITOR)));
         }
 
         private Map<String, Operation> of(String id) {

@@ -119,12 +119,11 @@ public record PluginCrash(
 
     /** What happened, as a sentence without a full stop. */
     public String describe() {
-        String what =
-                switch (evidence) {
-                    case EXIT -> "System.exit was called on " + node;
-                    case CRASH -> "the process of " + node + " ended";
-                    case SILENCE -> node + " stopped responding";
-                };
+        String what = switch (evidence) {
+            case EXIT -> "System.exit was called on " + node;
+            case CRASH -> "the process of " + node + " ended";
+            case SILENCE -> node + " stopped responding";
+        };
         return what + " during the call " + call();
     }
 }

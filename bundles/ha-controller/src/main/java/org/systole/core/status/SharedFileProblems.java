@@ -28,9 +28,11 @@ public final class SharedFileProblems {
     private SharedFileProblems(String file, SortedMap<String, SharedFileReport> nodes) {
         this.file = file;
         this.nodes = nodes;
-        nodes.values().forEach(report -> report.loaded().forEach((resource, version) -> resourcesByVersion
-                .computeIfAbsent(version, any -> new ArrayList<>())
-                .add(resource)));
+        nodes.values()
+                .forEach(report -> report.loaded()
+                        .forEach((resource, version) -> resourcesByVersion
+                                .computeIfAbsent(version, any -> new ArrayList<>())
+                                .add(resource)));
     }
 
     public static List<Problem> of(ClusterState state) {
@@ -42,10 +44,13 @@ public final class SharedFileProblems {
     /** The reports of the online nodes, by file and node. */
     static SortedMap<String, SortedMap<String, SharedFileReport>> reports(ClusterState state) {
         SortedMap<String, SortedMap<String, SharedFileReport>> files = new TreeMap<>();
-        state.nodes().values().stream().filter(NodeRecord::online).forEach(node -> published(node)
-                .forEach((name, value) -> SharedFileReport.decode(value).ifPresent(report -> files.computeIfAbsent(
-                                name.substring(ATTRIBUTE.length()), any -> new TreeMap<>())
-                        .put(node.node().value(), report))));
+        state.nodes().values().stream()
+                .filter(NodeRecord::online)
+                .forEach(node -> published(node)
+                        .forEach((name, value) -> SharedFileReport.decode(value)
+                                .ifPresent(report -> files.computeIfAbsent(
+                                                name.substring(ATTRIBUTE.length()), any -> new TreeMap<>())
+                                        .put(node.node().value(), report))));
         return files;
     }
 

@@ -22,11 +22,14 @@ final class SharedFileRisks {
 
     SharedFileRisks(ClusterState state) {
         files = SharedFileProblems.reports(state);
-        files.entrySet().removeIf(file -> SharedFileProblems.of(file.getKey(), file.getValue())
-                .isEmpty());
-        state.view().resources().stream().filter(service -> !files.isEmpty()).forEach(service -> service.primitives()
-                .forEach(primitive ->
-                        services.put(primitive.id().value(), service.id().value())));
+        files.entrySet()
+                .removeIf(file ->
+                        SharedFileProblems.of(file.getKey(), file.getValue()).isEmpty());
+        state.view().resources().stream()
+                .filter(service -> !files.isEmpty())
+                .forEach(service -> service.primitives()
+                        .forEach(primitive -> services.put(
+                                primitive.id().value(), service.id().value())));
     }
 
     /** @param destinations the affected top-level resources with their nodes afterwards */

@@ -120,8 +120,10 @@ public final class StatusModel {
         this.report = report;
         this.live = input.readiness().map(Supplier::get);
         this.placement = new PlacementForecast(
-                input.cib(), input.time(), report, plan -> live.map(readiness -> readiness.asExecuted(plan))
-                        .orElse(plan));
+                input.cib(),
+                input.time(),
+                report,
+                plan -> live.map(readiness -> readiness.asExecuted(plan)).orElse(plan));
         this.acknowledgements = Acknowledgement.parse(
                 report.summary().options().getOrDefault(Acknowledgement.OPTION, ""),
                 input.time().instant());
@@ -213,9 +215,10 @@ public final class StatusModel {
 
     private List<Problem> withoutTarget() {
         return limited(
-                onlineNodes().stream().flatMap(node -> ifLost(node).lostServices().stream()
-                        .map(id -> ProblemCode.FAILOVER_NO_TARGET.of(
-                                id, id + " would not be recovered if " + node + " failed"))),
+                onlineNodes().stream()
+                        .flatMap(node -> ifLost(node).lostServices().stream()
+                                .map(id -> ProblemCode.FAILOVER_NO_TARGET.of(
+                                        id, id + " would not be recovered if " + node + " failed"))),
                 MAX_WITHOUT_TARGET,
                 "further services without a failover target: ");
     }

@@ -54,8 +54,9 @@ public final class Leftovers {
     public static List<String> problems(ClusterState state) {
         List<String> problems = new ArrayList<>();
         for (NodeRecord node : state.nodes().values()) {
-            node.resources(Unusual.UNCONFIGURED, state.facts()).forEach((id, record) -> obstacle(state, id, record)
-                    .ifPresent(why -> problems.add(id + " may still run on " + node.node() + ": " + why)));
+            node.resources(Unusual.UNCONFIGURED, state.facts())
+                    .forEach((id, record) -> obstacle(state, id, record)
+                            .ifPresent(why -> problems.add(id + " may still run on " + node.node() + ": " + why)));
         }
         return problems;
     }

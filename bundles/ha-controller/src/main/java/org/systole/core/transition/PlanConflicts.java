@@ -73,11 +73,13 @@ public final class PlanConflicts {
         if (now == null || newest(now).compareTo(before == null ? IntentId.NONE : newest(before)) <= 0) {
             return Optional.empty();
         }
-        return now.pending().map(pending -> pending.intent().operation()).or(() -> now.history().values().stream()
-                .filter(line -> line.intent().equals(now.last()))
-                .map(OperationRecord::operation)
-                .filter(ORDERED::contains)
-                .findFirst());
+        return now.pending()
+                .map(pending -> pending.intent().operation())
+                .or(() -> now.history().values().stream()
+                        .filter(line -> line.intent().equals(now.last()))
+                        .map(OperationRecord::operation)
+                        .filter(ORDERED::contains)
+                        .findFirst());
     }
 
     private static IntentId newest(ResourceRecord record) {

@@ -62,22 +62,24 @@ final class RequiredProbes {
         if (state.view().scopes().isEmpty()) {
             return probes;
         }
-        state.nodes().values().forEach(node -> node.resources().forEach((id, record) -> {
-            if (record.history().isEmpty() && !state.scopeOf(id).test(node.node())) {
-                Primitive primitive = state.view().primitive(id).orElseThrow();
-                Action.ResourceAction probe = new Action.ResourceAction(
-                        Action.Operation.PROBE,
-                        id,
-                        id,
-                        node.node(),
-                        Duration.ZERO,
-                        primitive.operation("monitor", Duration.ZERO).timeout(),
-                        Optional.of(primitive.definition()));
-                if (isUnprobed(node, probe) && schedule(probe, node.node())) {
-                    probes.add(probe);
-                }
-            }
-        }));
+        state.nodes()
+                .values()
+                .forEach(node -> node.resources().forEach((id, record) -> {
+                    if (record.history().isEmpty() && !state.scopeOf(id).test(node.node())) {
+                        Primitive primitive = state.view().primitive(id).orElseThrow();
+                        Action.ResourceAction probe = new Action.ResourceAction(
+                                Action.Operation.PROBE,
+                                id,
+                                id,
+                                node.node(),
+                                Duration.ZERO,
+                                primitive.operation("monitor", Duration.ZERO).timeout(),
+                                Optional.of(primitive.definition()));
+                        if (isUnprobed(node, probe) && schedule(probe, node.node())) {
+                            probes.add(probe);
+                        }
+                    }
+                }));
         return probes;
     }
 

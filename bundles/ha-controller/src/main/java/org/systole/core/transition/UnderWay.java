@@ -107,12 +107,13 @@ public final class UnderWay {
         }
         NodeRecord node = state.node(operate.node());
         return switch (operate.operation()) {
-            case MIGRATE_TO -> SentCopies.target(state, node, operate.resource())
-                    .isPresent();
-            case MIGRATE_FROM -> state.sender(operate.resource(), operate.node())
-                            .flatMap(s -> SentCopies.target(state, state.node(s), operate.resource()))
-                            .isPresent()
-                    && node.resources().get(operate.resource()).known() == Known.STARTED;
+            case MIGRATE_TO ->
+                SentCopies.target(state, node, operate.resource()).isPresent();
+            case MIGRATE_FROM ->
+                state.sender(operate.resource(), operate.node())
+                                .flatMap(s -> SentCopies.target(state, state.node(s), operate.resource()))
+                                .isPresent()
+                        && node.resources().get(operate.resource()).known() == Known.STARTED;
             default -> false;
         };
     }

@@ -271,8 +271,8 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                     .flatMap(ResourceRecord::definition);
             return switch (operation.operation()) {
                 case START, RELOAD -> operation.definition();
-                case PROBE, STOP, PROMOTE, DEMOTE, MIGRATE_TO, MIGRATE_FROM, DELETE, MONITOR, CANCEL -> running.or(
-                        operation::definition);
+                case PROBE, STOP, PROMOTE, DEMOTE, MIGRATE_TO, MIGRATE_FROM, DELETE, MONITOR, CANCEL ->
+                    running.or(operation::definition);
             };
         }
 
@@ -286,16 +286,19 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         /** Where a resource is sent is where the plan has it received; where it comes from, the state knows. */
         private String peer(Action.ResourceAction operation) {
             return switch (operation.operation()) {
-                case MIGRATE_TO -> plan.steps().stream()
-                        .filter(s -> s.action() instanceof Action.ResourceAction o
-                                && o.operation() == Action.Operation.MIGRATE_FROM
-                                && o.instance().equals(operation.instance()))
-                        .map(s -> ((Action.ResourceAction) s.action()).node().value())
-                        .findFirst()
-                        .orElse("");
-                case MIGRATE_FROM -> state.sender(operation.resource(), operation.node())
-                        .map(NodeId::value)
-                        .orElse("");
+                case MIGRATE_TO ->
+                    plan.steps().stream()
+                            .filter(s -> s.action() instanceof Action.ResourceAction o
+                                    && o.operation() == Action.Operation.MIGRATE_FROM
+                                    && o.instance().equals(operation.instance()))
+                            .map(s ->
+                                    ((Action.ResourceAction) s.action()).node().value())
+                            .findFirst()
+                            .orElse("");
+                case MIGRATE_FROM ->
+                    state.sender(operation.resource(), operation.node())
+                            .map(NodeId::value)
+                            .orElse("");
                 case PROBE, START, STOP, PROMOTE, DEMOTE, RELOAD, DELETE, MONITOR, CANCEL -> "";
             };
         }

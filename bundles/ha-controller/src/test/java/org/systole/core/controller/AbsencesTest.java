@@ -157,16 +157,10 @@ class AbsencesTest {
     void aNodeThatHasNeverStartedIsNotLostDuringMaintenance(boolean maintenance, Life expected) {
         members.known.state = ClusterState.empty();
         members.apply(new Entry.Barrier(1, SELF, 100));
-        members.apply(new Entry.Seed(
-                "id",
-                Members.xml(
-                        """
+        members.apply(new Entry.Seed("id", Members.xml("""
                 <cib><configuration><crm_config><cluster_property_set id='o'>
                 <nvpair id='m' name='maintenance-mode' value='%s'/>
-                </cluster_property_set></crm_config></configuration></cib>"""
-                                .formatted(maintenance)),
-                NODES,
-                100));
+                </cluster_property_set></crm_config></configuration></cib>""".formatted(maintenance)), NODES, 100));
 
         for (int minute = 0; minute < 3; minute++) {
             sees(List.of(NODE1, SELF));

@@ -41,8 +41,7 @@ class ActionLimitsInPlansTest {
                 <constraints><rsc_location id='l' rsc-pattern='vm' node='node1' score='100'/>%s</constraints>
                 <rsc_defaults><meta_attributes id='d'>
                   <nvpair id='d1' name='allow-migrate' value='true'/></meta_attributes></rsc_defaults>
-                """
-                        .formatted(option, limit, fencing, guests, constraints),
+                """.formatted(option, limit, fencing, guests, constraints),
                 "ocf:x:Y",
                 "stonith:z",
                 "systole:node",

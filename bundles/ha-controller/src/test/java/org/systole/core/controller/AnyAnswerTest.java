@@ -45,8 +45,9 @@ class AnyAnswerTest {
 
     private static Stream<Answer> of(String... operations) {
         return Stream.of(operations)
-                .flatMap(o -> Stream.of(Ended.values()).flatMap(e -> codes(e).stream()
-                        .flatMap(c -> Stream.of(true, false).map(r -> new Answer(o, e, c, r)))))
+                .flatMap(o -> Stream.of(Ended.values())
+                        .flatMap(e -> codes(e).stream()
+                                .flatMap(c -> Stream.of(true, false).map(r -> new Answer(o, e, c, r)))))
                 .filter(AnyAnswerTest::honest);
     }
 
@@ -88,9 +89,7 @@ class AnyAnswerTest {
     }
 
     private static void goesOnAfter(Answer answer, int seconds) {
-        Drill drill = new Drill(
-                "web",
-                """
+        Drill drill = new Drill("web", """
                 <crm_config/><nodes/><resources>
                 <primitive id="web" class="ocf" provider="x" type="Y">
                 <meta_attributes id="t"><nvpair id="f" name="failure-timeout" value="60s"/></meta_attributes>
@@ -126,9 +125,7 @@ class AnyAnswerTest {
     }
 
     private static void promotesAfter(Answer answer, int seconds) {
-        Drill drill = new Drill(
-                "db",
-                """
+        Drill drill = new Drill("db", """
                 <crm_config/><nodes/><resources>
                 <clone id="dbs"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/>
                 <nvpair id="f" name="failure-timeout" value="60s"/></meta_attributes>

@@ -120,9 +120,12 @@ class AttributeChangesTest {
         members.known.leadership = new Leadership(2, Optional.of(NODE1), false);
 
         assertThat(written(members)).isEmpty();
-        assertThat(replies).singleElement().satisfies(r -> assertThat(r.answer())
-                .isInstanceOfSatisfying(
-                        Answer.Refused.class, no -> assertThat(no.code()).isEqualTo(Requests.NOT_NOW)));
+        assertThat(replies)
+                .singleElement()
+                .satisfies(r -> assertThat(r.answer())
+                        .isInstanceOfSatisfying(
+                                Answer.Refused.class,
+                                no -> assertThat(no.code()).isEqualTo(Requests.NOT_NOW)));
     }
 
     /** Each client has read 0 and expects the amount. */

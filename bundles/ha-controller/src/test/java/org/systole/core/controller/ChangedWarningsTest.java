@@ -10,9 +10,7 @@ import org.systole.core.state.operation.ResourceRecord;
 
 /** The status shows the current reason for which a resource is degraded. */
 class ChangedWarningsTest {
-    private final Drill drill = new Drill(
-            "web",
-            """
+    private final Drill drill = new Drill("web", """
             <crm_config/><nodes/><resources>
             <primitive id="web" class="ocf" provider="x" type="Y"><operations>
             <op id="m" name="monitor" interval="10s"/></operations></primitive>

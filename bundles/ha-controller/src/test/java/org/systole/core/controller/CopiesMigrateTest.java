@@ -10,8 +10,7 @@ import org.systole.core.state.Entry;
 
 /** Copies of a clone, all of one name, that go from node to node while they run. */
 class CopiesMigrateTest {
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             <crm_config/><nodes/><resources><clone id="vms"><meta_attributes id="vms-m">
             <nvpair id="vms-x" name="clone-max" value="%d"/></meta_attributes>
             <primitive id="vm" class="ocf" provider="x" type="Y"><meta_attributes id="vm-m">

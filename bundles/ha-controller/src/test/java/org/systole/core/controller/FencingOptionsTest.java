@@ -148,7 +148,9 @@ class FencingOptionsTest {
         CoordinatedCluster cluster = new CoordinatedCluster(options("stonith-enabled=false") + WEB).settle();
 
         assertThat(cluster.replace(options("stonith-enabled=false", "fencing-enabled=true")))
-                .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.toString())
-                        .contains("conflicting-options", "systole property set fencing-enabled=true"));
+                .isInstanceOfSatisfying(
+                        Answer.Refused.class,
+                        refused -> assertThat(refused.toString())
+                                .contains("conflicting-options", "systole property set fencing-enabled=true"));
     }
 }

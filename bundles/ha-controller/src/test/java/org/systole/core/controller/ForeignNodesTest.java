@@ -46,8 +46,7 @@ class ForeignNodesTest {
 
     @Test
     void fencingThatADateRuleWillEnableCounts() {
-        cluster.replace(
-                """
+        cluster.replace("""
                 <crm_config><cluster_property_set id='window'><rule id='r' score='INFINITY'>
                 <date_expression id='d' operation='lt' end='2999-01-01'/></rule>
                 <nvpair id='off' name='stonith-enabled' value='false'/></cluster_property_set></crm_config>""");

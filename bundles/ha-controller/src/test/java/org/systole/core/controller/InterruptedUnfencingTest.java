@@ -30,8 +30,9 @@ class InterruptedUnfencingTest {
         cluster.cutOff(NODE1).confirmFencings().after(3600).confirmFencings();
 
         assertThat(cluster.running()).containsExactly("web on node1");
-        assertThat(cluster.problems()).anySatisfy(problem -> assertThat(problem)
-                .contains("node1 may still send", "systole fence confirm node1"));
+        assertThat(cluster.problems())
+                .anySatisfy(
+                        problem -> assertThat(problem).contains("node1 may still send", "systole fence confirm node1"));
     }
 
     @Test
@@ -56,9 +57,10 @@ class InterruptedUnfencingTest {
     void aPowerDeviceFencesIt() {
         CoordinatedCluster cluster = whileNode1UnfencesItselfAgain(POWER).cutOff(NODE1);
 
-        assertThat(cluster.fencings()).filteredOn(Fencing::cuts).singleElement().satisfies(attempt -> assertThat(
-                        attempt.devices())
-                .containsExactly("strip"));
+        assertThat(cluster.fencings())
+                .filteredOn(Fencing::cuts)
+                .singleElement()
+                .satisfies(attempt -> assertThat(attempt.devices()).containsExactly("strip"));
     }
 
     @Test

@@ -10,9 +10,7 @@ import org.systole.core.state.operation.OperationRecord.Ended;
 /** A failed monitor whose answer is to last until it is cleaned up or expires, in a cluster that plans anew. */
 class LastingFailureTest {
     private static Drill failing(String onFail) {
-        Drill drill = new Drill(
-                "web",
-                """
+        Drill drill = new Drill("web", """
                 <crm_config/><nodes/><resources>
                 <primitive id="web" class="ocf" provider="x" type="Y">
                 <meta_attributes id="t"><nvpair id="f" name="failure-timeout" value="60s"/></meta_attributes><operations>
@@ -20,8 +18,7 @@ class LastingFailureTest {
                 <primitive id="power" class="stonith" type="z"/>
                 </resources><constraints>
                 <rsc_location id="l" rsc="web" node="node1" score="100"/></constraints>
-                """
-                        .formatted(onFail));
+                """.formatted(onFail));
         drill.goOn();
         assertThat(drill.running).containsExactly(Members.NODE1);
         drill.monitor(Members.NODE1, Ended.DONE, 1);

@@ -18,14 +18,12 @@ class LastingFailuresTest {
 
     private static CoordinatedCluster cluster(String onFail, int level) {
         return new CoordinatedCluster(
-                        CoordinatedCluster.options("stonith-enabled=false")
-                                + """
+                        CoordinatedCluster.options("stonith-enabled=false") + """
                                 <nodes/><resources><primitive id='web' class='ocf' provider='x' type='Y'>
                                 <operations><op id='o' name='monitor' interval='10s' on-fail='%s'/></operations>
                                 </primitive></resources>
                                 <constraints><rsc_location id='l' rsc='web' node='node1' score='100'/></constraints>
-                                """
-                                        .formatted(onFail),
+                                """.formatted(onFail),
                         Members.NODES,
                         level)
                 .settle();

@@ -50,14 +50,12 @@ class MaintenanceTest {
 
     /** Three members, web started on n2. */
     private void cluster(boolean maintenance) throws Xml.Malformed {
-        String cib =
-                """
+        String cib = """
                 <cib epoch="4"><configuration><crm_config><cluster_property_set id="o">
                 <nvpair id="o-m" name="maintenance-mode" value="%s"/></cluster_property_set></crm_config><nodes/>
                 <resources><primitive id="web" class="ocf" provider="x" type="Y"/></resources>
                 <constraints/></configuration><status/></cib>
-                """
-                        .formatted(maintenance);
+                """.formatted(maintenance);
         apply(new Entry.Barrier(TERM, NODES.get(0), 100));
         apply(new Entry.Seed("11111111-2222-3333-4444-555555555555", Xml.parse("test", cib), NODES, 100));
         NODES.forEach(node -> apply(new Entry.Joined(TERM, node, life(node), 100)));

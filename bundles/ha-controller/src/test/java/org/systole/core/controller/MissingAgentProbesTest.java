@@ -8,8 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class MissingAgentProbesTest {
     private final CoordinatedCluster cluster = new CoordinatedCluster(
-                    CoordinatedCluster.options("stonith-enabled=false")
-                            + """
+                    CoordinatedCluster.options("stonith-enabled=false") + """
                             <nodes/><resources><primitive id='web' class='ocf' provider='x' type='Y'>
                             <meta_attributes id='m'><nvpair id='f' name='failure-timeout' value='120s'/></meta_attributes>
                             <operations><op id='o' name='monitor' interval='10s'/></operations>

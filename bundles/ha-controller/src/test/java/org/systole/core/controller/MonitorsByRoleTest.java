@@ -11,8 +11,7 @@ import org.systole.core.state.Entry;
 
 /** Each copy of a promotable clone is watched by the monitors for its role. */
 class MonitorsByRoleTest {
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             <crm_config/><nodes/><resources><clone id="dbs"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/>
             </meta_attributes><primitive id="db" class="ocf" provider="x" type="Y"><operations>%s</operations></primitive></clone>
             <primitive id="power" class="stonith" type="z"/></resources><constraints>

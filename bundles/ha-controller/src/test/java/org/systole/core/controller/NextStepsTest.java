@@ -17,8 +17,7 @@ import org.systole.core.state.Entry;
 /** A group of two: its members start one after the other, and nobody waits for a new plan in between. */
 class NextStepsTest {
     private static final NodeId NODE1 = Members.NODE1;
-    private static final String GROUP =
-            """
+    private static final String GROUP = """
             <crm_config>
             <cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set>
             </crm_config><nodes/><resources>

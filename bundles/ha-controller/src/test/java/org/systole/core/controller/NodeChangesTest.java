@@ -332,8 +332,9 @@ class NodeChangesTest {
         Verb.ChangeNodes request =
                 new Verb.ChangeNodes(new NodesChange.AddWorkers(List.of(NODE1), false), "root", "test");
         assertThat(answer(ask(() -> changes.change(1, request))))
-                .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.code())
-                        .isEqualTo(78));
+                .isInstanceOfSatisfying(
+                        Answer.Refused.class,
+                        refused -> assertThat(refused.code()).isEqualTo(78));
     }
 
     @Test
@@ -349,8 +350,9 @@ class NodeChangesTest {
                         change(new NodesChange.AddWorkers(List.of(NODE4, new NodeId("Node4")), false)),
                         change(replace(NODE2, upper, "10.0.0.4"))))
                 .allSatisfy(answer -> assertThat(answer)
-                        .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.sentence())
-                                .contains("only in letter case")));
+                        .isInstanceOfSatisfying(
+                                Answer.Refused.class,
+                                refused -> assertThat(refused.sentence()).contains("only in letter case")));
 
         assertThat(state().nodes()).containsOnlyKeys(NODE1, NODE2, SELF);
         assertThat(change(replace(NODE2, new NodeId("NODE2"), "10.0.0.4"))).isInstanceOf(Answer.Done.class);

@@ -10,8 +10,7 @@ import org.systole.api.model.NodeId;
 /** Two successive plans can start the instances of an ordered clone in different orders. */
 class OrderedCloneTest {
     private static final List<String> WORKERS = List.of("w1", "w2", "w3", "w4");
-    private static final String CONSTRAINTS =
-            """
+    private static final String CONSTRAINTS = """
             <constraints>
               <rsc_location id='l' rsc='nets'><rule id='r' score='100'>
                 <expression id='e' attribute='#kind' operation='ne' value='cluster'/></rule></rsc_location>
@@ -20,8 +19,7 @@ class OrderedCloneTest {
               %s
             </constraints>
             """;
-    private static final String GROUP_CONSTRAINTS =
-            """
+    private static final String GROUP_CONSTRAINTS = """
             <rsc_location id='%1$s-first' rsc='%1$s' node='%2$s' score='100' resource-discovery='exclusive'/>
             <rsc_location id='%1$s-second' rsc='%1$s' node='%3$s' score='0' resource-discovery='exclusive'/>
             <rsc_order id='%1$s-o' first='nets' then='%1$s'/>

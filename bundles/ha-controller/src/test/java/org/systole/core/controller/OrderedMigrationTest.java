@@ -11,8 +11,7 @@ import org.systole.core.state.Entry;
 
 /** The coordinator plans again after each result, so each plan sees migrations that are partly done. */
 class OrderedMigrationTest {
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             <crm_config/><nodes/><resources>
             <group id="a"><primitive id="a1" class="ocf" provider="x" type="Y"/>
             <primitive id="a2" class="ocf" provider="x" type="Y"/></group>
@@ -52,9 +51,7 @@ class OrderedMigrationTest {
 
     @Test
     void aResourceThatIsOrderedAfterAMigratingOneKeepsRunning() {
-        Drill drill = new Drill(
-                "vm",
-                """
+        Drill drill = new Drill("vm", """
                 <crm_config/><nodes/><resources><primitive id="vm" class="ocf" provider="x" type="Y">
                 <meta_attributes id="d"><nvpair id="m" name="allow-migrate" value="true"/></meta_attributes></primitive>
                 <primitive id="web" class="ocf" provider="x" type="Y"/>

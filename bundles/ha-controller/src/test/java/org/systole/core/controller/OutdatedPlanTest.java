@@ -15,8 +15,7 @@ import org.systole.core.state.operation.Intent;
 
 /** An operation of the previous plan begins while the next plan is being computed. The order of a group still holds. */
 class OutdatedPlanTest {
-    private static final String GROUP =
-            """
+    private static final String GROUP = """
             <crm_config>
             <cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set>
             </crm_config><nodes/><resources>

@@ -28,8 +28,7 @@ class PromotedFailureTest {
 
     /** One copy, promoted, and what its monitor's failure leads to. */
     private void cluster(String onFail) {
-        members = new Members(
-                """
+        members = new Members("""
                 <crm_config>
                 <cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set>
                 </crm_config><nodes/><resources>
@@ -38,10 +37,7 @@ class PromotedFailureTest {
                 <primitive id="db" class="ocf" provider="x" type="Y"><operations>
                 <op id="w" name="monitor" interval="10s" role="Promoted" on-fail="%s"/></operations></primitive></clone>
                 </resources><constraints/>
-                """
-                        .formatted(onFail),
-                "ocf:x:Y",
-                "systole:node");
+                """.formatted(onFail), "ocf:x:Y", "systole:node");
         planning = new Planning(members.known);
         members.apply(new Entry.SetAttribute(NODE, "master-db", Optional.of("10"), 100));
         assertThat(goOn()).containsExactly("start", "promote");

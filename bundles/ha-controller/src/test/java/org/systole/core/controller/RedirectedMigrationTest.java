@@ -17,8 +17,9 @@ class RedirectedMigrationTest {
             "<clone id='vms'>" + SteppedCluster.meta("c", "clone-max", "1") + PRIMITIVE + "</clone>";
 
     static Stream<Arguments> cases() {
-        return Stream.of("vm", "vms").flatMap(resource -> Stream.of("migrate_to", "migrate_from", "stop")
-                .flatMap(step -> Stream.of("node1", "node3").map(slow -> Arguments.of(resource, step, slow))));
+        return Stream.of("vm", "vms")
+                .flatMap(resource -> Stream.of("migrate_to", "migrate_from", "stop")
+                        .flatMap(step -> Stream.of("node1", "node3").map(slow -> Arguments.of(resource, step, slow))));
     }
 
     @ParameterizedTest

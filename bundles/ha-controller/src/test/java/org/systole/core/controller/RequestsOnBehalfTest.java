@@ -43,9 +43,12 @@ class RequestsOnBehalfTest {
         for (Verb verb : List.of(DRAIN, CONFIGURE, new Verb.CleanUp(new ResourceId("a"), Optional.empty(), "ana"))) {
             assertThat(asked(verb, "users"))
                     .singleElement()
-                    .isInstanceOfSatisfying(Effect.Reply.class, reply -> assertThat(reply.answer())
-                            .isInstanceOfSatisfying(Answer.Refused.class, no -> assertThat(no.code())
-                                    .isEqualTo(4)));
+                    .isInstanceOfSatisfying(
+                            Effect.Reply.class,
+                            reply -> assertThat(reply.answer())
+                                    .isInstanceOfSatisfying(
+                                            Answer.Refused.class,
+                                            no -> assertThat(no.code()).isEqualTo(4)));
         }
     }
 

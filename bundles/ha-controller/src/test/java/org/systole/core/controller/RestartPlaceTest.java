@@ -14,13 +14,11 @@ import org.systole.core.state.Entry;
 
 /** What has to stop for a while starts again where it was, or belongs, however late its nodes answer. */
 class RestartPlaceTest {
-    private final Household household = new Household(
-            """
+    private final Household household =
+            new Household("""
             <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/>
             </cluster_property_set></crm_config><nodes/><resources><group id="g">
-            """
-                    + primitive("a", "Y", "1") + primitive("b", "Y", "2") + primitive("c", "Y", "3")
-                    + """
+            """ + primitive("a", "Y", "1") + primitive("b", "Y", "2") + primitive("c", "Y", "3") + """
             </group></resources><constraints><rsc_location id="l" rsc="g" node="node1" score="100"/></constraints>
             <rsc_defaults><meta_attributes id="d"><nvpair id="s" name="resource-stickiness" value="200"/></meta_attributes>
             </rsc_defaults>

@@ -11,13 +11,10 @@ import org.systole.core.state.Entry;
 
 /** A service that cannot be promoted says that it is: it is stopped and started once, and has nothing to demote. */
 class SaysPromotedTest {
-    private final Household household = new Household(
-            """
+    private final Household household = new Household("""
             <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/>
             </cluster_property_set></crm_config><nodes/><resources><group id="g">
-            """
-                    + primitive("a", "Y", "1") + primitive("b", "Y", "2")
-                    + """
+            """ + primitive("a", "Y", "1") + primitive("b", "Y", "2") + """
             </group></resources><constraints><rsc_location id="l" rsc="g" node="node1" score="100"/></constraints>
             """);
 

@@ -16,13 +16,11 @@ import org.systole.core.state.operation.Intent;
 
 /** What runs is operated as it was started, whatever somebody does to the configuration meanwhile. */
 class StartedWithTest {
-    private static final String HEAD =
-            """
+    private static final String HEAD = """
             <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/>
             </cluster_property_set></crm_config><nodes/><resources>
             """;
-    private static final String TAIL =
-            """
+    private static final String TAIL = """
             </resources><constraints><rsc_location id="l" rsc="a" node="node1" score="100"/></constraints>
             """;
 

@@ -9,8 +9,7 @@ import org.systole.core.state.operation.OperationRecord.Ended;
 
 /** Monitors with {@code role=Stopped} find what somebody started by hand where the cluster had it stopped. */
 class StoppedMonitorsTest {
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             <crm_config/><nodes/><resources>
             <primitive id="web" class="ocf" provider="x" type="Y"><operations>
             <op id="m" name="monitor" interval="11s"/><op id="s" name="monitor" interval="10s" role="Stopped"/>

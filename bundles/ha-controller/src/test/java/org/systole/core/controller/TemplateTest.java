@@ -8,9 +8,7 @@ import org.junit.jupiter.api.Test;
 class TemplateTest {
     @Test
     void itStarts() {
-        Drill drill = new Drill(
-                "web",
-                """
+        Drill drill = new Drill("web", """
                 <crm_config/><nodes/><resources>
                 <template id="t" class="ocf" provider="x" type="Y"><operations>
                 <op id="m" name="monitor" interval="10s"/></operations></template>

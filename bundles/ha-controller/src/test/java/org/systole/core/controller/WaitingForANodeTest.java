@@ -19,16 +19,12 @@ import org.systole.policy.Plan;
 
 /** What a running cluster plans for a service whose node was shut down while {@code shutdown-lock} is on. */
 class WaitingForANodeTest {
-    private final Members members = new Members(
-            """
+    private final Members members = new Members("""
                     <crm_config><cluster_property_set id="o"><nvpair id="o-l" name="shutdown-lock" value="true"/>
                     <nvpair id="o-t" name="shutdown-lock-limit" value="5min"/>
                     <nvpair id="o-f" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
                     <resources><primitive id="web" class="ocf" provider="x" type="Y"/></resources>
-                    """,
-            "ocf:x:Y",
-            "systole:node",
-            LogLevel.WORD + LogLevel.NEWEST);
+                    """, "ocf:x:Y", "systole:node", LogLevel.WORD + LogLevel.NEWEST);
     private final Planning planning = new Planning(members.known);
     private final Cleanups cleanups = new Cleanups(members.known);
 

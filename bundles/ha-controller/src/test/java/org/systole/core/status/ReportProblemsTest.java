@@ -15,8 +15,7 @@ import org.systole.core.model.Votes;
 import org.systole.policy.state.ClusterReports;
 
 class ReportProblemsTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib have-quorum="1"><configuration><constraints>
               <rsc_location id="cli-ban-web-on-n1" rsc="web"><rule id="r" score="-INFINITY">
                 <expression id="e" attribute="#uname" operation="eq" value="n1"/>
@@ -35,13 +34,11 @@ class ReportProblemsTest {
     @CsvSource({"stonith, false, false", "stonith, true, true", "systemd, false, true"})
     void onlyAFenceDeviceMayAlsoBeActiveOnALostNode(String agentClass, boolean member, boolean reported)
             throws Xml.Malformed {
-        String cib =
-                """
+        String cib = """
                 <cib have-quorum="1"><configuration>
                   <nodes><node id="n1" uname="n1"/><node id="n2" uname="n2"/></nodes>
                   <resources><primitive id="p" class="%s" type="x"/></resources>
-                </configuration><status>%s%s</status></cib>"""
-                        .formatted(agentClass, running("n1", agentClass, true), running("n2", agentClass, member));
+                </configuration><status>%s%s</status></cib>""".formatted(agentClass, running("n1", agentClass, true), running("n2", agentClass, member));
 
         assertThat(problems(cib, "2026-11-23T12:00:00Z").stream().anyMatch(p -> p.contains("is active on 2 nodes")))
                 .isEqualTo(reported);
@@ -53,8 +50,7 @@ class ReportProblemsTest {
                   <lrm><lrm_resources><lrm_resource id="p" class="%2$s" type="x">
                     <lrm_rsc_op id="p_last_0" operation="start" interval="0" call-id="1" rc-code="0" op-status="0"/>
                   </lrm_resource></lrm_resources></lrm>
-                </node_state>"""
-                .formatted(node, agentClass, member, member ? "online" : "offline");
+                </node_state>""".formatted(node, agentClass, member, member ? "online" : "offline");
     }
 
     private static List<String> problemsAt(String time) throws Xml.Malformed {

@@ -34,10 +34,7 @@ class SharedFileProblemsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     a/a a/a b       | shared-file          | on node3 differs from the version
                     b/a b/a b       | shared-file          | on node1, node2, node3 differs
                     a/a a/a missing | shared-file          | missing or unreadable on node3

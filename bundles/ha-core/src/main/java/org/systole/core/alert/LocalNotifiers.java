@@ -59,8 +59,8 @@ public final class LocalNotifiers {
                     case RETURNED -> redacted(result.value().orElseThrow(), request);
                     case THREW -> failed(type, request, result);
                     case SUSPENDED -> new Delivery.TryAgain(result.reason());
-                    case TIMED_OUT, CANCELLED, NOT_STARTED -> new Delivery.TryAgain(
-                            "the notifier '" + type + "': " + result.reason());
+                    case TIMED_OUT, CANCELLED, NOT_STARTED ->
+                        new Delivery.TryAgain("the notifier '" + type + "': " + result.reason());
                 });
     }
 

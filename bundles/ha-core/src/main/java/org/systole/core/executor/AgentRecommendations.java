@@ -50,9 +50,10 @@ public final class AgentRecommendations {
             return;
         }
         List<String> words = new ArrayList<>(List.of(Capabilities.monitorWord(agent, interval(agent, document))));
-        service.metadata().timeouts().forEach((operation, timeout) -> Capabilities.timeoutWord(
-                        agent, operation.key(), timeout)
-                .ifPresent(words::add));
+        service.metadata()
+                .timeouts()
+                .forEach((operation, timeout) -> Capabilities.timeoutWord(agent, operation.key(), timeout)
+                        .ifPresent(words::add));
         byAgent.put(agent, new Parsed(document, List.copyOf(words)));
         onChange.run();
     }

@@ -268,8 +268,8 @@ final class DeviceCalls implements DeviceAccess {
         }
         return switch (result.end()) {
             case RETURNED -> RedactedOutcome.of(result.value().orElseThrow(), request.parameters());
-            case THREW -> new Outcome.Unknown(
-                    reportBug(result.failure().orElseThrow(), request.parameters()), List.of());
+            case THREW ->
+                new Outcome.Unknown(reportBug(result.failure().orElseThrow(), request.parameters()), List.of());
             case TIMED_OUT, CANCELLED -> new Outcome.Unknown(result.reason(), List.of());
             case SUSPENDED, NOT_STARTED -> new Outcome.Failed("not started: " + result.reason(), List.of());
         };

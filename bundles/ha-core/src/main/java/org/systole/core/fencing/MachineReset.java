@@ -39,12 +39,11 @@ public final class MachineReset {
 
     /** The same, but powers the machine off or crashes its kernel if the message says so. */
     public String now(Message message, String why) {
-        String key =
-                switch (message) {
-                    case POWER_OFF -> "o";
-                    case CRASH_DUMP -> "c";
-                    case RESET, NONE -> "b";
-                };
+        String key = switch (message) {
+            case POWER_OFF -> "o";
+            case CRASH_DUMP -> "c";
+            case RESET, NONE -> "b";
+        };
         log.error("SY-1504 Resetting this machine now: {}.", why);
         try {
             Files.write(trigger, key.getBytes(StandardCharsets.US_ASCII), StandardOpenOption.WRITE);

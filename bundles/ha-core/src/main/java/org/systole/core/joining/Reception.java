@@ -161,8 +161,9 @@ public final class Reception implements AutoCloseable {
                                 household.ports().stream().map(String::valueOf).toList())));
         Element ready = talk.hear();
         List<String> addresses = List.of(ready.attribute("addresses", "").split(" "));
-        Optional<String> silence = unreachable(addresses.get(0)).or(() -> ready.attribute("udp-port")
-                .flatMap(port -> UdpCheck.problem(addresses.get(0), Integer.parseInt(port))));
+        Optional<String> silence = unreachable(addresses.get(0))
+                .or(() -> ready.attribute("udp-port")
+                        .flatMap(port -> UdpCheck.problem(addresses.get(0), Integer.parseInt(port))));
         if (silence.isEmpty()) {
             silence = household.add(name, addresses, hello.attribute("witness").isPresent());
         }

@@ -115,11 +115,13 @@ final class DiskSpaceCheck implements NodeServices.Service {
                         + " plug-ins";
         return switch (space) {
             case ENOUGH -> Optional.empty();
-            case LOW -> Optional.of("less than " + MINIMUM_MIB + " MiB are free for " + directory
-                    + "; free some space. On a full disk, " + effect);
+            case LOW ->
+                Optional.of("less than " + MINIMUM_MIB + " MiB are free for " + directory
+                        + "; free some space. On a full disk, " + effect);
             case NO_BLOCKS -> Optional.of("the disk of " + directory + " is full: " + effect + "; free some space");
-            case NO_INODES -> Optional.of("the disk of " + directory + " has no free inodes: the node keeps working,"
-                    + " but cannot store its history, cib.xml or new plug-ins; remove some files");
+            case NO_INODES ->
+                Optional.of("the disk of " + directory + " has no free inodes: the node keeps working,"
+                        + " but cannot store its history, cib.xml or new plug-ins; remove some files");
         };
     }
 }

@@ -125,8 +125,10 @@ final class DriverTraits implements NodeServices.Service, AutoCloseable {
         complete = false;
         SortedSet<String> before = words();
         SortedSet<String> missing = new TreeSet<>();
-        types(now).stream().filter(type -> refresh || !said.containsKey(type)).forEach(type -> fencing.metadata(type)
-                .ifPresentOrElse(m -> said.put(type, words(type, m.traits())), () -> missing.add(type)));
+        types(now).stream()
+                .filter(type -> refresh || !said.containsKey(type))
+                .forEach(type -> fencing.metadata(type)
+                        .ifPresentOrElse(m -> said.put(type, words(type, m.traits())), () -> missing.add(type)));
         // A driver that comes later is asked then.
         complete = missing.isEmpty();
         if (!before.equals(words())) {

@@ -94,8 +94,9 @@ final class NodeEdge implements Effect.Visitor<Void> {
 
     @Override
     public Void submit(Effect.Submit effect) {
-        parts.dispatch().submit(effect.entry()).thenAccept(s -> parts.tell()
-                .accept(new Event.Submitted(effect.ticket(), s)));
+        parts.dispatch()
+                .submit(effect.entry())
+                .thenAccept(s -> parts.tell().accept(new Event.Submitted(effect.ticket(), s)));
         return null;
     }
 

@@ -37,8 +37,10 @@ public final class RequestPath {
             ChangeCheck changeCheck,
             Function<Verb, CompletableFuture<Answer>> controller) {
         Function<Verb, CompletableFuture<Answer>> here = verb -> validated(now.get(), changeCheck, verb, controller);
-        services.onRequest(Dispatch.VERB, (from, body) -> here.apply(VerbCodec.verb(body))
-                .thenApply(answer -> VerbCodec.encode(answer, own.shown())));
+        services.onRequest(
+                Dispatch.VERB,
+                (from, body) ->
+                        here.apply(VerbCodec.verb(body)).thenApply(answer -> VerbCodec.encode(answer, own.shown())));
         services.onQuery(Dispatch.INDEX, body -> LeaderRequests.encodeIndex(own));
         this.now = now;
         this.dryRuns = new DryRuns(changeCheck);

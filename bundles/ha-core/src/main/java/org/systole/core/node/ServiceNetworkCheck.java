@@ -155,10 +155,12 @@ final class ServiceNetworkCheck {
         Command.Completed listed = commands.run(Command.of("ip", "-o", "link", "show"), NAMES_INTERVAL);
         if (listed.ok()) {
             Map<String, String> names = new TreeMap<>();
-            listed.out().lines().forEach(line -> ALTERNATIVE_NAME
-                    .matcher(line)
-                    .results()
-                    .forEach(name -> names.put(name.group(1), line.replaceFirst("^\\d+: ([^:@]+).*", "$1"))));
+            listed.out()
+                    .lines()
+                    .forEach(line -> ALTERNATIVE_NAME
+                            .matcher(line)
+                            .results()
+                            .forEach(name -> names.put(name.group(1), line.replaceFirst("^\\d+: ([^:@]+).*", "$1"))));
             alternativeNames = names;
         }
     }

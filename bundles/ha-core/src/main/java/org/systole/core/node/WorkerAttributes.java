@@ -106,19 +106,22 @@ record WorkerAttributes(ClusterState state, NodeId worker) {
         return Stream.concat(
                         configuration.children("crm_config"),
                         configuration.childOrEmpty("nodes").children("node"))
-                .collect(Collectors.groupingBy(Element::id, Collectors.summingLong(owner -> owner.descendants()
-                        .flatMap(part -> part.attributes().values().stream())
-                        .mapToLong(String::length)
-                        .sum())));
+                .collect(Collectors.groupingBy(
+                        Element::id,
+                        Collectors.summingLong(owner -> owner.descendants()
+                                .flatMap(part -> part.attributes().values().stream())
+                                .mapToLong(String::length)
+                                .sum())));
     }
 
     private Element withoutPermitted(Element cib) {
         return cib.mapChildren(configuration -> configuration.mapChildren(section -> switch (section.name()) {
             case "crm_config" -> without(section, this::mayNameProperty);
-            case "nodes" -> section.mapChildren(node -> without(
-                    node,
-                    name -> !node.attribute("uname", "").isEmpty()
-                            && mayName(new NodeId(node.attribute("uname", "")), name)));
+            case "nodes" ->
+                section.mapChildren(node -> without(
+                        node,
+                        name -> !node.attribute("uname", "").isEmpty()
+                                && mayName(new NodeId(node.attribute("uname", "")), name)));
             default -> section;
         }));
     }

@@ -66,17 +66,18 @@ public final class WorkerRights implements RequestFilter {
             return send.apply(body);
         }
         return switch (kind) {
-            case Dispatch.ENTRY -> entry(worker, state, EntryCodec.decode(body))
-                    .map(entry ->
-                            send.apply(EntryStamp.withSilence(EntryCodec.encode(entry), EntryStamp.silentMillis(body))))
-                    .orElseGet(() -> CompletableFuture.completedFuture(
-                            Dispatch.encode(new Submission(Submission.How.REFUSED, denied(worker)))));
+            case Dispatch.ENTRY ->
+                entry(worker, state, EntryCodec.decode(body))
+                        .map(entry -> send.apply(
+                                EntryStamp.withSilence(EntryCodec.encode(entry), EntryStamp.silentMillis(body))))
+                        .orElseGet(() -> CompletableFuture.completedFuture(
+                                Dispatch.encode(new Submission(Submission.How.REFUSED, denied(worker)))));
             case Dispatch.VERB -> request(worker, state, VerbCodec.verb(body), send);
             case Dispatch.STATUS -> send.apply(WorkerStatusReports.ownPart(worker, state, body));
             case Dispatch.CLOCK, Dispatch.INDEX -> send.apply(body);
-            case PluginSupervisor.KIND -> send.apply(
-                    WorkerCallReports.ownPart(worker, state, new String(body, StandardCharsets.UTF_8))
-                            .getBytes(StandardCharsets.UTF_8));
+            case PluginSupervisor.KIND ->
+                send.apply(WorkerCallReports.ownPart(worker, state, new String(body, StandardCharsets.UTF_8))
+                        .getBytes(StandardCharsets.UTF_8));
             default -> throw new IOException(denied(worker));
         };
     }

@@ -80,11 +80,12 @@ public final class PreparedParts {
         ByteBuffer bytes = ByteBuffer.wrap(question);
         try {
             return switch (bytes.get()) {
-                case PREPARE -> make(new Wanted(
-                                Instant.ofEpochSecond(bytes.getLong()),
-                                Instant.ofEpochSecond(bytes.getLong()),
-                                Math.min(LARGEST, bytes.getInt())))
-                        .thenApply(this::keep);
+                case PREPARE ->
+                    make(new Wanted(
+                                    Instant.ofEpochSecond(bytes.getLong()),
+                                    Instant.ofEpochSecond(bytes.getLong()),
+                                    Math.min(LARGEST, bytes.getInt())))
+                            .thenApply(this::keep);
                 case FETCH -> CompletableFuture.completedFuture(piece(bytes.getLong(), bytes.getInt()));
                 default -> throw new IOException("this version does not support the report request");
             };

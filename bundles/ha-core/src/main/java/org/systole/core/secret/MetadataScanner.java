@@ -44,14 +44,15 @@ final class MetadataScanner<S> {
 
     private void ask(String type, Consumer<List<String>> found) {
         try {
-            offers.call(type, "metadata", LIMIT, this::secretNames).ifPresent(result -> result.value()
-                    .ifPresentOrElse(
-                            found,
-                            () -> log.warn(
-                                    "SY-2035 Cannot read the parameters of the plug-in {}, so those that it declares"
-                                            + " secret are not masked: {}",
-                                    type,
-                                    result.reason())));
+            offers.call(type, "metadata", LIMIT, this::secretNames)
+                    .ifPresent(result -> result.value()
+                            .ifPresentOrElse(
+                                    found,
+                                    () -> log.warn(
+                                            "SY-2035 Cannot read the parameters of the plug-in {}, so those that it declares"
+                                                    + " secret are not masked: {}",
+                                            type,
+                                            result.reason())));
         } finally {
             asking.remove(type);
         }

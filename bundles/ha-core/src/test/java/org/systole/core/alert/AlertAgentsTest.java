@@ -63,9 +63,7 @@ class AlertAgentsTest {
 
     @Test
     void anAgentGetsItsVariablesAsTextAndDoesNotRunAsRoot() throws Exception {
-        Element configuration = alert(
-                agent("a=b", RECORD, "rwxr-xr-x"),
-                """
+        Element configuration = alert(agent("a=b", RECORD, "rwxr-xr-x"), """
                 <meta_attributes id='m'><nvpair id='f' name='timestamp-format' value='%s and %03N'/></meta_attributes>
                 <instance_attributes id='i'>
                   <nvpair id='t' name='text' value='two  "words" $(id) ${HOME} \\n #'/>

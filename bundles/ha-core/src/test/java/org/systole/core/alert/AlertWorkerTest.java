@@ -354,10 +354,11 @@ class AlertWorkerTest {
 
         await().atMost(Duration.ofSeconds(30)).until(() -> !sent.isEmpty());
         ClusterEvent told = sent.get(0).event();
-        assertThat(List.of(told.title(), told.text())).allSatisfy(text -> assertThat(text)
-                .hasSizeLessThan(10_000)
-                .startsWith("<\"gr\u00f6\u00dfer\"> ")
-                .endsWith("\ud83d\ude00..."));
+        assertThat(List.of(told.title(), told.text()))
+                .allSatisfy(text -> assertThat(text)
+                        .hasSizeLessThan(10_000)
+                        .startsWith("<\"gr\u00f6\u00dfer\"> ")
+                        .endsWith("\ud83d\ude00..."));
     }
 
     @Test

@@ -324,9 +324,10 @@ class OperationRunnerTest {
         };
         agents.add(sleeper, Map.of(ResourceAgent.TYPE, "ocf:x:Sleeper"));
         CompletableFuture<Outcome> start = submit("ocf:x:Sleeper", Operation.START, "a");
-        await().atMost(Duration.ofSeconds(60)).until(() -> ProcessHandle.current()
-                .children()
-                .anyMatch(child -> child.info().command().orElse("").endsWith("sleep")));
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> ProcessHandle.current()
+                        .children()
+                        .anyMatch(child -> child.info().command().orElse("").endsWith("sleep")));
 
         time.advance(LIMIT);
 

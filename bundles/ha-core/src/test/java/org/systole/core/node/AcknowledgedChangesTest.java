@@ -31,9 +31,7 @@ class AcknowledgedChangesTest {
 
     @BeforeEach
     void start(@TempDir Path base) throws IOException {
-        cluster = new SingleNode(
-                base,
-                """
+        cluster = new SingleNode(base, """
                 <primitive id="web" class="ocf" provider="test" type="Demo">
                   <meta_attributes id="m"><nvpair id="pair" name="existing" value="0"/></meta_attributes>
                 </primitive>
@@ -70,10 +68,7 @@ class AcknowledgedChangesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     c        | 24 | crm_attribute -N n1 -n c -v value++
                     c        | 72 | crm_attribute -N n1 -l reboot -n c -v value+=3
                     c        | 24 | crm_attribute -t rsc_defaults -n c -v value++

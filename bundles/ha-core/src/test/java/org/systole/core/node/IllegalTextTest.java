@@ -52,9 +52,12 @@ class IllegalTextTest {
 
             Answer answer = single.node.submit(secret, Duration.ofSeconds(10)).join();
 
-            assertThat(answer).isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.sentence())
-                    .contains("the value of secret password contains a control character")
-                    .doesNotContain("hunter"));
+            assertThat(answer)
+                    .isInstanceOfSatisfying(
+                            Answer.Refused.class,
+                            refused -> assertThat(refused.sentence())
+                                    .contains("the value of secret password contains a control character")
+                                    .doesNotContain("hunter"));
             assertThat(single.run("crm_attribute", "-n", "color", "-v", "a\033b"))
                     .isEqualTo(ExitCode.of(65).orElseThrow());
             assertThat(single.run("attrd_updater", "-n", "color", "-U", "a\033b"))

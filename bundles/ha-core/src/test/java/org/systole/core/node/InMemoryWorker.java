@@ -226,8 +226,9 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
 
     @Override
     public byte[] apply(Position position, byte[] entry) {
-        advance(position, () -> Applier.apply(state, position, EntryCodec.decode(entry))
-                .state());
+        advance(
+                position,
+                () -> Applier.apply(state, position, EntryCodec.decode(entry)).state());
         return new byte[0];
     }
 

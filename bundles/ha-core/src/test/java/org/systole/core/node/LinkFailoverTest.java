@@ -89,17 +89,14 @@ class LinkFailoverTest {
     }
 
     private void configure(String onFail, String constraints) throws Exception {
-        configuration = Configuration.of(Xml.parse(
-                "test",
-                """
+        configuration = Configuration.of(Xml.parse("test", """
                 <cib><configuration><resources><group id='service'>
                   <primitive id='address' class='ocf' provider='heartbeat' type='IPaddr2'>
                     <operations><op id='m' name='monitor' interval='10s' on-fail='%s'/></operations>
                   </primitive>
                   <primitive id='daemon' class='ocf' provider='heartbeat' type='Dummy'/>
                 </group></resources><constraints>%s</constraints></configuration></cib>
-                """
-                        .formatted(onFail, constraints)));
+                """.formatted(onFail, constraints)));
     }
 
     private void pass(int seconds) {

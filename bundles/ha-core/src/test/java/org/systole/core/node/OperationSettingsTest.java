@@ -22,15 +22,12 @@ class OperationSettingsTest {
     private SingleNode cluster;
 
     private void start(String operations) throws IOException {
-        cluster = new SingleNode(
-                base,
-                """
+        cluster = new SingleNode(base, """
                 <primitive id="web" class="ocf" provider="test" type="Demo">
                   <instance_attributes id="p"><nvpair id="p1" name="word" value="resource"/></instance_attributes>
                   <operations>%s</operations>
                 </primitive>
-                """
-                        .formatted(operations));
+                """.formatted(operations));
         cluster.awaitCall("start");
     }
 
@@ -105,8 +102,7 @@ class OperationSettingsTest {
 
     @Test
     void anOperationsOwnParametersApplyToItAlone() throws IOException {
-        start(
-                """
+        start("""
                 <op id='s' name='start' interval='0'><instance_attributes id='sa'>
                   <nvpair id='s1' name='trace_ra' value='1'/></instance_attributes></op>
                 <op id='m' name='monitor' interval='100ms'><instance_attributes id='ma'>
@@ -127,8 +123,7 @@ class OperationSettingsTest {
     @Test
     @Tag("slow")
     void aSecretInAnOperationsParameterIsRevealedToTheAgent() throws IOException {
-        start(
-                """
+        start("""
                 <op id='m' name='monitor' interval='100ms'><instance_attributes id='ma'>
                   <nvpair id='m1' name='check' value='lrm://'/></instance_attributes></op>
                 """);
@@ -142,8 +137,7 @@ class OperationSettingsTest {
 
     @Test
     void startDelayPostponesAnOperationAndIsNotPartOfItsTimeout() throws IOException {
-        start(
-                """
+        start("""
                 <op id='s' name='start' interval='0' start-delay='700ms' timeout='600ms'/>
                 <op id='m' name='monitor' interval='100ms' start-delay='700ms' timeout='600ms'/>
                 """);

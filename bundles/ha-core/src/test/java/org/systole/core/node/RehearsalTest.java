@@ -36,17 +36,11 @@ class RehearsalTest {
 
     RehearsalTest() throws Xml.Malformed {
         apply(new Entry.Barrier(1, NODES.get(0), 100));
-        apply(new Entry.Seed(
-                "11111111-2222-3333-4444-555555555555",
-                Xml.parse(
-                        "test",
-                        """
+        apply(new Entry.Seed("11111111-2222-3333-4444-555555555555", Xml.parse("test", """
                 <cib epoch="4"><configuration><crm_config/><nodes/><resources>
                 <primitive id="web" class="ocf" provider="x" type="Y"/>
                 </resources><constraints/></configuration><status/></cib>
-                """),
-                NODES,
-                100));
+                """), NODES, 100));
         NODES.forEach(n -> apply(new Entry.Joined(1, n, life(n), 100)));
     }
 

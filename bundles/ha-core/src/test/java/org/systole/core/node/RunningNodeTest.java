@@ -102,9 +102,7 @@ class RunningNodeTest {
     }
 
     private void begin(String policy) throws IOException {
-        Files.writeString(
-                base.resolve("cib.xml"),
-                """
+        Files.writeString(base.resolve("cib.xml"), """
                 <cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9">
                   <configuration>
                     <crm_config><cluster_property_set id="o">
@@ -117,8 +115,7 @@ class RunningNodeTest {
                   </configuration>
                   <status/>
                 </cib>
-                """
-                        .formatted(policy));
+                """.formatted(policy));
         Offers<ResourceAgent> agents = new Offers<>("agent", ResourceAgent.TYPE);
         agents.add(demo, Map.of(ResourceAgent.TYPE, "ocf:test:Demo"));
         NodeSettings settings = new NodeSettings(
@@ -154,12 +151,13 @@ class RunningNodeTest {
     void aNodeWithoutSpaceHasNoQuorumSaysSoAndRecovers() {
         link.full(true);
         await().atMost(LONG).until(() -> !node.snapshot().quorate());
-        assertThat(Problem.causes(node.snapshot().problems())).anySatisfy(problem -> assertThat(problem)
-                .contains(
-                        "no quorum",
-                        "no space is left for the Raft log",
-                        base.resolve("var").toString(),
-                        "free some space"));
+        assertThat(Problem.causes(node.snapshot().problems()))
+                .anySatisfy(problem -> assertThat(problem)
+                        .contains(
+                                "no quorum",
+                                "no space is left for the Raft log",
+                                base.resolve("var").toString(),
+                                "free some space"));
         assertThat(node.left().toCompletableFuture()).isNotDone();
         assertThat(demo.running).as("no-quorum-policy=freeze leaves it alone").isTrue();
 
@@ -183,13 +181,10 @@ class RunningNodeTest {
     }
 
     private static Verb mode(String value, boolean force) throws Xml.Malformed {
-        Element change = Xml.parse(
-                "test",
-                """
+        Element change = Xml.parse("test", """
                 <primitive id="web" class="ocf" provider="test" type="Demo"><instance_attributes id="p">
                   <nvpair id="m" name="mode" value="%s"/></instance_attributes></primitive>
-                """
-                        .formatted(value));
+                """.formatted(value));
         return new Verb.ChangeConfiguration(
                 new CibRequest(Operation.REPLACE, "", Optional.of(change), "ana", "cibadmin", ""), "ana", force);
     }
@@ -281,8 +276,9 @@ class RunningNodeTest {
     }
 
     private void untilTheClusterKnows(boolean running) {
-        await().atMost(LONG).until(() -> Xml.print(node.snapshot().cib().childOrEmpty("status"))
-                .contains("rc-code=\"" + (running ? 0 : 7) + "\""));
+        await().atMost(LONG)
+                .until(() -> Xml.print(node.snapshot().cib().childOrEmpty("status"))
+                        .contains("rc-code=\"" + (running ? 0 : 7) + "\""));
     }
 
     @Test
@@ -314,9 +310,10 @@ class RunningNodeTest {
         assertThat(started.end()).as(started.reason()).isEqualTo(LocalAgents.End.DONE);
         assertThat(started.remark()).contains("will probe web again");
         untilTheClusterKnows(true);
-        await().atMost(LONG).until(() -> node.attributes().values().stream()
-                .flatMap(a -> a.keySet().stream())
-                .noneMatch(a -> a.contains("by-hand")));
+        await().atMost(LONG)
+                .until(() -> node.attributes().values().stream()
+                        .flatMap(a -> a.keySet().stream())
+                        .noneMatch(a -> a.contains("by-hand")));
         assertThat(demo.running).isTrue();
     }
 

@@ -22,8 +22,7 @@ class ServiceNetworkCheckTest {
             subnet("eth0", "2001:db8::1", 64),
             subnet("eth1", "192.0.2.129", 25));
 
-    private static final String LINKS =
-            """
+    private static final String LINKS = """
             2: eth0@if7: <NO-CARRIER,UP> mtu 1500 \\    link/ether 02:00:00:00:00:01\\    altname enp0\\    altname ens0
             3: eth1: <UP,LOWER_UP> mtu 1500 \\    link/ether 02:00:00:00:00:02\\    altname enp1
             """;

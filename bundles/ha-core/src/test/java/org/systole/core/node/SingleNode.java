@@ -78,17 +78,14 @@ final class SingleNode implements AutoCloseable {
 
     /** Starts the node with this content of the resources section. */
     SingleNode(Path base, String resources) throws IOException {
-        Files.writeString(
-                base.resolve("cib.xml"),
-                """
+        Files.writeString(base.resolve("cib.xml"), """
                 <cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9"><configuration>
                   <crm_config><cluster_property_set id="o">
                     <nvpair id="o1" name="stonith-enabled" value="false"/>
                   </cluster_property_set></crm_config>
                   <nodes/><resources>%s</resources><constraints/>
                 </configuration><status/></cib>
-                """
-                        .formatted(resources));
+                """.formatted(resources));
         Offers<ResourceAgent> agents = new Offers<>("agent", ResourceAgent.TYPE);
         agents.add(new RecordingAgent(), Map.of(ResourceAgent.TYPE, "ocf:test:Demo"));
         NodeSettings settings = new NodeSettings(

@@ -8,8 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.cib.Xml;
 
 class UniqueCloneCleanupTest {
-    private static final String CLONE =
-            """
+    private static final String CLONE = """
             <clone id='webs'><meta_attributes id='meta'><nvpair id='u' name='globally-unique' value='true'/></meta_attributes>
             <primitive id='web' class='ocf' provider='test' type='Demo'><operations>
             <op id='m' name='monitor' interval='200ms' on-fail='stop'/></operations></primitive></clone>

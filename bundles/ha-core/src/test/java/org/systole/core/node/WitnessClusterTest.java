@@ -77,9 +77,7 @@ class WitnessClusterTest {
     void startAll() throws IOException {
         for (NodeId name : NODES) {
             Path directory = Files.createDirectories(base.resolve(name.value()));
-            Files.writeString(
-                    directory.resolve("cib.xml"),
-                    """
+            Files.writeString(directory.resolve("cib.xml"), """
                     <cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9"><configuration>
                       <crm_config><cluster_property_set id="o">
                         <nvpair id="o1" name="stonith-enabled" value="false"/>
@@ -91,8 +89,9 @@ class WitnessClusterTest {
                     """);
             start(name, directory);
         }
-        await().atMost(LONG).until(() -> nodes.values().stream()
-                .allMatch(node -> node.snapshot().quorate()));
+        await().atMost(LONG)
+                .until(() ->
+                        nodes.values().stream().allMatch(node -> node.snapshot().quorate()));
         await().atMost(LONG).until(() -> running.size() == 1);
     }
 
@@ -220,8 +219,10 @@ class WitnessClusterTest {
 
         start(first, base.resolve(first.value()));
         start(WITNESS, base.resolve(WITNESS.value()));
-        await().during(Duration.ofSeconds(8)).atMost(LONG).until(() -> Stream.of(first, WITNESS)
-                .noneMatch(node -> nodes.get(node).snapshot().quorate()));
+        await().during(Duration.ofSeconds(8))
+                .atMost(LONG)
+                .until(() -> Stream.of(first, WITNESS)
+                        .noneMatch(node -> nodes.get(node).snapshot().quorate()));
         assertThat(running).containsOnlyKeys(last);
         assertThat(left.snapshot().quorate()).isTrue();
     }

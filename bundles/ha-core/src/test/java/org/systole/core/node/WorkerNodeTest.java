@@ -42,8 +42,7 @@ class WorkerNodeTest {
     private static final NodeId VOTER = new NodeId("voter");
     private static final NodeId WORKER = new NodeId("worker");
     private static final Duration LONG = Duration.ofSeconds(60);
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib epoch="1" validate-with="pacemaker-3.9"><configuration>
               <crm_config><cluster_property_set id="o">
                 <nvpair id="o1" name="stonith-enabled" value="false"/>
@@ -68,11 +67,12 @@ class WorkerNodeTest {
             await().atMost(LONG)
                     .untilAsserted(
                             () -> assertThat(voter.submit(add, LONG).join()).isInstanceOf(Answer.Done.class));
-            await().atMost(LONG).untilAsserted(() -> assertThat(
-                            worker.now().state().node(WORKER).agents())
-                    .as("problems: %s", voter.snapshot().problems())
-                    .filteredOn(word -> word.startsWith(Capabilities.TOKEN_DIGEST))
-                    .hasSize(2));
+            await().atMost(LONG)
+                    .untilAsserted(
+                            () -> assertThat(worker.now().state().node(WORKER).agents())
+                                    .as("problems: %s", voter.snapshot().problems())
+                                    .filteredOn(word -> word.startsWith(Capabilities.TOKEN_DIGEST))
+                                    .hasSize(2));
 
             for (int round = 0; round < 3; round++) {
                 String value = String.valueOf(round);

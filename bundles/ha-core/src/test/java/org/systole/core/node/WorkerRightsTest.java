@@ -47,8 +47,7 @@ class WorkerRightsTest {
     private static final ResourceId DB = new ResourceId("db");
     private static final Incarnation INCARNATION = new Incarnation("uuid", "boot", 1);
     private static final long NOW = 1000;
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib><configuration><crm_config/>
             <nodes><node id='w' uname='w'/><node id='peer' uname='peer'/><node id='other' uname='other'/></nodes>
             <resources>

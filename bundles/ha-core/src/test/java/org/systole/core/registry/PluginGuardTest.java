@@ -93,8 +93,11 @@ class PluginGuardTest {
 
     @Test
     void aCallEndsAtItsDeadline() {
-        assertThat(offers.call("pager", "deliver", Duration.ofMillis(50), s -> new CountDownLatch(1)
-                                .await(1, TimeUnit.HOURS))
+        assertThat(offers.call(
+                                "pager",
+                                "deliver",
+                                Duration.ofMillis(50),
+                                s -> new CountDownLatch(1).await(1, TimeUnit.HOURS))
                         .orElseThrow()
                         .end())
                 .isEqualTo(End.TIMED_OUT);

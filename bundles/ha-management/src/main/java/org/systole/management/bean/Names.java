@@ -19,12 +19,11 @@ final class Names {
     }
 
     static ObjectName resource(ResourceView resource) {
-        String type =
-                switch (resource.kind()) {
-                    case "group" -> "Group";
-                    case "clone" -> "Clone";
-                    default -> "Resource";
-                };
+        String type = switch (resource.kind()) {
+            case "group" -> "Group";
+            case "clone" -> "Clone";
+            default -> "Resource";
+        };
         return name(DOMAIN + ":type=" + type + ",resource=" + ObjectName.quote(resource.id()));
     }
 

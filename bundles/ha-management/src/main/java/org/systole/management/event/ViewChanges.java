@@ -141,12 +141,11 @@ public final class ViewChanges {
                     .orElse("");
             // Overtaken is neither good news nor bad: what settled the matter is told by itself.
             if (!was.equals(now.outcome()) && !now.outcome().equals("overtaken")) {
-                String type =
-                        switch (now.outcome()) {
-                            case "pending" -> "fencing.started";
-                            case "confirmed" -> "fencing.confirmed";
-                            default -> "fencing.failed";
-                        };
+                String type = switch (now.outcome()) {
+                    case "pending" -> "fencing.started";
+                    case "confirmed" -> "fencing.confirmed";
+                    default -> "fencing.failed";
+                };
                 add(
                         type,
                         now.target(),

@@ -118,10 +118,7 @@ class TextOperationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             type=Cluster                 | pvfs  | drainAll
             type=Node,node="node1"       | node1 | confirmDown drain fence reboot standby
             type=Resource,resource="web" | web   | stop

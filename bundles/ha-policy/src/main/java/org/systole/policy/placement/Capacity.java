@@ -78,10 +78,12 @@ final class Capacity {
                     .filter(one -> !need(one).isEmpty())
                     .forEach(one -> running.computeIfAbsent(one.active().get(0).node(), node -> new ArrayList<>())
                             .add(one));
-            instances.all().forEach(one -> one.active().stream()
-                    .flatMap(state -> state.migrationTarget().stream())
-                    .forEach(target -> arriving.computeIfAbsent(target, node -> new ArrayList<>())
-                            .add(one)));
+            instances
+                    .all()
+                    .forEach(one -> one.active().stream()
+                            .flatMap(state -> state.migrationTarget().stream())
+                            .forEach(target -> arriving.computeIfAbsent(target, node -> new ArrayList<>())
+                                    .add(one)));
         }
     }
 

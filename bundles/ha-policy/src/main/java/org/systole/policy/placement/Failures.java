@@ -43,12 +43,16 @@ final class Failures {
         snapshot.configuration().resources().stream()
                 .flatMap(Resource::primitives)
                 .filter(p -> p.container().isPresent())
-                .forEach(p -> p.container().ifPresent(c -> contained
-                        .computeIfAbsent(c, i -> new ArrayList<>())
-                        .add(p.id())));
-        snapshot.configuration().remotes().forEach(r -> r.container()
-                .ifPresent(c ->
-                        contained.computeIfAbsent(c, i -> new ArrayList<>()).add(r.connection())));
+                .forEach(p -> p.container()
+                        .ifPresent(c -> contained
+                                .computeIfAbsent(c, i -> new ArrayList<>())
+                                .add(p.id())));
+        snapshot.configuration()
+                .remotes()
+                .forEach(r -> r.container()
+                        .ifPresent(c -> contained
+                                .computeIfAbsent(c, i -> new ArrayList<>())
+                                .add(r.connection())));
     }
 
     private void ban(Instance instance, Instances instances) {

@@ -26,9 +26,11 @@ public final class LocationScores {
         Instances instances = Instances.of(snapshot);
         nodes = NodeStatuses.of(snapshot, instances);
         locations = new Locations(snapshot, nodes);
-        instances.all().filter(instance -> !instance.orphan()).forEach(instance -> members.computeIfAbsent(
-                        instance.top(), top -> new ArrayList<>())
-                .add(instance));
+        instances
+                .all()
+                .filter(instance -> !instance.orphan())
+                .forEach(instance -> members.computeIfAbsent(instance.top(), top -> new ArrayList<>())
+                        .add(instance));
     }
 
     /**

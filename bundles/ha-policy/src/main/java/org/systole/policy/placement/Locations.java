@@ -37,10 +37,13 @@ final class Locations {
     Locations(ClusterSnapshot snapshot, NodeStatuses health) {
         this.snapshot = snapshot;
         this.health = health;
-        health.nodes().forEach(n -> named.computeIfAbsent(n.id().value(), i -> new ArrayList<>())
-                .add(n.index()));
-        snapshot.configuration().locations().forEach(l -> byOwner.computeIfAbsent(l.resource(), r -> new ArrayList<>())
-                .add(l));
+        health.nodes()
+                .forEach(n -> named.computeIfAbsent(n.id().value(), i -> new ArrayList<>())
+                        .add(n.index()));
+        snapshot.configuration()
+                .locations()
+                .forEach(l -> byOwner.computeIfAbsent(l.resource(), r -> new ArrayList<>())
+                        .add(l));
     }
 
     /** The constraints that name the resource. */

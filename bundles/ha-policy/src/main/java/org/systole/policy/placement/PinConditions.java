@@ -22,8 +22,10 @@ public final class PinConditions {
 
     /** Finds the node attributes that the configuration refers to. */
     public PinConditions(Element configuration) {
-        configuration.descendants().forEach(element -> Stream.of("attribute", "score-attribute", "node-attribute")
-                .forEach(name -> element.attribute(name).ifPresent(ruleAttributes::add)));
+        configuration
+                .descendants()
+                .forEach(element -> Stream.of("attribute", "score-attribute", "node-attribute")
+                        .forEach(name -> element.attribute(name).ifPresent(ruleAttributes::add)));
     }
 
     /** Whether a transient attribute is an input. In a rule, a name with "%" can stand for any attribute. */

@@ -38,11 +38,12 @@ public final class Pins {
             String digest = PinConditions.digest(
                     snapshot.cib(),
                     new EvaluationTime(snapshot.now(), snapshot.rules().zone()));
-            health.nodes().forEach(node -> among(node.report().attributes()).forEach((name, value) -> {
-                if (value.equals(digest)) {
-                    names.add(name.substring(PREFIX.length()));
-                }
-            }));
+            health.nodes()
+                    .forEach(node -> among(node.report().attributes()).forEach((name, value) -> {
+                        if (value.equals(digest)) {
+                            names.add(name.substring(PREFIX.length()));
+                        }
+                    }));
         }
         if (names.isEmpty()) {
             score = 0;

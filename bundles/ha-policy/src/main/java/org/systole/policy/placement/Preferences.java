@@ -343,9 +343,11 @@ final class Preferences {
             return;
         }
         String agent = instance.primitive().agent();
-        List<NodeStatus> without = lacking.computeIfAbsent(agent, a -> health.nodes().stream()
-                .filter(n -> !snapshot.offers(n.id(), instance.primitive()))
-                .toList());
+        List<NodeStatus> without = lacking.computeIfAbsent(
+                agent,
+                a -> health.nodes().stream()
+                        .filter(n -> !snapshot.offers(n.id(), instance.primitive()))
+                        .toList());
         for (NodeStatus node : without) {
             if (scores.length > MAX_NODES_WITH_CAUSES && scores[node.index()] == Score.MINUS_INFINITY) {
                 continue;

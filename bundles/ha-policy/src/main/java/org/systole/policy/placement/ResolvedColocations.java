@@ -205,8 +205,9 @@ final class ResolvedColocations {
 
     /** Whether it runs on a remote node. */
     private boolean remote(Instance container) {
-        return container.active().stream().anyMatch(t -> configuration.remotes().stream()
-                .anyMatch(r -> r.node().equals(t.node())));
+        return container.active().stream()
+                .anyMatch(t ->
+                        configuration.remotes().stream().anyMatch(r -> r.node().equals(t.node())));
     }
 
     /** The connection to a guest is made where what contains it runs. */
@@ -307,8 +308,9 @@ final class ResolvedColocations {
 
     /** Whether nothing of it runs: then it loses nothing by what those would like that go with it. */
     private boolean idle(ResourceId id) {
-        return unit(id).stream().flatMap(RuntimeResource::instances).allMatch(i -> i.active()
-                .isEmpty());
+        return unit(id).stream()
+                .flatMap(RuntimeResource::instances)
+                .allMatch(i -> i.active().isEmpty());
     }
 
     /** Unless the constraint says otherwise, what is not critical draws nothing (Pacemaker Explained, critical). */

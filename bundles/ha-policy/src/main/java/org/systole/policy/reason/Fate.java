@@ -35,8 +35,9 @@ public record Fate(
     /** What the plan does to the resource of that name and all its copies. */
     public static Fate of(Plan plan, ResourceId resource) {
         Collector collector = new Collector(name(resource));
-        plan.steps().stream().filter(s -> s.blocked().isEmpty()).forEach(s -> s.action()
-                .accept(collector));
+        plan.steps().stream()
+                .filter(s -> s.blocked().isEmpty())
+                .forEach(s -> s.action().accept(collector));
         plan.placement().forEach((id, nodes) -> {
             if (name(id).equals(collector.name)) {
                 nodes.forEach(n -> collector.stays.add(n.value()));

@@ -26,28 +26,31 @@ public final class Removal {
     private SnapshotInput without(Plan.Reason cause) {
         String object = cause.object();
         return switch (cause.rule()) {
-            case "LOCATION", "TICKET" -> object.equals("symmetric-cluster")
-                    ? document(Documents.option(input.cib(), object))
-                    : document(Documents.constraint(input.cib(), object));
+            case "LOCATION", "TICKET" ->
+                object.equals("symmetric-cluster")
+                        ? document(Documents.option(input.cib(), object))
+                        : document(Documents.constraint(input.cib(), object));
             case "COLOCATION", "ORDER" -> document(Documents.object(input.cib(), object));
             case "TIE-BREAK", "CONTAINER" -> document(Documents.resource(input.cib(), object));
-            case "STICKINESS", "CLONE-MAX", "UNPROMOTED" -> document(
-                    Documents.setting(input.cib(), cause.resource(), object));
-            case "TARGET-ROLE" -> document(
-                    object.equals("stop-all-resources")
-                            ? Documents.option(input.cib(), object)
-                            : Documents.setting(input.cib(), cause.resource(), object));
+            case "STICKINESS", "CLONE-MAX", "UNPROMOTED" ->
+                document(Documents.setting(input.cib(), cause.resource(), object));
+            case "TARGET-ROLE" ->
+                document(
+                        object.equals("stop-all-resources")
+                                ? Documents.option(input.cib(), object)
+                                : Documents.setting(input.cib(), cause.resource(), object));
             case "UTILIZATION", "NODE-HEALTH" -> document(Documents.option(input.cib(), object));
             case "NO-QUORUM" -> quorate();
             case "AGENT-MISSING" -> document(Histories.equipped(input.cib(), cause.node()));
-            case "SECRET-MISSING" -> document(
-                    input.cib().replacing(input.cib().childOrEmpty("status").without("missing-secrets")));
+            case "SECRET-MISSING" ->
+                document(
+                        input.cib().replacing(input.cib().childOrEmpty("status").without("missing-secrets")));
             case "ORPHAN" -> document(Histories.forgotten(input.cib(), object, ""));
-            case "MULTIPLE-ACTIVE", "MIGRATION" -> document(
-                    Histories.forgotten(input.cib(), Fate.name(cause.resource()), object));
+            case "MULTIPLE-ACTIVE", "MIGRATION" ->
+                document(Histories.forgotten(input.cib(), Fate.name(cause.resource()), object));
             case "FAIL-COUNT" -> document(Histories.unfailed(input.cib(), Fate.name(cause.resource()), cause.node()));
-            case "STANDBY", "MAINTENANCE" -> document(
-                    Histories.unfailed(Documents.nodeAttribute(input.cib(), object, cause.rule()), "", object));
+            case "STANDBY", "MAINTENANCE" ->
+                document(Histories.unfailed(Documents.nodeAttribute(input.cib(), object, cause.rule()), "", object));
             case "NODE-OFFLINE", "FENCING-PENDING" -> well(object);
             default -> input;
         };

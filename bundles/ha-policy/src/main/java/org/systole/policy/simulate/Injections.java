@@ -41,9 +41,10 @@ final class Injections {
     static Optional<String> problem(Element cib, Modification change, Instant now) {
         Configuration configuration = Configuration.of(cib, now);
         return switch (change.kind()) {
-            case QUORUM, WATCHDOG -> Booleans.parse(change.value()).isPresent()
-                    ? Optional.empty()
-                    : Optional.of("'" + change.value() + "' is neither true nor false");
+            case QUORUM, WATCHDOG ->
+                Booleans.parse(change.value()).isPresent()
+                        ? Optional.empty()
+                        : Optional.of("'" + change.value() + "' is neither true nor false");
             case NODE_UP, NODE_DOWN, NODE_FAIL, NODE_STANDBY -> node(configuration, change.value());
             case TICKET_GRANT, TICKET_REVOKE, TICKET_STANDBY, TICKET_ACTIVATE -> Optional.empty();
             case INJECT -> operation(configuration, change.value());
@@ -93,27 +94,31 @@ final class Injections {
             case QUORUM -> cib = cib.with("have-quorum", Booleans.isTrue(value) ? "1" : "0");
             case WATCHDOG -> option("have-watchdog", String.valueOf(Booleans.isTrue(value)));
             case NODE_UP -> write(w -> member(w, new NodeId(value), "true", "online", "member", "member"));
-            case NODE_DOWN -> write(w -> {
-                member(w, new NodeId(value), "false", "offline", "down", "down");
-                w.edit(new NodeId(value), s -> s.withChildren(List.of())); // what left takes its history with it
-            });
+            case NODE_DOWN ->
+                write(w -> {
+                    member(w, new NodeId(value), "false", "offline", "down", "down");
+                    w.edit(new NodeId(value), s -> s.withChildren(List.of())); // what left takes its history with it
+                });
             case NODE_FAIL -> write(w -> member(w, new NodeId(value), "false", "offline", "member", "member"));
             case NODE_STANDBY -> write(w -> w.attribute(new NodeId(value), "standby", "on"));
             case TICKET_GRANT -> ticket(value, t -> t.with("granted", "true"));
             case TICKET_REVOKE -> ticket(value, t -> t.with("granted", "false"));
             case TICKET_STANDBY -> ticket(value, t -> t.with("standby", "true"));
             case TICKET_ACTIVATE -> ticket(value, t -> t.with("standby", "false"));
-            case INJECT -> OperationSpec.parse(value)
-                    .ifPresent(spec -> write(w -> lines.addAll(InjectedResult.of(spec, w, configuration, now))));
+            case INJECT ->
+                OperationSpec.parse(value)
+                        .ifPresent(spec -> write(w -> lines.addAll(InjectedResult.of(spec, w, configuration, now))));
         }
     }
 
     private static void member(
             StatusWriter writer, NodeId node, String inView, String process, String join, String expected) {
-        writer.edit(node, state -> state.with("in_ccm", inView)
-                .with("crmd", process)
-                .with("join", join)
-                .with("expected", expected));
+        writer.edit(
+                node,
+                state -> state.with("in_ccm", inView)
+                        .with("crmd", process)
+                        .with("join", join)
+                        .with("expected", expected));
     }
 
     private void write(java.util.function.Consumer<StatusWriter> change) {

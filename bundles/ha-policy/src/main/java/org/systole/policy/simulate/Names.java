@@ -29,9 +29,10 @@ final class Names {
 
     Names(Scheduler.Outcome outcome) {
         this.instances = outcome.instances();
-        outcome.snapshot().reports().forEach(r -> r.history().stream()
-                .map(NodeReport.ResourceHistory::id)
-                .forEach(histories::add));
+        outcome.snapshot()
+                .reports()
+                .forEach(r ->
+                        r.history().stream().map(NodeReport.ResourceHistory::id).forEach(histories::add));
         Stream.concat(instances.all(), instances.orphans().stream()).forEach(i -> byId.put(i.id(), i));
     }
 

@@ -131,7 +131,8 @@ final class StatusText {
     private static boolean isHidden(ClusterReport.Item item) {
         return (item instanceof ClusterReport.Group || item instanceof ClusterReport.Clone)
                 && !item.nodes().isEmpty()
-                && item.instances().stream().allMatch(i -> i.places().stream()
-                        .allMatch(p -> !i.managed() && p.contact() != ClusterReport.Place.Contact.ONLINE));
+                && item.instances().stream()
+                        .allMatch(i -> i.places().stream()
+                                .allMatch(p -> !i.managed() && p.contact() != ClusterReport.Place.Contact.ONLINE));
     }
 }

@@ -34,8 +34,9 @@ final class StatusWriter {
     StatusWriter(Element cib) {
         this.cib = cib;
         this.configuration = Configuration.of(cib, Instant.EPOCH);
-        cib.childOrEmpty("status").children().forEach(s -> (s.name().equals("node_state") ? states : others)
-                .put(s.id(), s));
+        cib.childOrEmpty("status")
+                .children()
+                .forEach(s -> (s.name().equals("node_state") ? states : others).put(s.id(), s));
     }
 
     Element cib() {

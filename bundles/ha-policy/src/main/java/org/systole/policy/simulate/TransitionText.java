@@ -161,8 +161,10 @@ final class TransitionText {
             }
         }
         boolean device = change.instance().primitive().fencing();
-        return places.stream().filter(p -> !(device && p.unclean())).findFirst().or(() -> places.stream()
-                .findFirst());
+        return places.stream()
+                .filter(p -> !(device && p.unclean()))
+                .findFirst()
+                .or(() -> places.stream().findFirst());
     }
 
     private void started(Change change) {

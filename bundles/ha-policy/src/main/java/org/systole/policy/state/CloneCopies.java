@@ -140,8 +140,9 @@ final class CloneCopies {
         }
         places.addAll(gone);
         meet(clone, idle, places.size());
-        clone.primitives().forEach(p -> Optional.ofNullable(sightings.asleep().get(p.id().value()))
-                .ifPresent(id -> meetAsleep(new ResourceId(p.id() + ":" + places.size()), id)));
+        clone.primitives()
+                .forEach(p -> Optional.ofNullable(sightings.asleep().get(p.id().value()))
+                        .ifPresent(id -> meetAsleep(new ResourceId(p.id() + ":" + places.size()), id)));
         while (!beyond.isEmpty() && places.size() < max) {
             places.add(null);
         }
@@ -189,11 +190,12 @@ final class CloneCopies {
 
     /** Notes that nodes which run no copy know of the one with that number, which is the next in line. */
     private void meet(CloneSet clone, List<NodeId> idle, int number) {
-        clone.primitives().forEach(p -> idle.stream()
-                .flatMap(n -> of(p, n))
-                .filter(t -> t.known() && !t.active() && !t.busy() && !t.ending())
-                .findFirst()
-                .ifPresent(t -> met.put(new ResourceId(p.id() + ":" + number), t.id())));
+        clone.primitives()
+                .forEach(p -> idle.stream()
+                        .flatMap(n -> of(p, n))
+                        .filter(t -> t.known() && !t.active() && !t.busy() && !t.ending())
+                        .findFirst()
+                        .ifPresent(t -> met.put(new ResourceId(p.id() + ":" + number), t.id())));
     }
 
     /**

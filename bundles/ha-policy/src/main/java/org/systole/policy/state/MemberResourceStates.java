@@ -258,8 +258,10 @@ final class MemberResourceStates {
         List<ResourceState> old = states.get(name);
         List<ResourceState> read = fresh.states.getOrDefault(name, List.of());
         List<ResourceState> merged = new ArrayList<>();
-        fresh.members().map(r -> r.node().id()).forEach(node -> (nodes.contains(node) ? read : old)
-                .stream().filter(t -> t.node().equals(node)).forEach(merged::add));
+        fresh.members()
+                .map(r -> r.node().id())
+                .forEach(node -> (nodes.contains(node) ? read : old)
+                        .stream().filter(t -> t.node().equals(node)).forEach(merged::add));
         return List.copyOf(merged);
     }
 

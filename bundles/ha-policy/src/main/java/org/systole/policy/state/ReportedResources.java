@@ -120,22 +120,27 @@ public final class ReportedResources {
         boolean symmetric = snapshot.configuration().options().symmetric();
         Set<NodeId> probed = new TreeSet<>();
         if (!symmetric) {
-            unit.instances().map(Instance::name).distinct().forEach(name -> instances
-                    .states(name)
-                    .forEach(state -> probed.add(state.node())));
+            unit.instances()
+                    .map(Instance::name)
+                    .distinct()
+                    .forEach(name -> instances.states(name).forEach(state -> probed.add(state.node())));
         }
         SortedMap<String, String> idle = new TreeMap<>(nodeOrder);
         nodes.nodes().stream()
                 .filter(node -> canHostCopies(node) && (symmetric || probed.contains(node.id())))
                 .forEach(node -> idle.put(node.id().value(), ""));
-        unit.instances().findFirst().ifPresent(first -> instances.states(first.name()).stream()
-                .filter(state -> state.id().equals(first.name().value()))
-                .forEach(state -> idle.replace(state.node().value(), ReportedInstances.probeError(state))));
+        unit.instances()
+                .findFirst()
+                .ifPresent(first -> instances.states(first.name()).stream()
+                        .filter(state -> state.id().equals(first.name().value()))
+                        .forEach(state -> idle.replace(state.node().value(), ReportedInstances.probeError(state))));
         // Pacemaker also lists an absent node with an unmanaged copy as stopped, which nobody can know.
         boolean pacemaker = !snapshot.origin().systole();
-        copies.stream().flatMap(copy -> copy.members().stream()).forEach(member -> member.places().stream()
-                .filter(place -> !pacemaker || member.managed() || place.contact() == Place.Contact.ONLINE)
-                .forEach(place -> idle.remove(place.node())));
+        copies.stream()
+                .flatMap(copy -> copy.members().stream())
+                .forEach(member -> member.places().stream()
+                        .filter(place -> !pacemaker || member.managed() || place.contact() == Place.Contact.ONLINE)
+                        .forEach(place -> idle.remove(place.node())));
         return idle;
     }
 

@@ -81,9 +81,11 @@ final class RuntimeResourceMaker {
     /** Higher priority first, then in document order. */
     private List<Resource> byPriority() {
         SortedMap<Integer, List<Resource>> byPriority = new TreeMap<>(Comparator.reverseOrder());
-        snapshot.configuration().resources().forEach(r -> byPriority
-                .computeIfAbsent(r.priority(), p -> new ArrayList<>())
-                .add(r));
+        snapshot.configuration()
+                .resources()
+                .forEach(r -> byPriority
+                        .computeIfAbsent(r.priority(), p -> new ArrayList<>())
+                        .add(r));
         return byPriority.values().stream().flatMap(List::stream).toList();
     }
 

@@ -76,12 +76,11 @@ final class NoticeWords {
 
     /** Scripts of older times know the two roles under other names. */
     private void word(SortedMap<String, String> words, String list, List<String> ids) {
-        List<String> names =
-                switch (list) {
-                    case "promoted" -> List.of("promoted", "master");
-                    case "unpromoted" -> List.of("unpromoted", "slave");
-                    default -> List.of(list);
-                };
+        List<String> names = switch (list) {
+            case "promoted" -> List.of("promoted", "master");
+            case "unpromoted" -> List.of("unpromoted", "slave");
+            default -> List.of(list);
+        };
         for (String name : names) {
             words.put("notify_" + name + "_resource", String.join(" ", ids));
             if (!list.equals("inactive")) {

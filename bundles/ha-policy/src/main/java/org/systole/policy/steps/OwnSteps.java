@@ -214,14 +214,13 @@ final class OwnSteps {
 
     /** An operation under way: what contradicts it waits for it, and so does all that depends on it. */
     private void underWay(ResourceActions work, ResourceState state, Steps steps) {
-        Action.Operation operation =
-                switch (state.pending().operation()) {
-                    case "start" -> Action.Operation.START;
-                    case "stop" -> Action.Operation.STOP;
-                    case "promote" -> Action.Operation.PROMOTE;
-                    case "demote" -> Action.Operation.DEMOTE;
-                    default -> null;
-                };
+        Action.Operation operation = switch (state.pending().operation()) {
+            case "start" -> Action.Operation.START;
+            case "stop" -> Action.Operation.STOP;
+            case "promote" -> Action.Operation.PROMOTE;
+            case "demote" -> Action.Operation.DEMOTE;
+            default -> null;
+        };
         boolean there = operation == Action.Operation.STOP || operation == Action.Operation.DEMOTE;
         boolean listed = there
                 && work.managed()

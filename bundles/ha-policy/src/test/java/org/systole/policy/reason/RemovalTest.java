@@ -11,8 +11,7 @@ import org.systole.policy.Plan;
 import org.systole.policy.SnapshotInput;
 
 class RemovalTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib have-quorum="0"><configuration>
             <crm_config><cluster_property_set id="o">
             <nvpair id="o1" name="maintenance-mode" value="true"/><nvpair id="o2" name="placement-strategy" value="balanced"/>

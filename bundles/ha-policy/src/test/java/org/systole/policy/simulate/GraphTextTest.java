@@ -8,8 +8,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 
 class GraphTextTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib have-quorum="1" validate-with="pacemaker-3.9" execution-date="1700000000">
               <configuration>
                 <crm_config>

@@ -135,8 +135,7 @@ class ResourceTextTest {
     void listsALostNodeAmongThoseWithoutACopyThoughOneRunsThereUnmanaged() throws Xml.Malformed {
         String history = "<lrm><lrm_resources><lrm_resource id='web' class='ocf' provider='test' type='Web'>"
                 + op(2, "start", 0, 0, 0) + "</lrm_resource></lrm_resources></lrm></node_state>";
-        String cib =
-                """
+        String cib = """
                 <cib have-quorum="1" crm_feature_set="3.16.1"><configuration><crm_config/>
                   <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
                   <resources>
@@ -149,8 +148,7 @@ class ResourceTextTest {
                   <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member">HISTORY
                   <node_state id="2" uname="n2" in_ccm="false" crmd="offline" join="member" expected="member">HISTORY
                 </status></cib>
-                """
-                        .replace("HISTORY", history);
+                """.replace("HISTORY", history);
         assertThat(SimulateReport.of(Xml.parse("test", cib), Samples.NOW).text())
                 .contains("Started n2 (UNCLEAN, unmanaged)\n      * Stopped: [ n2 ]\n");
     }
@@ -171,8 +169,7 @@ class ResourceTextTest {
 
     @Test
     void callsAnUncleanNodeOnlineThoughItHasNotJoined() throws Xml.Malformed {
-        String cib =
-                """
+        String cib = """
                 <cib have-quorum="1" crm_feature_set="3.16.1"><configuration><crm_config/>
                   <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
                   <resources>
@@ -185,8 +182,7 @@ class ResourceTextTest {
                     <lrm><lrm_resources><lrm_resource id="web" class="ocf" provider="test" type="Web">HISTORY
                     </lrm_resource></lrm_resources></lrm></node_state>
                 </status></cib>
-                """
-                        .replace("HISTORY", op(2, "start", 0, 0, 0) + op(3, "stop", 0, 1, 0));
+                """.replace("HISTORY", op(2, "start", 0, 0, 0) + op(3, "stop", 0, 1, 0));
         assertThat(SimulateReport.of(Xml.parse("test", cib), Samples.NOW).text())
                 .contains("Node n2: UNCLEAN (online)");
     }

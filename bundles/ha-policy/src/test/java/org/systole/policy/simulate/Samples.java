@@ -9,8 +9,7 @@ import org.systole.cib.Xml;
 final class Samples {
     static final Instant NOW = Instant.ofEpochSecond(1_700_000_000);
 
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib have-quorum="1" validate-with="pacemaker-3.9">
               <configuration>
                 <crm_config>

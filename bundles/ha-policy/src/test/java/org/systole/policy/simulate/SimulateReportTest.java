@@ -11,9 +11,7 @@ class SimulateReportTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
 
     private static Element cib() throws Xml.Malformed {
-        return Xml.parse(
-                "test",
-                """
+        return Xml.parse("test", """
                 <cib have-quorum="1"><configuration><crm_config/>
                   <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
                   <resources>
@@ -79,12 +77,10 @@ class SimulateReportTest {
 
     @Test
     void aCloneHasNoCopiesForTheGuestsOfABundleBelowIt() throws Xml.Malformed {
-        String clone =
-                """
+        String clone = """
                 <clone id="%s"><meta_attributes id="%1$sm"><nvpair id="%1$sn" name="target-role" value="Stopped"/>
                 </meta_attributes><primitive id="%1$sp" class="ocf" provider="test" type="Web"/></clone>""";
-        String bundle =
-                """
+        String bundle = """
                 <bundle id="store"><podman image="store:1" replicas="3"/><network control-port="9999"/>
                 <primitive id="db" class="ocf" provider="test" type="Db"/></bundle>""";
         String text = SimulateReport.of(with(clone.formatted("a") + bundle + clone.formatted("z"), ""), NOW)
@@ -95,17 +91,14 @@ class SimulateReportTest {
 
     @Test
     void aCopyThatIsStoppingIsNotCountedAmongThoseThatRun() throws Xml.Malformed {
-        String clone =
-                """
+        String clone = """
                 <clone id="c"><meta_attributes id="cm"><nvpair id="cn" name="clone-max" value="1"/></meta_attributes>
                 <primitive id="d" class="ocf" provider="test" type="Web"/></clone>""";
-        String history =
-                """
+        String history = """
                 <lrm_resource id="d" class="ocf" provider="test" type="Web">
                 <lrm_rsc_op id="d_start_0" operation="start" interval="0" call-id="2" rc-code="0" op-status="0"
                   transition-key="1:1:0:x"/>%s</lrm_resource>""";
-        String stopping =
-                """
+        String stopping = """
                 <lrm_rsc_op id="d_stop_0" operation="stop" interval="0" call-id="-1" rc-code="193" op-status="-1"
                   transition-key="1:1:0:x"/>""";
         assertThat(SimulateReport.of(with(clone, history.formatted("")), NOW).text())

@@ -18,8 +18,7 @@ import org.systole.cib.report.TextReport;
 import org.systole.cib.view.rule.EvaluationTime;
 
 class ClusterReportsTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib have-quorum="1"><configuration><nodes><node id="1" uname="a"/></nodes><resources>
             <primitive id="web" class="ocf" provider="x" type="Y">
             <meta_attributes id="meta"><nvpair id="managed" name="is-managed" value="%1$s"/></meta_attributes>

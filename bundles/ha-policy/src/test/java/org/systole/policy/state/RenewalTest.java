@@ -56,8 +56,9 @@ class RenewalTest {
 
     @Test
     void copiesOfACloneAreNumberedAnew() {
-        assertThat(unit(after("ping"), "pings").instances().filter(i -> !i.active()
-                        .isEmpty()))
+        assertThat(unit(after("ping"), "pings")
+                        .instances()
+                        .filter(i -> !i.active().isEmpty()))
                 .isEmpty();
     }
 }

@@ -81,9 +81,7 @@ class ReportTest {
     /** As Debian's crm_mon shows the same document, in both forms. */
     @Test
     void whatWaitsForANodeThatWasShutDownIsLockedToIt() throws Xml.Malformed {
-        Element cib = Xml.parse(
-                "locked",
-                """
+        Element cib = Xml.parse("locked", """
                 <cib><configuration><crm_config><cluster_property_set id="o">
                 <nvpair id="o-l" name="shutdown-lock" value="true"/></cluster_property_set></crm_config>
                 <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
@@ -102,9 +100,7 @@ class ReportTest {
 
     @Test
     void aTemplateNamesTheAgentAndHiddenMembersAreCounted() throws Xml.Malformed {
-        Element cib = Xml.parse(
-                "template",
-                """
+        Element cib = Xml.parse("template", """
                 <cib><configuration><nodes><node id="1" uname="n1"/></nodes><resources>
                 <template id="t" class="ocf" provider="x" type="Y"/>
                 <group id="g"><primitive id="a" template="t"/><primitive id="b" template="t"/></group>

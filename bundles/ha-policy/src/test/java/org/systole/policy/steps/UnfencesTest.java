@@ -10,8 +10,7 @@ import org.systole.policy.Scheduler;
 import org.systole.policy.Snapshots;
 
 class UnfencesTest {
-    private static final String DEVICE =
-            """
+    private static final String DEVICE = """
             of-pacemaker
             online n1
             primitive scsi agent=stonith:fence_test provides=unfencing requires=nothing

@@ -19,12 +19,11 @@ public final class Times {
         if (!time.matches()) {
             return Optional.empty();
         }
-        long nanosPerUnit =
-                switch (time.group(2)) {
-                    case "us" -> 1_000L;
-                    case "ms" -> 1_000_000L;
-                    default -> 1_000_000_000L;
-                };
+        long nanosPerUnit = switch (time.group(2)) {
+            case "us" -> 1_000L;
+            case "ms" -> 1_000_000L;
+            default -> 1_000_000_000L;
+        };
         BigDecimal nanos = new BigDecimal(time.group(1)).multiply(BigDecimal.valueOf(nanosPerUnit));
         return Optional.of(Duration.ofNanos(nanos.longValue()));
     }

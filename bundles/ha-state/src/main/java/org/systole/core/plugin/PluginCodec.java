@@ -36,11 +36,12 @@ public final class PluginCodec {
         return switch (e.name()) {
             case "inventory" -> new PluginChange.Publish(node(e), inventory(e));
             case "start" -> new PluginChange.Start(need(e, "id"), need(e, "name"), jar(e, "jar"));
-            case "progress" -> new PluginChange.Progress(
-                    need(e, "id"),
-                    Integer.parseInt(need(e, "turn")),
-                    PluginChange.Step.valueOf(need(e, "step")),
-                    need(e, "detail"));
+            case "progress" ->
+                new PluginChange.Progress(
+                        need(e, "id"),
+                        Integer.parseInt(need(e, "turn")),
+                        PluginChange.Step.valueOf(need(e, "step")),
+                        need(e, "detail"));
             default -> throw new IllegalArgumentException("<" + e.name() + "> is not a plug-in entry");
         };
     }

@@ -63,10 +63,11 @@ public final class RolloutRules {
             case ACTIVATING -> plugins.withRollout(rollout.withTurn(new Rollout.Turn(progress.turn(), node, true)));
             case SUCCEEDED -> nextTurn(rollout.withChanged(node, !rollout.isRollingBack()));
             case FAILED -> nextTurn(fail(rollout, "it failed on " + node + ": " + progress.detail()));
-            case EXPIRED -> nextTurn(
-                    rollout.turn().activating()
-                            ? fail(rollout, node + " did not finish its activation in time")
-                            : rollout.withSkipped(node, false));
+            case EXPIRED ->
+                nextTurn(
+                        rollout.turn().activating()
+                                ? fail(rollout, node + " did not finish its activation in time")
+                                : rollout.withSkipped(node, false));
         };
     }
 

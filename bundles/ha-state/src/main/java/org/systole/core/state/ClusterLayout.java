@@ -96,10 +96,12 @@ public final class ClusterLayout {
                 .filter(node -> !isVoter(node))
                 .findFirst()
                 .or(this::absentThirdVoter)
-                .ifPresentOrElse(next::add, () -> voters().stream()
-                        .filter(node -> !wanted.contains(node))
-                        .min(Comparator.comparing(present::contains))
-                        .ifPresent(next::remove));
+                .ifPresentOrElse(
+                        next::add,
+                        () -> voters().stream()
+                                .filter(node -> !wanted.contains(node))
+                                .min(Comparator.comparing(present::contains))
+                                .ifPresent(next::remove));
         return next.size() == voters().size() ? Optional.empty() : Optional.of(next);
     }
 

@@ -38,11 +38,13 @@ final class FactReader {
     private void collect(Element parent, Around around) {
         for (Element child : parent.children()) {
             switch (child.name()) {
-                case "primitive" -> facts.put(
-                        child.id(),
-                        around.equals(NO_CLONE) && child.attribute("template").isEmpty()
-                                ? OWN_FACT.of(child)
-                                : fact(child, like(child), around));
+                case "primitive" ->
+                    facts.put(
+                            child.id(),
+                            around.equals(NO_CLONE)
+                                            && child.attribute("template").isEmpty()
+                                    ? OWN_FACT.of(child)
+                                    : fact(child, like(child), around));
                 case "group" -> collect(child, around);
                 case "clone", "master" -> collect(child, new Around(!unique(child), promotedMax(child)));
                 default -> {

@@ -160,9 +160,10 @@ public record NewResources(SortedMap<ResourceId, SortedMap<NodeId, String>> fail
 
     private static Stream<ResourceRecord> records(ClusterState state, ResourceId id) {
         return (isNumbered(state, id) ? instances(state, id) : List.of(id))
-                .stream().flatMap(instance -> state.nodes().values().stream()
-                        .map(node -> node.resources().get(instance))
-                        .filter(Objects::nonNull));
+                .stream()
+                        .flatMap(instance -> state.nodes().values().stream()
+                                .map(node -> node.resources().get(instance))
+                                .filter(Objects::nonNull));
     }
 
     private static boolean isNumbered(ClusterState state, ResourceId id) {

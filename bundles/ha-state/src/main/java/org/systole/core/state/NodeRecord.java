@@ -216,9 +216,8 @@ public record NodeRecord(
         return switch (life) {
             case DOWN -> !drained() || !resources.containsKey(resource) || !isLeft(resources.get(resource));
             case UNSEEN, UNCLEAN -> false;
-            case ONLINE -> resources.containsKey(resource)
-                    ? resources.get(resource).certainlyInactive()
-                    : witness();
+            case ONLINE ->
+                resources.containsKey(resource) ? resources.get(resource).certainlyInactive() : witness();
         };
     }
 

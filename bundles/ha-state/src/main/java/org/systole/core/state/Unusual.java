@@ -32,19 +32,21 @@ public enum Unusual {
     public boolean holds(ResourceFacts facts, ResourceId id, ResourceRecord record) {
         return switch (this) {
             case MIGRATING -> record.known() == Known.SENT || record.known() == Known.ARRIVING || record.sends();
-            case PENDING_OR_FAILED -> record.pending().isPresent()
-                    || record.history().containsKey(LastFailures.lineId(id));
+            case PENDING_OR_FAILED ->
+                record.pending().isPresent() || record.history().containsKey(LastFailures.lineId(id));
             case UNDEFINED -> record.mayRun() && record.definition().isEmpty();
-            case USES_SECRET -> !record.certainlyInactive()
-                    && record.definition()
-                            .filter(known ->
-                                    !known.fencing() && known.parameters().containsValue(KeptSecrets.REFERENCE))
-                            .isPresent();
+            case USES_SECRET ->
+                !record.certainlyInactive()
+                        && record.definition()
+                                .filter(known ->
+                                        !known.fencing() && known.parameters().containsValue(KeptSecrets.REFERENCE))
+                                .isPresent();
             case STARTING -> record.isStarting();
             case CLAIMING -> record.claim().isPresent() && !record.certainlyInactive();
             case UNCONFIGURED -> facts.of(id).isEmpty();
-            case OUTDATED -> !record.certainlyInactive()
-                    && Claims.outdated(facts, id, record).findAny().isPresent();
+            case OUTDATED ->
+                !record.certainlyInactive()
+                        && Claims.outdated(facts, id, record).findAny().isPresent();
         };
     }
 }

@@ -52,8 +52,7 @@ final class RandomLog {
 
     private static final long TERM = 1;
     private static final List<String> RESOURCES = List.of("web", "ip1", "ip2", "copy", "copy:1", "unit", "power");
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             <configuration><crm_config>
             <cluster_property_set id="a" score="1">%s</cluster_property_set>
             <cluster_property_set id="b" score="2">%s</cluster_property_set>
@@ -187,20 +186,22 @@ final class RandomLog {
             case 0, 1, 2 -> joined(node(n -> !n.online() || chance(10)));
             case 3 -> agents(node);
             case 4, 5 -> new Entry.Lost(TERM, name, node.incarnation(), Return.ABSENT, at, chance(50));
-            case 6, 7 -> node.draining()
-                    ? new Entry.Drained(TERM, name, life(node), at)
-                    : new Entry.SetAttribute(name, NodeRecord.SHUTDOWN, Optional.of(String.valueOf(at)), at);
+            case 6, 7 ->
+                node.draining()
+                        ? new Entry.Drained(TERM, name, life(node), at)
+                        : new Entry.SetAttribute(name, NodeRecord.SHUTDOWN, Optional.of(String.valueOf(at)), at);
             case 8 -> attribute(node);
             case 9 -> configure();
             case 10 -> plugins(node);
             case 11, 12 -> nodes(node);
-            case 13 -> chance(50)
-                    ? new Entry.Secret(new ResourceId("power"), "password", Optional.of(pick("a", "b")), at)
-                    : new Entry.DevicesProved(
-                            name,
-                            life(node),
-                            List.of(new DeviceReport("power", name, "d", true, new TreeSet<>(), "", at)),
-                            at);
+            case 13 ->
+                chance(50)
+                        ? new Entry.Secret(new ResourceId("power"), "password", Optional.of(pick("a", "b")), at)
+                        : new Entry.DevicesProved(
+                                name,
+                                life(node),
+                                List.of(new DeviceReport("power", name, "d", true, new TreeSet<>(), "", at)),
+                                at);
             default -> fencing(node);
         };
     }
@@ -254,8 +255,13 @@ final class RandomLog {
         return switch (random.nextInt(5)) {
             case 0 -> new Entry.ConfirmDown(node.node(), "root", at);
             case 1 -> new Entry.ForgetFencings(Optional.empty(), at);
-            default -> new Entry.FenceRequest(
-                    node.node(), pick("off", "reboot", "on"), pick("root", Demand.cluster(node.node())), "test", at);
+            default ->
+                new Entry.FenceRequest(
+                        node.node(),
+                        pick("off", "reboot", "on"),
+                        pick("root", Demand.cluster(node.node())),
+                        "test",
+                        at);
         };
     }
 

@@ -24,8 +24,7 @@ class AuthorizationTableTest {
     private static final Caller VIEWER = Caller.of("vic", Role.VIEWER);
     private static final Caller OUTSIDER = Caller.user("eve", List.of("users"));
 
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib admin_epoch='0' epoch='1' num_updates='0' validate-with='pacemaker-3.9'>
               <configuration>
                 <crm_config><cluster_property_set id='options'>
@@ -60,9 +59,7 @@ class AuthorizationTableTest {
         callers.put("viewer", Rights.of(VIEWER, cib));
         callers.put("outsider", Rights.of(OUTSIDER, cib));
 
-        assertThat(table(callers))
-                .isEqualTo(
-                        """
+        assertThat(table(callers)).isEqualTo("""
                         request               root administrator member member+operator operator viewer outsider
                         AddNode               yes  yes           -      -               -        -      -
                         ChangeConfiguration   yes  yes           yes    yes             -        -      -
@@ -114,9 +111,7 @@ class AuthorizationTableTest {
         callers.put("node+topology", writing(node, topology));
         callers.put("nodes+topology", writing("//nodes", topology));
 
-        assertThat(table(callers))
-                .isEqualTo(
-                        """
+        assertThat(table(callers)).isEqualTo("""
                         request               root member operator viewer outsider none cib resource ticket node nodes topology node+topology nodes+topology
                         AddNode               yes  -      -        -      -        -    yes -        -      -    -     -        -             yes
                         ChangeConfiguration   yes  -      -        -      -        -    yes yes      -      -    -     -        -             -

@@ -112,10 +112,7 @@ class ClusterLayoutTest {
     }
 
     @ParameterizedTest(name = "{0} {1}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     # nodes | option            | voters | majority | witnesses | quorum without 1 | fencing limit
                     m       |                   | 1      | 1        | ''        | false            | 1
                     mm      |                   | 12     | 2        | ''        | false            | 1
@@ -153,10 +150,7 @@ class ClusterLayoutTest {
     }
 
     @ParameterizedTest(name = "{0} {1}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     # nodes | option   | pair  | takeover by | may switch 1 off | watchdogs of | grace
                     m       | two-node | false | ''          | ''               | 1            | 20
                     mm      |          | true  | ''          | 2                | 12           | 20
@@ -186,10 +180,7 @@ class ClusterLayoutTest {
     }
 
     @ParameterizedTest(name = "{0} {1} without {2}")
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     # nodes | option            | shut down | voters | quorum
                     mm      |                   | 1         | 12     | false
                     mm      | two-node          | 1         | 2      | true

@@ -36,8 +36,7 @@ class LastFailuresTest {
     private StateBuilder cluster = running("restart", "0", LogLevel.NEWEST);
 
     private static StateBuilder running(String onFail, String timeout, int level) {
-        String cib =
-                """
+        String cib = """
                 <cib epoch="4"><configuration><crm_config><cluster_property_set id="o">
                 <nvpair id="f" name="stonith-enabled" value="false"/>
                 <nvpair id="s" name="start-failure-is-fatal" value="false"/></cluster_property_set></crm_config>
@@ -46,8 +45,7 @@ class LastFailuresTest {
                 <operations><op id="w" name="monitor" interval="1s" on-fail="%s"/></operations></primitive>
                 <clone id="dbs"><meta_attributes id="d"><nvpair id="p" name="promotable" value="true"/>
                 </meta_attributes><primitive id="db" class="ocf" provider="x" type="Y"/></clone>
-                </resources><constraints/></configuration><status/></cib>"""
-                        .formatted(timeout, onFail);
+                </resources><constraints/></configuration><status/></cib>""".formatted(timeout, onFail);
         try {
             return StateBuilder.cluster(Xml.parse("test", cib), "n1")
                     .joined("n1")

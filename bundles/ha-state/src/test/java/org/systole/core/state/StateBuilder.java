@@ -61,9 +61,7 @@ public final class StateBuilder {
 
     public static Element cib() {
         try {
-            return Xml.parse(
-                    "test",
-                    """
+            return Xml.parse("test", """
                     <cib epoch="4"><configuration><crm_config/><nodes/><resources>
                     <primitive id="web" class="ocf" provider="x" type="Y"/>
                     <clone id="all"><primitive id="every" class="ocf" provider="x" type="Y"/></clone>

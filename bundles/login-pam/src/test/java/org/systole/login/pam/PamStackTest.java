@@ -27,9 +27,7 @@ class PamStackTest {
     @Test
     void theCopyHasEachAccountRuleInItsPlaceButNoLockoutModule() throws IOException {
         write("etc/pam.d/systole", "auth include shared\nAccount substack shared # comment\n@include vendor\n");
-        write(
-                "etc/pam.d/shared",
-                """
+        write("etc/pam.d/shared", """
                 auth required pam_faillock.so preauth
                 account [success=1 default=ignore] pam_unix.so
                 account required \\

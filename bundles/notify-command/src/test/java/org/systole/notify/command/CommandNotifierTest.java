@@ -60,8 +60,9 @@ class CommandNotifierTest implements NotifierContract {
     void aProgramThatOthersCanChangeIsNotRun() throws Exception {
         Path program = program(KEEP, "rwxrwx---");
         assertThat(deliver(program))
-                .isInstanceOfSatisfying(Delivery.Refused.class, refused -> assertThat(refused.reason())
-                        .contains("chmod go-w"));
+                .isInstanceOfSatisfying(
+                        Delivery.Refused.class,
+                        refused -> assertThat(refused.reason()).contains("chmod go-w"));
         assertThat(seen(program)).isEmpty();
     }
 

@@ -90,8 +90,9 @@ record MailSettings(
             case "no" -> Tls.NO;
             case "starttls" -> Tls.STARTTLS;
             case "ssl" -> Tls.SSL;
-            default -> throw new IllegalArgumentException(
-                    "parameter smtp_tls=" + word + " is invalid; use no, starttls or ssl");
+            default ->
+                throw new IllegalArgumentException(
+                        "parameter smtp_tls=" + word + " is invalid; use no, starttls or ssl");
         };
     }
 

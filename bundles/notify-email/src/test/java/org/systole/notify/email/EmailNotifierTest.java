@@ -67,9 +67,7 @@ class EmailNotifierTest {
         assertThat(message.getFrom()[0]).hasToString("cluster@example.org");
         assertThat(message.getSentDate()).isEqualTo("2026-11-23T20:36:22.000Z");
         assertThat(message.getHeader("Auto-Submitted")).containsExactly("auto-generated");
-        assertThat(message.getContent().toString().replace("\r\n", "\n"))
-                .isEqualTo(
-                        """
+        assertThat(message.getContent().toString().replace("\r\n", "\n")).isEqualTo("""
                         Resource server1 is running on node5. node2 was fenced, so node5 took over.
                         Nothing is lost.
 
@@ -141,9 +139,11 @@ class EmailNotifierTest {
             parameters.put("smtp_port", "" + server.port());
 
             assertThat(deliver("x", "x"))
-                    .isInstanceOfSatisfying(Delivery.TryAgain.class, again -> assertThat(again.reason())
-                            .contains("busy@example.org")
-                            .doesNotContain("dead@example.org"));
+                    .isInstanceOfSatisfying(
+                            Delivery.TryAgain.class,
+                            again -> assertThat(again.reason())
+                                    .contains("busy@example.org")
+                                    .doesNotContain("dead@example.org"));
             server.reply("RCPT TO:<busy@example.org>", "250 ok");
             assertThat(deliver("x", "x")).isInstanceOf(Delivery.Delivered.class);
 
@@ -157,9 +157,11 @@ class EmailNotifierTest {
     void aRecipientThatIsNoAddressIsRefused(String wrong) throws Exception {
         recipient = wrong;
         assertThat(deliver("x", "x"))
-                .isInstanceOfSatisfying(Delivery.Refused.class, refused -> assertThat(refused.reason())
-                        .contains("recipient")
-                        .doesNotContain("\n"));
+                .isInstanceOfSatisfying(
+                        Delivery.Refused.class,
+                        refused -> assertThat(refused.reason())
+                                .contains("recipient")
+                                .doesNotContain("\n"));
         assertThat(mail.getReceivedMessages()).isEmpty();
     }
 

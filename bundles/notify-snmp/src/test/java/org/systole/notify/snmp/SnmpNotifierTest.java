@@ -52,9 +52,7 @@ class SnmpNotifierTest {
             try (DatagramSocket free = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"))) {
                 port = free.getLocalPort();
             }
-            Path settings = Files.writeString(
-                    directory.resolve("snmptrapd.conf"),
-                    """
+            Path settings = Files.writeString(directory.resolve("snmptrapd.conf"), """
                     authCommunity log hidden-one
                     createUser ops SHA "auth-s3cr3t" AES "priv-s3cr3t"
                     authUser log ops priv
@@ -108,18 +106,19 @@ class SnmpNotifierTest {
                     .isEqualTo(new Delivery.Delivered());
             assertThat(send(trapd.address(), "by version 3", user)).isEqualTo(new Delivery.Delivered());
 
-            await().atMost(SOON).untilAsserted(() -> assertThat(trapd.text()
-                            .lines()
-                            .filter(l -> l.contains(".1.3.6.1.6.3.1.1.4.1.0 = OID: .1.3.6.1.4.1.32723.2.1")))
-                    .hasSize(3)
-                    .allSatisfy(line -> assertThat(line)
-                            .contains(".32723.1.1.0 = STRING: \"node2\"")
-                            .contains(".32723.1.2.0 = STRING: \"web\"")
-                            .contains(".32723.1.3.0 = STRING: \"stop\"")
-                            .contains(".32723.1.9.0 = STRING: \"resource.stopped\""))
-                    .anyMatch(line -> line.contains(".32723.1.4.0 = STRING: \"by version 2c\""))
-                    .anyMatch(line -> line.contains(".32723.1.4.0 = STRING: \"a trap\""))
-                    .anyMatch(line -> line.contains(".32723.1.4.0 = STRING: \"by version 3\"")));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(trapd.text()
+                                    .lines()
+                                    .filter(l -> l.contains(".1.3.6.1.6.3.1.1.4.1.0 = OID: .1.3.6.1.4.1.32723.2.1")))
+                            .hasSize(3)
+                            .allSatisfy(line -> assertThat(line)
+                                    .contains(".32723.1.1.0 = STRING: \"node2\"")
+                                    .contains(".32723.1.2.0 = STRING: \"web\"")
+                                    .contains(".32723.1.3.0 = STRING: \"stop\"")
+                                    .contains(".32723.1.9.0 = STRING: \"resource.stopped\""))
+                            .anyMatch(line -> line.contains(".32723.1.4.0 = STRING: \"by version 2c\""))
+                            .anyMatch(line -> line.contains(".32723.1.4.0 = STRING: \"a trap\""))
+                            .anyMatch(line -> line.contains(".32723.1.4.0 = STRING: \"by version 3\"")));
             user[5] = "wr0ng-s3cr3t";
             assertThat(send(trapd.address(), "x", user))
                     .isInstanceOf(Delivery.TryAgain.class)

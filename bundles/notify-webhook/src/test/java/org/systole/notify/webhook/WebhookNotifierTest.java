@@ -78,8 +78,9 @@ class WebhookNotifierTest {
     @CsvSource({"429,30,30", "503,120,120", "429,'',0"})
     void passesOnHowLongTheReceiverAsksToWait(int status, String header, int seconds) throws InterruptedException {
         assertThat(send(hook.answering(status).retryAfter(header).url("/x"), event("t")))
-                .isInstanceOfSatisfying(Delivery.TryAgain.class, again -> assertThat(again.after())
-                        .hasSeconds(seconds));
+                .isInstanceOfSatisfying(
+                        Delivery.TryAgain.class,
+                        again -> assertThat(again.after()).hasSeconds(seconds));
     }
 
     @Test

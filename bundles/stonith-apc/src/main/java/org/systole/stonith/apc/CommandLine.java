@@ -90,12 +90,11 @@ final class CommandLine implements Console {
 
     @Override
     public boolean order(String outlet, Strip.Order order, Deadline deadline) throws Trouble, InterruptedException {
-        String command =
-                switch (order) {
-                    case ON -> "olOn ";
-                    case OFF -> "olOff ";
-                    case CANCEL -> "olCancelCmd ";
-                };
+        String command = switch (order) {
+            case ON -> "olOn ";
+            case OFF -> "olOff ";
+            case CANCEL -> "olCancelCmd ";
+        };
         return refuse(command + number(outlet), ask(command + number(outlet), deadline));
     }
 

@@ -10,12 +10,11 @@ final class ConsoleState {
 
     static Reading of(String word) {
         boolean waits = word.endsWith("*");
-        PowerState power =
-                switch ((waits ? word.substring(0, word.length() - 1) : word).toLowerCase(Locale.ROOT)) {
-                    case "on" -> PowerState.ON;
-                    case "off" -> PowerState.OFF;
-                    default -> PowerState.OTHER;
-                };
+        PowerState power = switch ((waits ? word.substring(0, word.length() - 1) : word).toLowerCase(Locale.ROOT)) {
+            case "on" -> PowerState.ON;
+            case "off" -> PowerState.OFF;
+            default -> PowerState.OTHER;
+        };
         // That no star is shown is no proof that nothing waits: not every firmware has the star.
         return new Reading(power, waits ? Reading.Pending.YES : Reading.Pending.ABSENT, "status " + word);
     }

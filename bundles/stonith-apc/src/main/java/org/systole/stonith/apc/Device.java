@@ -168,8 +168,9 @@ record Device(
             case "", "auto" -> Transport.AUTO;
             case "snmp" -> Transport.SNMP;
             case "ssh" -> Transport.SSH;
-            default -> throw new IllegalArgumentException(
-                    "parameter transport=" + word + " is invalid; use snmp, ssh or auto");
+            default ->
+                throw new IllegalArgumentException(
+                        "parameter transport=" + word + " is invalid; use snmp, ssh or auto");
         };
     }
 

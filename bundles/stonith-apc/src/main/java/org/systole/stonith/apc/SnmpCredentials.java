@@ -56,8 +56,8 @@ record SnmpCredentials(
             case "", "1" -> community(SnmpConstants.version1, given);
             case "2c", "2" -> community(SnmpConstants.version2c, given);
             case "3" -> user(given);
-            default -> throw new IllegalArgumentException(
-                    "parameter snmp_version=" + version + " is invalid; use 1, 2c or 3");
+            default ->
+                throw new IllegalArgumentException("parameter snmp_version=" + version + " is invalid; use 1, 2c or 3");
         };
     }
 
@@ -93,11 +93,13 @@ record SnmpCredentials(
             case "noAuthNoPriv" -> SecurityLevel.noAuthNoPriv;
             case "authNoPriv" -> SecurityLevel.authNoPriv;
             case "authPriv" -> SecurityLevel.authPriv;
-            case "" -> auth.isEmpty()
-                    ? SecurityLevel.noAuthNoPriv
-                    : priv.isEmpty() ? SecurityLevel.authNoPriv : SecurityLevel.authPriv;
-            default -> throw new IllegalArgumentException("parameter snmp_sec_level=" + word
-                    + " is invalid; use noAuthNoPriv, authNoPriv or authPriv (case-sensitive)");
+            case "" ->
+                auth.isEmpty()
+                        ? SecurityLevel.noAuthNoPriv
+                        : priv.isEmpty() ? SecurityLevel.authNoPriv : SecurityLevel.authPriv;
+            default ->
+                throw new IllegalArgumentException("parameter snmp_sec_level=" + word
+                        + " is invalid; use noAuthNoPriv, authNoPriv or authPriv (case-sensitive)");
         };
     }
 

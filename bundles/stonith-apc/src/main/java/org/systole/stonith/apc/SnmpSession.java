@@ -315,18 +315,17 @@ final class SnmpSession implements AutoCloseable {
     }
 
     private Trouble refusal(PDU answer) {
-        String advice =
-                switch (answer.getErrorStatus()) {
-                    case PDU.noAccess, PDU.notWritable, PDU.readOnly, PDU.noSuchName, PDU.authorizationError -> v3
-                            ? "; check that user " + user + " has write access, and check snmp_sec_level"
-                            : "; check that the community has write access";
-                    default -> "";
-                };
-        boolean unheardOf =
-                switch (answer.getErrorStatus()) {
-                    case PDU.badValue, PDU.wrongValue, PDU.inconsistentValue -> true;
-                    default -> false;
-                };
+        String advice = switch (answer.getErrorStatus()) {
+            case PDU.noAccess, PDU.notWritable, PDU.readOnly, PDU.noSuchName, PDU.authorizationError ->
+                v3
+                        ? "; check that user " + user + " has write access, and check snmp_sec_level"
+                        : "; check that the community has write access";
+            default -> "";
+        };
+        boolean unheardOf = switch (answer.getErrorStatus()) {
+            case PDU.badValue, PDU.wrongValue, PDU.inconsistentValue -> true;
+            default -> false;
+        };
         return new Trouble(
                 unheardOf ? Trouble.Kind.NO_SUCH_COMMAND : Trouble.Kind.REFUSED,
                 where + " rejected the request with " + answer.getErrorStatusText() + " (" + answer.getErrorStatus()

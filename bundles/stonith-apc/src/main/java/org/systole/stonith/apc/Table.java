@@ -64,7 +64,7 @@ enum Table {
             case "1.3.6.1.4.1.318.1.3.4.4" -> List.of(MASTERSWITCH_PLUS);
             case "1.3.6.1.4.1.318.1.3.4.3" -> List.of(); // MasterSwitch VM: its numbers are not known for certain
             case "1.3.6.1.4.1.318.1.3.4.1", "1.3.6.1.4.1.318.1.3.4.2" -> List.of(MASTERSWITCH);
-                // Whatever it calls itself, a table of this vendor means what the vendor says it means.
+            // Whatever it calls itself, a table of this vendor means what the vendor says it means.
             default -> List.of(RPDU2, RPDU, RPDU_CONTROL, MASTERSWITCH_PLUS, MASTERSWITCH);
         };
     }
@@ -83,12 +83,11 @@ enum Table {
 
     /** Where outlets have their names, the likeliest first: rack PDUs repeat them in each of their tables. */
     List<String> nameColumns() {
-        List<String> columns =
-                switch (this) {
-                    case RPDU2 -> List.of(name, "26.9.2.4.1.3", "26.9.2.2.1.3");
-                    case RPDU, RPDU_OLD_STATUS, RPDU_CONTROL -> List.of(name, "12.3.3.1.1.2", "12.3.4.1.1.2");
-                    case MASTERSWITCH_PLUS, MASTERSWITCH -> List.of(name);
-                };
+        List<String> columns = switch (this) {
+            case RPDU2 -> List.of(name, "26.9.2.4.1.3", "26.9.2.2.1.3");
+            case RPDU, RPDU_OLD_STATUS, RPDU_CONTROL -> List.of(name, "12.3.3.1.1.2", "12.3.4.1.1.2");
+            case MASTERSWITCH_PLUS, MASTERSWITCH -> List.of(name);
+        };
         return columns.stream().distinct().map(column -> POWERNET + column).toList();
     }
 

@@ -63,9 +63,11 @@ class ApcAgentParametersTest {
 
             assertThat(calls.with("password_script", write("bad", print + "exit 3\n"))
                             .off("2"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains("password_script", "exit code 3")
-                            .doesNotContain(bench.calls().parameters().get("password")));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason())
+                                    .contains("password_script", "exit code 3")
+                                    .doesNotContain(bench.calls().parameters().get("password")));
             assertThat(calls.with("password_script", write("good", print)).off("2"))
                     .isInstanceOf(Outcome.Confirmed.class);
             assertThat(bench.isOn("2")).isFalse();

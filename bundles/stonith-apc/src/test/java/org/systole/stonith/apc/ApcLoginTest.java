@@ -189,9 +189,10 @@ class ApcLoginTest {
     }
 
     private static void assertFailed(FencingCalls calls, String... words) throws InterruptedException {
-        assertThat(calls.off("2")).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                .contains(words)
-                .doesNotContain("s3cr3t"));
+        assertThat(calls.off("2"))
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains(words).doesNotContain("s3cr3t"));
     }
 
     private static StripBench bench(Access.User user) throws Exception {

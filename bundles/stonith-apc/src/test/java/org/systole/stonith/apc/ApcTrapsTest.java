@@ -44,11 +44,14 @@ class ApcTrapsTest {
     void aValueThatIsNeitherOnNorOffIsNotOff(String value) throws Exception {
         bench.strip().order("stuck-value 2 " + value);
         Outcome outcome = bench.calls().within(SHORT).off("2");
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                .contains("status " + value));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Unknown.class,
+                        unknown -> assertThat(unknown.reason()).contains("status " + value));
         assertThat(bench.calls().status("2"))
-                .isInstanceOfSatisfying(Outcome.Confirmed.class, read -> assertThat(read.observed())
-                        .containsEntry("2", PowerState.OTHER));
+                .isInstanceOfSatisfying(
+                        Outcome.Confirmed.class,
+                        read -> assertThat(read.observed()).containsEntry("2", PowerState.OTHER));
     }
 
     @Test
@@ -61,8 +64,10 @@ class ApcTrapsTest {
     void anAcceptedOrderThatDoesNothingFailsWithTheValueSeen() throws Exception {
         bench.strip().order("lie 2");
         assertThat(bench.calls().within(SHORT).off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("OFF was sent", "outlet 2 ON", "status 1", "pending 2"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason())
+                                .contains("OFF was sent", "outlet 2 ON", "status 1", "pending 2"));
         assertThat(bench.ordersTo("2")).containsOnly("set 2 OFF").hasSize(1);
     }
 
@@ -94,8 +99,10 @@ class ApcTrapsTest {
         bench.strip().order("stuck-pending 2");
         Outcome outcome = bench.calls().within(SHORT).off("2");
         assertThat(bench.isOn("2")).isFalse();
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                .contains("pending 1"));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Unknown.class,
+                        unknown -> assertThat(unknown.reason()).contains("pending 1"));
     }
 
     @Test
@@ -133,8 +140,9 @@ class ApcTrapsTest {
     void aRefusedOrderFails() throws Exception {
         bench.strip().order("refuse 2");
         assertThat(bench.calls().off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("rejected the command OFF", "(5)"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("rejected the command OFF", "(5)"));
     }
 
     @Test
@@ -163,8 +171,9 @@ class ApcTrapsTest {
             FencingCalls calls =
                     new FencingCalls(new ApcDriver(), Map.of("ip", "127.0.0.1", "ipport", "" + strip.port()));
             assertThat(calls.within(SHORT).off("1"))
-                    .isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                            .contains("can no longer be read", "no response"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Unknown.class,
+                            unknown -> assertThat(unknown.reason()).contains("can no longer be read", "no response"));
         }
     }
 
@@ -174,8 +183,9 @@ class ApcTrapsTest {
             second.strip().order("lie 2");
             second.strip().order("stuck-status 2 1"); // says off there, while the control column says on
             assertThat(second.calls().within(SHORT).off("2"))
-                    .isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                            .contains("status 1", "control 1"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Unknown.class,
+                            unknown -> assertThat(unknown.reason()).contains("status 1", "control 1"));
         }
     }
 
@@ -184,8 +194,10 @@ class ApcTrapsTest {
         Settings two = Settings.rackPdu(8).name("2", "Node2").name("7", "node2");
         try (StripBench named = StripBench.v1(two, "2", "7")) {
             Outcome outcome = named.calls().off("node2");
-            assertThat(outcome).isInstanceOfSatisfying(Outcome.Confirmed.class, done -> assertThat(done.observed())
-                    .containsOnly(Map.entry("node2", PowerState.OFF)));
+            assertThat(outcome)
+                    .isInstanceOfSatisfying(
+                            Outcome.Confirmed.class,
+                            done -> assertThat(done.observed()).containsOnly(Map.entry("node2", PowerState.OFF)));
             assertThat(named.isOn("2") || named.isOn("7")).isFalse();
             assertThat(named.isOn("3")).isTrue();
         }

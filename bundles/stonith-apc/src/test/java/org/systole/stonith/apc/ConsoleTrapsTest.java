@@ -45,8 +45,9 @@ class ConsoleTrapsTest {
         try (StripBench bench = StripBench.console(dialect)) {
             bench.strip().order("stuck-value 2 99");
             assertThat(bench.calls().within(SHORT).off("2"))
-                    .isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                            .contains("status 99"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Unknown.class,
+                            unknown -> assertThat(unknown.reason()).contains("status 99"));
         }
     }
 
@@ -91,8 +92,9 @@ class ConsoleTrapsTest {
             assertThat(bench.isOn("2:2") && bench.isOn("1:3")).isTrue();
             assertThat(bench.strip().journal().lines("logout")).hasSize(2);
             assertThat(bench.calls().off("3:1"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains("no unit 3"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("no unit 3"));
         }
     }
 
@@ -160,12 +162,18 @@ class ConsoleTrapsTest {
             assertThat(auto.status("2").steps()).noneMatch(step -> step.what().startsWith("warning: "));
             bench.strip().replaceHostKey();
 
-            assertThat(auto.status("2")).isInstanceOfSatisfying(Outcome.Confirmed.class, checked -> assertThat(
-                            checked.steps())
-                    .anyMatch(step -> step.what().matches("warning: the SSH fallback .*ssh_host_key=SHA256:.*")));
+            assertThat(auto.status("2"))
+                    .isInstanceOfSatisfying(
+                            Outcome.Confirmed.class,
+                            checked -> assertThat(checked.steps())
+                                    .anyMatch(step ->
+                                            step.what().matches("warning: the SSH fallback .*ssh_host_key=SHA256:.*")));
 
-            assertThat(auto.off("2")).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                    .contains("this node remembers", "ssh_host_key=SHA256:"));
+            assertThat(auto.off("2"))
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason())
+                                    .contains("this node remembers", "ssh_host_key=SHA256:"));
             assertThat(bench.strip().journal().lines("login")).isEmpty();
         }
     }
@@ -178,9 +186,11 @@ class ConsoleTrapsTest {
                     .with("community", "public")
                     .with("password", "wrong-s3cr3t");
             assertThat(calls.off("2"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains("has write access", "cannot log in over SSH")
-                            .doesNotContain("s3cr3t"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason())
+                                    .contains("has write access", "cannot log in over SSH")
+                                    .doesNotContain("s3cr3t"));
             assertThat(bench.isOn("2")).isTrue();
         }
     }
@@ -194,8 +204,9 @@ class ConsoleTrapsTest {
                     .with("snmp_version", "3")
                     .with("login_timeout", "1");
             assertThat(calls.off("2"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .doesNotContain("SSH"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).doesNotContain("SSH"));
             assertThat(bench.strip().journal().lines("login")).isEmpty();
         }
     }

@@ -50,8 +50,9 @@ class OneUnitTest {
     void anOutletOfAnotherUnitIsRefused(String way) throws Exception {
         try (StripBench bench = bench(way)) {
             assertThat(bench.calls().with("switch", "2").off("1:3"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains("plug '1:3'", "unit 2", "parameter switch"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("plug '1:3'", "unit 2", "parameter switch"));
             assertThat(bench.calls().with("switch", "3").off("3")).isInstanceOf(Outcome.Failed.class);
             assertThat(off(bench)).isEmpty();
         }
@@ -70,8 +71,9 @@ class OneUnitTest {
     void aStripThatIsNoChainIsTheFirstUnitAndNoOther(String dialect) throws Exception {
         try (StripBench bench = StripBench.console(Dialect.valueOf(dialect))) {
             assertThat(bench.calls().with("switch", "2").off("3"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains("no unit 2"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("no unit 2"));
             assertThat(bench.isOn("3")).isTrue();
             assertThat(bench.calls().with("switch", "1").off("node3")).isInstanceOf(Outcome.Confirmed.class);
             assertThat(bench.isOn("3")).isFalse();
@@ -91,8 +93,9 @@ class OneUnitTest {
     void aSwitchThatIsNoNumberIsNamed() throws Exception {
         try (StripBench bench = StripBench.rackPdu()) {
             assertThat(bench.calls().with("switch", "left").off("3"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains("parameter switch=left"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("parameter switch=left"));
         }
     }
 

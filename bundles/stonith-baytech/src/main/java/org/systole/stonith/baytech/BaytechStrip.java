@@ -117,12 +117,11 @@ final class BaytechStrip implements Strip {
                     "there is no outlet " + outlet + " on the " + description + "; its table has "
                             + table.rows().keySet());
         }
-        PowerState power =
-                switch (row.state()) {
-                    case "On" -> PowerState.ON;
-                    case "Off" -> PowerState.OFF;
-                    default -> PowerState.OTHER;
-                };
+        PowerState power = switch (row.state()) {
+            case "On" -> PowerState.ON;
+            case "Off" -> PowerState.OFF;
+            default -> PowerState.OTHER;
+        };
         return new Reading(power, Reading.Pending.NO, "status " + row.shown());
     }
 

@@ -39,11 +39,13 @@ class BaytechTrapsTest {
     void aWordThatIsNeitherOnNorOffIsNotOff(String word) throws Exception {
         bench.strip().order("stuck-value 2 " + word);
         assertThat(bench.calls().within(SHORT).off("2"))
-                .isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                        .contains("status " + word));
+                .isInstanceOfSatisfying(
+                        Outcome.Unknown.class,
+                        unknown -> assertThat(unknown.reason()).contains("status " + word));
         assertThat(bench.calls().status("2"))
-                .isInstanceOfSatisfying(Outcome.Confirmed.class, read -> assertThat(read.observed())
-                        .containsEntry("2", PowerState.OTHER));
+                .isInstanceOfSatisfying(
+                        Outcome.Confirmed.class,
+                        read -> assertThat(read.observed()).containsEntry("2", PowerState.OTHER));
     }
 
     @Test
@@ -67,8 +69,9 @@ class BaytechTrapsTest {
     void aLockedOutletFailsAndIsNamed() throws Exception {
         bench.strip().order("lock 2");
         assertThat(bench.calls().off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("outlet 2 is locked"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("outlet 2 is locked"));
         assertThat(bench.ordersTo("2")).isEmpty();
         assertThat(bench.isOn("2")).isTrue();
     }
@@ -77,8 +80,9 @@ class BaytechTrapsTest {
     void aRefusedOrderFails() throws Exception {
         bench.strip().order("refuse 2");
         assertThat(bench.calls().off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("not allowed"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("not allowed"));
     }
 
     @Test
@@ -136,9 +140,11 @@ class BaytechTrapsTest {
     @Test
     void aWrongPasswordIsNamedAsSuch() throws Exception {
         assertThat(bench.calls().with("password", "wr0ng-s3cr3t").off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("cannot log in over SSH", "check username and password")
-                        .doesNotContain("s3cr3t"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason())
+                                .contains("cannot log in over SSH", "check username and password")
+                                .doesNotContain("s3cr3t"));
         assertThat(bench.isOn("2")).isTrue();
     }
 
@@ -146,8 +152,9 @@ class BaytechTrapsTest {
     void aHostKeyThatChangedGetsNoPassword() throws Exception {
         String other = "SHA256:" + "A".repeat(43);
         assertThat(bench.calls().with("ssh_host_key", other).off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains(other, "ssh_host_key"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains(other, "ssh_host_key"));
         assertThat(bench.strip().journal().lines("login")).isEmpty();
     }
 
@@ -176,8 +183,9 @@ class BaytechTrapsTest {
     void oneOfSeveralStripsMustBeNamed() throws Exception {
         try (BaytechBench two = BaytechBench.of(Dialect.BAYTECH_MODULE, 2, "1:3", "2:3")) {
             assertThat(two.calls().off("3"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains("several strips", "parameter strip"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("several strips", "parameter strip"));
             assertThat(two.calls().with("strip", "2").off("3")).isInstanceOf(Outcome.Confirmed.class);
             assertThat(two.calls().with("strip", "Strip 1").off("3")).isInstanceOf(Outcome.Confirmed.class);
             assertThat(two.isOn("2:3") || two.isOn("1:3")).isFalse();
@@ -201,8 +209,9 @@ class BaytechTrapsTest {
                 .entrySet()) {
             FencingCalls calls = bench.calls().with(wrong.getKey(), wrong.getValue());
             assertThat(calls.off("2"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains(wrong.getKey()));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains(wrong.getKey()));
         }
     }
 }

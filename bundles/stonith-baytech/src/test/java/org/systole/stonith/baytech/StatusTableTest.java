@@ -7,8 +7,7 @@ import org.junit.jupiter.api.Test;
 class StatusTableTest {
     @Test
     void readsTwoColumns() {
-        StatusTable table = StatusTable.of(
-                """
+        StatusTable table = StatusTable.of("""
                  Outlet Circuit Breaker: Good
 
                   1)...node1           : On             2)...node2           : On\s
@@ -23,8 +22,7 @@ class StatusTableTest {
 
     @Test
     void readsTheLinesOfOlderStrips() {
-        StatusTable table = StatusTable.of(
-                """
+        StatusTable table = StatusTable.of("""
                    1  node 1          1  On
                    2  node2           2  Off Locked
                 """);

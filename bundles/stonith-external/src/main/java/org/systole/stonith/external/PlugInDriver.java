@@ -79,9 +79,10 @@ final class PlugInDriver implements RebootingDriver {
             return switch (request.kind()) {
                 case OFF -> turn(call, request, PowerState.OFF, reset || byReset(call));
                 case ON -> turn(call, request, PowerState.ON, reset);
-                case STATUS -> new Outcome.Unknown(
-                        type + " cannot report the state of an outlet: its protocol does not support that",
-                        call.steps().soFar());
+                case STATUS ->
+                    new Outcome.Unknown(
+                            type + " cannot report the state of an outlet: its protocol does not support that",
+                            call.steps().soFar());
                 case LIST -> list(call, request);
                 case MONITOR -> monitor(call, request);
             };

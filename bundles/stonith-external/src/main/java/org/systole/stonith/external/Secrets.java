@@ -57,8 +57,8 @@ record Secrets(Redaction redaction) {
                     .filter(line -> !line.isEmpty() && !line.contains("-h' for usage"))
                     .toList();
             if (!lines.isEmpty()) {
-                String words = redaction.text(
-                        String.join(" | ", lines.subList(Math.max(0, lines.size() - LINES), lines.size())));
+                String words = redaction.text(String.join(
+                        " | ", lines.subList(Math.max(0, lines.size() - LINES), lines.size())));
                 return words.substring(0, Math.min(words.length(), LONGEST));
             }
         }

@@ -60,9 +60,11 @@ class FenceAgentDriverTest {
     @Test
     void ordersNothingWhereTheStateCannotBeRead() throws Exception {
         assertThat(bench.calls().with("password", "wr0ng").off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("no command was sent", "password '***' is wrong")
-                        .doesNotContain("wr0ng"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason())
+                                .contains("no command was sent", "password '***' is wrong")
+                                .doesNotContain("wr0ng"));
         assertThat(bench.isOn("2")).isTrue();
     }
 
@@ -84,9 +86,10 @@ class FenceAgentDriverTest {
         for (String file : new String[] {"dead", "child"}) {
             long pid =
                     Long.parseLong(Files.readString(bench.place().resolve(file)).strip());
-            await(file).atMost(Duration.ofSeconds(20)).until(() -> ProcessHandle.of(pid)
-                    .filter(ProcessHandle::isAlive)
-                    .isEmpty());
+            await(file)
+                    .atMost(Duration.ofSeconds(20))
+                    .until(() ->
+                            ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty());
         }
     }
 
@@ -95,8 +98,10 @@ class FenceAgentDriverTest {
         for (String mode : new String[] {"rwxrwxr-x", "rwxr-xrwx"}) {
             Files.setPosixFilePermissions(bench.script(), PosixFilePermissions.fromString(mode));
             assertThat(bench.calls().off("2"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains(bench.script().toString(), "can modify it", "chmod go-w"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason())
+                                    .contains(bench.script().toString(), "can modify it", "chmod go-w"));
         }
         Files.setPosixFilePermissions(bench.script(), PosixFilePermissions.fromString("rw-r--r--"));
         assertThat(bench.calls().off("2")).isInstanceOf(Outcome.Failed.class);
@@ -109,8 +114,9 @@ class FenceAgentDriverTest {
         Path script = bench.script();
         Files.delete(script);
         assertThat(bench.calls().off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .isEqualTo(script + " is not installed"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).isEqualTo(script + " is not installed"));
     }
 
     @Test
@@ -127,8 +133,9 @@ class FenceAgentDriverTest {
     @Test
     void aValueWithALineEndIsRefused() throws Exception {
         assertThat(bench.calls().with("device", "x\naction=on").off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("parameter device contains a line break"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("parameter device contains a line break"));
     }
 
     @Test

@@ -21,8 +21,7 @@ import org.systole.testkit.FencingCalls;
 
 /** What a fence agent receives for the settings of its device: commands, parameters and time. */
 class FenceAgentSettingsTest {
-    private static final String AGENT =
-            """
+    private static final String AGENT = """
             #!/bin/sh
             cd "$(dirname "$0")" || exit 1
             input=$(tr '\\n' ' ')
@@ -133,8 +132,9 @@ class FenceAgentSettingsTest {
     @Test
     void anActionThatIsNotOneWordIsRefused() throws Exception {
         assertThat(calls.with("pcmk_off_action", "off\nplug=3").off("2"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("pcmk_off_action"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("pcmk_off_action"));
         assertThat(place.resolve("is-off")).doesNotExist();
     }
 

@@ -96,8 +96,9 @@ class InstalledProgramsTest {
                 .contains("hostname", "userid", "device")
                 .doesNotHaveDuplicates();
         assertThat(calls.off("node3"))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("power of 'node2'", "node3"));
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("power of 'node2'", "node3"));
         assertThat(Files.exists(agents.resolve("on-1"))).isTrue();
         assertThat(calls.off("node2")).isInstanceOfSatisfying(Outcome.Confirmed.class, done -> {
             assertThat(done.observed()).containsOnly(Map.entry("node2", PowerState.OFF));

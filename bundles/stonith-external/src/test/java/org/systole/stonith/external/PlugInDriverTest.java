@@ -25,8 +25,7 @@ import org.systole.testkit.FencingCalls;
 
 /** A plug-in of the kind PVFS2 sites had: it only calls three programs of the site, of which these are stand-ins. */
 class PlugInDriverTest {
-    private static final String PLUG_IN =
-            """
+    private static final String PLUG_IN = """
             #!/bin/sh
             # every word it was called with, and a secret it must have got by its environment
             echo "$*" >> "$fs_conf_dir/calls"
@@ -81,8 +80,9 @@ class PlugInDriverTest {
     @Test
     void whatItDidIsUnknownUnlessItsExitCodeIsAccepted() throws Exception {
         assertThat(calls.off("node2"))
-                .isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                        .contains("cannot read back", "accept-exit-code=true"));
+                .isInstanceOfSatisfying(
+                        Outcome.Unknown.class,
+                        unknown -> assertThat(unknown.reason()).contains("cannot read back", "accept-exit-code=true"));
         assertThat(lines("power")).containsExactly("node2 off");
         assertThat(calls.with("accept-exit-code", "true").off("node2"))
                 .isInstanceOfSatisfying(Outcome.Confirmed.class, trusted -> {
@@ -96,11 +96,14 @@ class PlugInDriverTest {
     void switchesNobodyWhomItDoesNotServe() throws Exception {
         for (String host : List.of("node3", "node2; reboot", "-o", "$(id)")) {
             assertThat(calls.with("accept-exit-code", "true").off(host))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains(host));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains(host));
         }
-        assertThat(calls.off()).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                .contains("plug"));
+        assertThat(calls.off())
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("plug"));
         assertThat(lines("power")).isEmpty();
     }
 
@@ -108,9 +111,11 @@ class PlugInDriverTest {
     void aFailureIsUnknownToo() throws Exception {
         control("echo \"no answer for $fs_name with $passwd\" >&2; exit 3");
         assertThat(calls.with("accept-exit-code", "true").off("node2"))
-                .isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                        .contains("off node2 ended with exit code 1", "no answer for pvfs2-fs with ***")
-                        .doesNotContain("s3cr3t"));
+                .isInstanceOfSatisfying(
+                        Outcome.Unknown.class,
+                        unknown -> assertThat(unknown.reason())
+                                .contains("off node2 ended with exit code 1", "no answer for pvfs2-fs with ***")
+                                .doesNotContain("s3cr3t"));
     }
 
     @Test
@@ -121,23 +126,28 @@ class PlugInDriverTest {
 
     @Test
     void listsWatchesAndReadsNothing() throws Exception {
-        assertThat(calls.list()).isInstanceOfSatisfying(Outcome.Confirmed.class, list -> assertThat(list.observed())
-                .containsOnlyKeys("node1", "node2"));
+        assertThat(calls.list())
+                .isInstanceOfSatisfying(
+                        Outcome.Confirmed.class,
+                        list -> assertThat(list.observed()).containsOnlyKeys("node1", "node2"));
         assertThat(calls.monitor()).isInstanceOf(Outcome.Confirmed.class);
         assertThat(calls.status("node1")).isInstanceOf(Outcome.Unknown.class);
         Scripts.write(site, "fs-power-monitor.pl", "#!/bin/sh\nexit 1\n", "rwxr-xr-x");
         assertThat(calls.monitor()).isInstanceOf(Outcome.Failed.class);
         Scripts.write(site, "fs-power-gethosts.pl", "#!/bin/sh\nexit 1\n", "rwxr-xr-x");
-        assertThat(calls.list()).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                .contains("lists no hosts"));
+        assertThat(calls.list())
+                .isInstanceOfSatisfying(
+                        Outcome.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("lists no hosts"));
     }
 
     @Test
     void oneThatHangsIsKilledWithAllItBegan() throws Exception {
         control("echo $$ > \"$fs_conf_dir/hanging\"; exec sleep 1000");
         assertThat(calls.within(Duration.ofSeconds(8)).off("node2"))
-                .isInstanceOfSatisfying(Outcome.Unknown.class, unknown -> assertThat(unknown.reason())
-                        .contains("was killed"));
+                .isInstanceOfSatisfying(
+                        Outcome.Unknown.class,
+                        unknown -> assertThat(unknown.reason()).contains("was killed"));
         long pid = Long.parseLong(lines("hanging").get(0));
         await().atMost(Duration.ofSeconds(20))
                 .until(() ->
@@ -148,8 +158,9 @@ class PlugInDriverTest {
     void aParameterThatWouldChangeHowItIsRunIsRefused() throws Exception {
         for (String name : List.of("PATH", "LD_PRELOAD", "IFS", "a b", "BASH_ENV")) {
             assertThat(calls.with(name, "/tmp/x").off("node2"))
-                    .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                            .contains("parameter " + name));
+                    .isInstanceOfSatisfying(
+                            Outcome.Failed.class,
+                            failed -> assertThat(failed.reason()).contains("parameter " + name));
         }
         assertThat(lines("power")).isEmpty();
     }

@@ -8,8 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 /** Programs of tests. */
 final class Scripts {
     /** A fence agent whose device is a directory: a file {@code on-N} for each outlet that is on. */
-    static final String AGENT =
-            """
+    static final String AGENT = """
             #!/bin/sh
             action=reboot plug= device= password=
             while IFS= read -r line; do

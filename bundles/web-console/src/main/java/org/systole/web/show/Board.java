@@ -167,14 +167,15 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
     private static Optional<Order> remedy(Problem problem, ClusterView view) {
         Optional<String> subject = Optional.of(problem.subject()).filter(name -> !name.isEmpty());
         return switch (problem.code()) {
-            case MAINTENANCE -> Optional.of(
-                    subject.map(node -> Order.node(node, "resume")).orElse(Order.cluster("resume")));
-            case NODE_UNCLEAN -> subject.filter(node -> view.votes().hasMajority())
-                    .map(node -> Order.node(node, "confirmDown"));
-            case NODE_STANDBY -> subject.filter(node -> view.nodes().stream()
-                            .anyMatch(shown ->
-                                    shown.name().equals(node) && shown.state().equals("standby")))
-                    .map(node -> Order.node(node, "online"));
+            case MAINTENANCE ->
+                Optional.of(subject.map(node -> Order.node(node, "resume")).orElse(Order.cluster("resume")));
+            case NODE_UNCLEAN ->
+                subject.filter(node -> view.votes().hasMajority()).map(node -> Order.node(node, "confirmDown"));
+            case NODE_STANDBY ->
+                subject.filter(node -> view.nodes().stream()
+                                .anyMatch(shown -> shown.name().equals(node)
+                                        && shown.state().equals("standby")))
+                        .map(node -> Order.node(node, "online"));
             case RESOURCE_FAILED, INSTANCE_FAILED -> subject.map(id -> Order.resource(id, "cleanup", ""));
             case LEFTOVER_CONSTRAINT -> subject.map(id -> Order.resource(id, "clear", ""));
             default -> Optional.empty();

@@ -95,10 +95,11 @@ record CallerRights(Caller caller, Configured configured) {
 
     boolean mayWriteNode(NodeId node) {
         Element nodes = configured.xml().childOrEmpty("nodes");
-        return mayWrite(
-                Stream.concat(Stream.of(nodes), nodes.children().stream().filter(entry -> entry.attribute("uname", "")
-                                .equals(node.value())))
-                        .toList());
+        return mayWrite(Stream.concat(
+                        Stream.of(nodes),
+                        nodes.children().stream()
+                                .filter(entry -> entry.attribute("uname", "").equals(node.value())))
+                .toList());
     }
 
     /** The path to each element below this one, by a text that differs if its place or its attributes do. */

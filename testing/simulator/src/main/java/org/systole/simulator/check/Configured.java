@@ -61,12 +61,11 @@ public final class Configured {
     }
 
     private void readColocation(Element colocation) {
-        Dependency.Kind kind =
-                switch (colocation.attribute("score", "")) {
-                    case "INFINITY" -> Dependency.Kind.TOGETHER;
-                    case "-INFINITY" -> Dependency.Kind.APART;
-                    default -> Dependency.Kind.PREFERENCE;
-                };
+        Dependency.Kind kind = switch (colocation.attribute("score", "")) {
+            case "INFINITY" -> Dependency.Kind.TOGETHER;
+            case "-INFINITY" -> Dependency.Kind.APART;
+            default -> Dependency.Kind.PREFERENCE;
+        };
         add(
                 kind,
                 colocation.attribute("rsc", ""),

@@ -35,13 +35,12 @@ public record Dependency(
 
     @Override
     public String toString() {
-        String relation =
-                switch (kind) {
-                    case ORDER, START_ORDER -> " after ";
-                    case TOGETHER -> " with ";
-                    case APART -> " apart from ";
-                    case PREFERENCE -> " preferably related to ";
-                };
+        String relation = switch (kind) {
+            case ORDER, START_ORDER -> " after ";
+            case TOGETHER -> " with ";
+            case APART -> " apart from ";
+            case PREFERENCE -> " preferably related to ";
+        };
         return (dependentPromoted ? "promoted " : "")
                 + dependent.id()
                 + relation

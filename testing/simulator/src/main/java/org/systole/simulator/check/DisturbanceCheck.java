@@ -57,12 +57,13 @@ public final class DisturbanceCheck implements Check {
     }
 
     private boolean isOutdated(Resource primitive) {
-        return facts.places(primitive.id(), false).stream().anyMatch(node -> !facts.cluster
-                .machine(node)
-                .services
-                .get(primitive.id())
-                .parameters
-                .equals(Resource.pairs(primitive.element(), "instance_attributes")));
+        return facts.places(primitive.id(), false).stream()
+                .anyMatch(node -> !facts.cluster
+                        .machine(node)
+                        .services
+                        .get(primitive.id())
+                        .parameters
+                        .equals(Resource.pairs(primitive.element(), "instance_attributes")));
     }
 
     private String kind(String kind) {
@@ -79,8 +80,10 @@ public final class DisturbanceCheck implements Check {
         return ranBefore
                 && !outdated.contains(stop.resource())
                 && facts.cluster.machine(stop.node()).runs(stop.resource())
-                && episode.inEveryVersion(stop.resource(), (configured, resource) -> Optional.of("")
-                                .filter(any -> !hasReason(configured, resource, reason)))
+                && episode.inEveryVersion(
+                                stop.resource(),
+                                (configured, resource) ->
+                                        Optional.of("").filter(any -> !hasReason(configured, resource, reason)))
                         .isPresent();
     }
 
@@ -112,21 +115,23 @@ public final class DisturbanceCheck implements Check {
     }
 
     private boolean hasFailed(Resource primitive) {
-        return facts.episode().seen(Observation.Kind.FAILED).anyMatch(seen -> seen.resource()
-                .equals(primitive.id()));
+        return facts.episode()
+                .seen(Observation.Kind.FAILED)
+                .anyMatch(seen -> seen.resource().equals(primitive.id()));
     }
 
     /** As in Pacemaker, a group or clone stops and starts as a whole when one of its members migrates. */
     private boolean hasChanged(Resource needed) {
-        return needed.primitives().stream().anyMatch(primary -> facts.episode()
-                .seen(
-                        Observation.Kind.STOPPED,
-                        Observation.Kind.STARTED,
-                        Observation.Kind.DIED,
-                        Observation.Kind.FAILED,
-                        Observation.Kind.PROMOTED,
-                        Observation.Kind.DEMOTED,
-                        needed.isPrimitive() ? Observation.Kind.STOPPED : Observation.Kind.MIGRATED)
-                .anyMatch(seen -> seen.resource().equals(primary.id())));
+        return needed.primitives().stream()
+                .anyMatch(primary -> facts.episode()
+                        .seen(
+                                Observation.Kind.STOPPED,
+                                Observation.Kind.STARTED,
+                                Observation.Kind.DIED,
+                                Observation.Kind.FAILED,
+                                Observation.Kind.PROMOTED,
+                                Observation.Kind.DEMOTED,
+                                needed.isPrimitive() ? Observation.Kind.STOPPED : Observation.Kind.MIGRATED)
+                        .anyMatch(seen -> seen.resource().equals(primary.id())));
     }
 }

@@ -62,9 +62,11 @@ public final class ExclusionCheck implements Check {
         List<NodeId> places = facts.places(id, promoted);
         if (places.size() > 1) {
             facts.episode()
-                    .inEveryVersion(id, (configured, resource) -> Optional.of(
-                                    id + (promoted ? " is promoted on " : " runs on ") + places)
-                            .filter(any -> places.size() > limit(resource, promoted)))
+                    .inEveryVersion(
+                            id,
+                            (configured, resource) -> Optional.of(
+                                            id + (promoted ? " is promoted on " : " runs on ") + places)
+                                    .filter(any -> places.size() > limit(resource, promoted)))
                     .ifPresent(text -> facts.cluster.report(kind(id, promoted, places), text));
         }
     }

@@ -180,8 +180,9 @@ public final class Facts {
                 && !configured().countsCapacity()
                 && configured().related(primitive).stream()
                         .allMatch(other -> other.id().equals(primitive.id()))
-                && configured().constraintsOn(primitive, "rsc_location").allMatch(location -> location.child("rule")
-                        .isEmpty())
+                && configured()
+                        .constraintsOn(primitive, "rsc_location")
+                        .allMatch(location -> location.child("rule").isEmpty())
                 && configured().constraintsOn(primitive, "rsc_ticket").findAny().isEmpty();
     }
 

@@ -69,9 +69,11 @@ public final class NodeChangeCheck implements Check {
                     || cluster.provisioning.copies.stream().anyMatch(WorkerCopy::isRunning);
         }
         return !step.startsWith("systole timings")
-                || words.stream().filter(word -> word.startsWith("deadtime=")).allMatch(word -> facts.members().stream()
-                        .flatMap(node -> cluster.process(node).stream())
-                        .allMatch(process -> process.deadtimeMillis() == millis(word)));
+                || words.stream()
+                        .filter(word -> word.startsWith("deadtime="))
+                        .allMatch(word -> facts.members().stream()
+                                .flatMap(node -> cluster.process(node).stream())
+                                .allMatch(process -> process.deadtimeMillis() == millis(word)));
     }
 
     private static long millis(String word) {

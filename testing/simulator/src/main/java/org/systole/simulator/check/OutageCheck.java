@@ -95,9 +95,12 @@ public final class OutageCheck implements Check {
     /** A live migration is no outage, and a service that was deleted in between is another service. */
     private boolean wasRestartedElsewhere(Resource service, NodeId node) {
         return !before.getOrDefault(service.id(), node).equals(node)
-                && facts.episode().seen(Observation.Kind.MIGRATED).noneMatch(seen -> service.primitives().stream()
-                        .anyMatch(primitive -> primitive.id().equals(seen.resource())))
-                && facts.episode().configurations.stream().allMatch(configured -> configured.tops().stream()
-                        .anyMatch(top -> top.id().equals(service.id())));
+                && facts.episode()
+                        .seen(Observation.Kind.MIGRATED)
+                        .noneMatch(seen -> service.primitives().stream()
+                                .anyMatch(primitive -> primitive.id().equals(seen.resource())))
+                && facts.episode().configurations.stream()
+                        .allMatch(configured -> configured.tops().stream()
+                                .anyMatch(top -> top.id().equals(service.id())));
     }
 }

@@ -118,7 +118,9 @@ public final class OutcomeCheck implements Check {
     }
 
     private boolean hasSeen(Observation.Kind kind, String id) {
-        return facts.episode().seen(kind).anyMatch(seen -> primitives(id)
-                .anyMatch(primitive -> primitive.id().equals(seen.resource())));
+        return facts.episode()
+                .seen(kind)
+                .anyMatch(seen ->
+                        primitives(id).anyMatch(primitive -> primitive.id().equals(seen.resource())));
     }
 }

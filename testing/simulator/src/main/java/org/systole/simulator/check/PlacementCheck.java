@@ -95,10 +95,11 @@ public final class PlacementCheck implements Check {
         return facts.configured()
                 .needsOf(primitive)
                 .filter(dependency -> !dependency.dependentPromoted() || machine.isPromoted(primitive.id()))
-                .filter(dependency -> dependency.primary().primitives().stream().allMatch(other -> facts.failures
-                        .answeredWith(other, "ignore")
-                        .findAny()
-                        .isEmpty()))
+                .filter(dependency -> dependency.primary().primitives().stream()
+                        .allMatch(other -> facts.failures
+                                .answeredWith(other, "ignore")
+                                .findAny()
+                                .isEmpty()))
                 .filter(dependency -> {
                     List<NodeId> places = facts.partialPlaces(dependency.primary(), dependency.primaryPromoted());
                     return switch (dependency.kind()) {

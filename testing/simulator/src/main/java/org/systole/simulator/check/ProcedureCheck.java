@@ -71,9 +71,11 @@ public final class ProcedureCheck implements Check, CommandRecords.Listener {
                 && result.succeeded()
                 && !step.words().contains("--dry-run")) {
             facts.episode()
-                    .inEveryVersion(step.words().get(2), (configured, service) -> Optional.of("the drill of "
-                                    + service.id() + " has passed without a way there and back:\n" + result.output())
-                            .filter(any -> !hasReturned(service, step) && !mayStay(service, step, result)))
+                    .inEveryVersion(
+                            step.words().get(2),
+                            (configured, service) -> Optional.of("the drill of " + service.id()
+                                            + " has passed without a way there and back:\n" + result.output())
+                                    .filter(any -> !hasReturned(service, step) && !mayStay(service, step, result)))
                     .ifPresent(text -> facts.cluster.report("not-done/drill", text));
         }
     }

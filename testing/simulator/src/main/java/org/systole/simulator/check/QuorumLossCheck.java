@@ -39,10 +39,11 @@ public final class QuorumLossCheck implements Check {
 
     @Override
     public Optional<Violation> unmet() {
-        return noTakeover().or(() -> cluster.processes().stream()
-                .filter(this::followsPolicy)
-                .flatMap(process -> breach(process).stream())
-                .findFirst());
+        return noTakeover()
+                .or(() -> cluster.processes().stream()
+                        .filter(this::followsPolicy)
+                        .flatMap(process -> breach(process).stream())
+                        .findFirst());
     }
 
     /** The exceptions are those of docs/how-to/two-nodes.md. */
@@ -109,7 +110,8 @@ public final class QuorumLossCheck implements Check {
                 || primitive.meta("requires", "").equals("nothing")
                 || facts.isSet(machine.node, "maintenance")
                 || facts.failures.answeredWith(primitive, "block").findAny().isPresent()
-                || facts.failures.of(primitive).anyMatch(failure -> failure.detail()
-                        .matches("stop|probe"));
+                || facts.failures
+                        .of(primitive)
+                        .anyMatch(failure -> failure.detail().matches("stop|probe"));
     }
 }

@@ -74,9 +74,10 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
     }
 
     private void collect(Element element, List<Element> path) {
-        element.attribute("value").filter(SECRET.asMatchPredicate()).ifPresent(secret -> plain.computeIfAbsent(
-                        secret, any -> new ArrayList<>())
-                .add(path));
+        element.attribute("value")
+                .filter(SECRET.asMatchPredicate())
+                .ifPresent(secret ->
+                        plain.computeIfAbsent(secret, any -> new ArrayList<>()).add(path));
         element.children()
                 .forEach(child -> collect(
                         child, Stream.concat(path.stream(), Stream.of(child)).toList()));
@@ -146,8 +147,9 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
                 && facts.episode().steps.stream()
                         .anyMatch(step -> step.startsWith("systole resource restart (" + primitive.id() + "|"
                                 + primitive.top().id() + ")"))
-                && facts.episode().seen(Observation.Kind.STOPPED).anyMatch(stop -> stop.resource()
-                        .equals(primitive.id()));
+                && facts.episode()
+                        .seen(Observation.Kind.STOPPED)
+                        .anyMatch(stop -> stop.resource().equals(primitive.id()));
     }
 
     /** Why the agent does not start it. */
@@ -208,8 +210,10 @@ public final class SecretCheck implements Check, CommandRecords.Listener {
 
         if (!owners.isEmpty()
                 && facts.episode().steps.stream().anyMatch(step -> step.text().contains("password"))) {
-            facts.members().stream().limit(1).forEach(node -> Stream.of("root", "viewer", "ana")
-                    .forEach(user -> query(node, user, owners, state)));
+            facts.members().stream()
+                    .limit(1)
+                    .forEach(node ->
+                            Stream.of("root", "viewer", "ana").forEach(user -> query(node, user, owners, state)));
         }
     }
 

@@ -27,8 +27,8 @@ public final class ServiceCheck implements Check {
         }
         return facts.configured().primitives().stream()
                 .filter(primitive -> !facts.isHeld(primitive))
-                .flatMap(
-                        primitive -> Stream.of(false, true).flatMap(promoted -> unusedNode(primitive, promoted).stream()
+                .flatMap(primitive -> Stream.of(false, true)
+                        .flatMap(promoted -> unusedNode(primitive, promoted).stream()
                                 .map(node -> new Violation(
                                         kind(primitive, promoted),
                                         primitive.id() + (promoted ? " is not promoted" : " does not run")
@@ -49,10 +49,11 @@ public final class ServiceCheck implements Check {
                 ? (primitive.isPromotable() ? 1 : 0)
                 : primitive.isCloned() ? Integer.parseInt(primitive.top().meta("clone-max", "1000")) : 1;
         if (places.size() >= wanted
-                || facts.configured().related(primitive).stream().anyMatch(other -> facts.failures
-                        .answeredWith(other, "stop|ignore|demote")
-                        .findAny()
-                        .isPresent())) {
+                || facts.configured().related(primitive).stream()
+                        .anyMatch(other -> facts.failures
+                                .answeredWith(other, "stop|ignore|demote")
+                                .findAny()
+                                .isPresent())) {
             return Optional.empty();
         }
         return facts.members().stream()
@@ -99,12 +100,14 @@ public final class ServiceCheck implements Check {
                                         .answeredWith(member, "fence|standby")
                                         .findAny()
                                         .isEmpty()
-                                && facts.failures.of(member).noneMatch(failure -> failure.detail()
-                                        .equals("stop")));
-        return family.stream().anyMatch(member -> facts.cluster
-                        .machine(node)
-                        .faults
-                        .canFail(member.id(), "start", "promote", "monitor", AgentFaults.CRASH))
+                                && facts.failures
+                                        .of(member)
+                                        .noneMatch(failure -> failure.detail().equals("stop")));
+        return family.stream()
+                        .anyMatch(member -> facts.cluster
+                                .machine(node)
+                                .faults
+                                .canFail(member.id(), "start", "promote", "monitor", AgentFaults.CRASH))
                 || (!retried
                         && family.stream()
                                 .flatMap(facts.failures::of)
@@ -133,9 +136,8 @@ public final class ServiceCheck implements Check {
                         .allMatch(need -> {
                             List<NodeId> places = facts.places(need.primary(), need.primaryPromoted());
                             return switch (need.kind()) {
-                                case ORDER, START_ORDER -> !need.isInterleaved()
-                                        ? !places.isEmpty()
-                                        : places.contains(node);
+                                case ORDER, START_ORDER ->
+                                    !need.isInterleaved() ? !places.isEmpty() : places.contains(node);
                                 case TOGETHER -> places.contains(node);
                                 case APART -> isAway(need.primary(), node);
                                 case PREFERENCE -> true;

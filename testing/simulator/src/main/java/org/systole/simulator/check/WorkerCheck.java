@@ -198,8 +198,9 @@ public final class WorkerCheck implements Check {
 
     private boolean concernsOnlyVoters(Step step) {
         return step.startsWith("wait|power-cut|reset|kill|pause|repair")
-                && cluster.nodes().stream().filter(cluster::isWorker).noneMatch(worker -> step.words()
-                        .contains(worker.value()));
+                && cluster.nodes().stream()
+                        .filter(cluster::isWorker)
+                        .noneMatch(worker -> step.words().contains(worker.value()));
     }
 
     /** A move is none: the placement may change when a voter's services need room. */

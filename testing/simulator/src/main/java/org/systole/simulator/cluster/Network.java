@@ -89,8 +89,9 @@ public final class Network {
 
     /** The cluster is not at rest while a worker's lease runs out. */
     private void awaitLeases() {
-        if (cluster.nodes().stream().filter(cluster::isWorker).anyMatch(worker -> cluster.voters().stream()
-                .anyMatch(voter -> !reaches(worker, voter)))) {
+        if (cluster.nodes().stream()
+                .filter(cluster::isWorker)
+                .anyMatch(worker -> cluster.voters().stream().anyMatch(voter -> !reaches(worker, voter)))) {
             long deadtime = cluster.processes().stream()
                     .mapToLong(NodeProcess::deadtimeMillis)
                     .max()

@@ -87,12 +87,11 @@ public final class Provisioning {
             return;
         }
         List<String> addresses = List.of(node.value());
-        Verb verb =
-                switch (role) {
-                    case "voter", "witness" -> new Verb.AddNode(node, addresses, role.equals("witness"), USER, CLIENT);
-                    case "worker" -> change(new NodesChange.AddWorkers(List.of(node), false));
-                    default -> change(new NodesChange.Replace(new NodeId(role), node, addresses, false));
-                };
+        Verb verb = switch (role) {
+            case "voter", "witness" -> new Verb.AddNode(node, addresses, role.equals("witness"), USER, CLIENT);
+            case "worker" -> change(new NodesChange.AddWorkers(List.of(node), false));
+            default -> change(new NodesChange.Replace(new NodeId(role), node, addresses, false));
+        };
         cluster.machine(node).witness = role.equals("witness");
         cluster.log.leader().flatMap(cluster::process).ifPresent(host -> {
             var unused = host.access().submit(verb, Duration.ofSeconds(30));

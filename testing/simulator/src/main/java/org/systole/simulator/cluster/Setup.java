@@ -38,8 +38,8 @@ public record Setup(long seed, SortedMap<String, String> settings) {
             case "voters" -> requireNumber(name, value, 1, FIRST_WORKER - 1);
             case "workers" -> requireNumber(name, value, 0, FIRST_SPARE - FIRST_WORKER);
             case "spares" -> requireNumber(name, value, 0, MOST_SPARES);
-            case "agent-ms", "boot-ms", "deadtime-ms", "plan-ms", "switch-ms", "watchdog-s" -> requireNumber(
-                    name, value, 1, MOST_TIME_UNITS);
+            case "agent-ms", "boot-ms", "deadtime-ms", "plan-ms", "switch-ms", "watchdog-s" ->
+                requireNumber(name, value, 1, MOST_TIME_UNITS);
             default -> {
                 if (!name.matches("scopes|script-agents|slow-agents|witness|workers-key")) {
                     throw new IllegalArgumentException("there is no setting '" + name + "'; see SetupGenerator");

@@ -86,9 +86,10 @@ public final class SimulatedAccess implements ClusterAccess {
         this.requests = new RequestPath(self, this::now, services, dispatch, own, changeCheck, this::askController);
         services.add(new TargetChecker(self, this::now, agents, requests.leader()::submit, timer, TargetChecker.LIMIT));
         services.add(new RebootTurnMonitor(
-                this::now, process::incarnation, requests.leader()::submit, client -> process.machine()
-                        .clients
-                        .contains(client)));
+                this::now,
+                process::incarnation,
+                requests.leader()::submit,
+                client -> process.machine().clients.contains(client)));
         this.lostMajority = process.voter()
                 .<LostMajority>map(voter ->
                         services.add(new Outliving(self, voter.settings.nodes(), this::now, dispatch, voter, timer)))

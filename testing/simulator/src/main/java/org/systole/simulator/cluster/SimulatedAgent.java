@@ -56,15 +56,13 @@ public final class SimulatedAgent {
 
     /** The agent's metadata. */
     static Optional<String> describe(String agent) {
-        return Optional.of(
-                        """
+        return Optional.of("""
                 <resource-agent name="simulated"><parameters>
                 <parameter name="size"/><parameter name="colour" reloadable="1"/><parameter name="password"/>
                 </parameters><actions><action name="start" timeout="20s"/><action name="stop" timeout="20s"/>
                 <action name="promote" timeout="20s"/><action name="demote" timeout="20s"/>
                 <action name="monitor" interval="4s" timeout="20s"/></actions></resource-agent>
-                """)
-                .filter(any -> TYPES.contains(agent));
+                """).filter(any -> TYPES.contains(agent));
     }
 
     static Event.Execution exit(int code) {
@@ -151,21 +149,16 @@ public final class SimulatedAgent {
             return INVALID_PARAMETER;
         }
         boolean takesEffect = !fails || cluster.agenda.chance(0.5);
-        int code =
-                switch (call.action()) {
-                    case "start" -> takesEffect ? start(call) : OK;
-                    case "stop" -> fails || !visible ? OK : stop(call.resource(), service);
-                    case "promote" -> !visible
-                            ? NOT_RUNNING
-                            : takesEffect ? setRole(call.resource(), service, true) : OK;
-                    case "demote" -> !visible
-                            ? NOT_RUNNING
-                            : takesEffect ? setRole(call.resource(), service, false) : OK;
-                    case "migrate_to" -> !visible ? NOT_RUNNING : takesEffect ? send(call) : OK;
-                    case "migrate_from" -> visible ? OK : ERROR;
-                    case "reload-agent" -> !visible ? NOT_RUNNING : takesEffect ? reload(call, service) : OK;
-                    default -> OK;
-                };
+        int code = switch (call.action()) {
+            case "start" -> takesEffect ? start(call) : OK;
+            case "stop" -> fails || !visible ? OK : stop(call.resource(), service);
+            case "promote" -> !visible ? NOT_RUNNING : takesEffect ? setRole(call.resource(), service, true) : OK;
+            case "demote" -> !visible ? NOT_RUNNING : takesEffect ? setRole(call.resource(), service, false) : OK;
+            case "migrate_to" -> !visible ? NOT_RUNNING : takesEffect ? send(call) : OK;
+            case "migrate_from" -> visible ? OK : ERROR;
+            case "reload-agent" -> !visible ? NOT_RUNNING : takesEffect ? reload(call, service) : OK;
+            default -> OK;
+        };
         return fails ? ERROR : code;
     }
 

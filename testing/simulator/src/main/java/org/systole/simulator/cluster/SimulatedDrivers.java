@@ -118,9 +118,11 @@ final class SimulatedDrivers implements DeviceAccess {
                 end(retries.outcome());
                 return;
             }
-            after(DeviceRetries.PAUSE, () -> retries.next()
-                    .filter(any -> !ended && wanted.getAsBoolean())
-                    .ifPresentOrElse(this::send, () -> end(retries.outcome())));
+            after(
+                    DeviceRetries.PAUSE,
+                    () -> retries.next()
+                            .filter(any -> !ended && wanted.getAsBoolean())
+                            .ifPresentOrElse(this::send, () -> end(retries.outcome())));
         }
 
         private void watch() {

@@ -101,16 +101,18 @@ final class AccessEvents {
     private static String replacement(Moment moment) {
         return switch (moment.dice.between(0, 5)) {
             case 0, 1 -> EditEvents.rollback(moment);
-            case 2 -> moment.cluster.records.files.containsKey("cib.xml")
-                    ? moment.change("cibadmin --replace --scope configuration --xml-file cib.xml")
-                    : moment.command("cibadmin --query --scope configuration > cib.xml");
-            case 3 -> moment.command(
-                    "systole property " + moment.dice.oneOf("unset enable-acl", "set enable-acl=false"));
-            default -> moment.dice
-                    .any(namesakes(moment))
-                    .or(moment::primitive)
-                    .map(id -> moment.change("systole resource delete " + id + " --force"))
-                    .orElseGet(() -> EditEvents.rollback(moment));
+            case 2 ->
+                moment.cluster.records.files.containsKey("cib.xml")
+                        ? moment.change("cibadmin --replace --scope configuration --xml-file cib.xml")
+                        : moment.command("cibadmin --query --scope configuration > cib.xml");
+            case 3 ->
+                moment.command("systole property " + moment.dice.oneOf("unset enable-acl", "set enable-acl=false"));
+            default ->
+                moment.dice
+                        .any(namesakes(moment))
+                        .or(moment::primitive)
+                        .map(id -> moment.change("systole resource delete " + id + " --force"))
+                        .orElseGet(() -> EditEvents.rollback(moment));
         };
     }
 

@@ -53,9 +53,10 @@ final class FencingGenerator {
             case "one" -> lines.add(power("power", hosts()));
             case "each" -> setup.machines().forEach(node -> lines.add(power("vm-" + node, " pcmk_host_list=" + node)));
             case "levels" -> levels();
-            case "feeds" -> lines.add(power(FenceDevices.FEEDS.get(0), hosts()) + " ;; "
-                    + power(FenceDevices.FEEDS.get(1), hosts())
-                    + level(1, node -> String.join(" ", FenceDevices.FEEDS)));
+            case "feeds" ->
+                lines.add(power(FenceDevices.FEEDS.get(0), hosts()) + " ;; "
+                        + power(FenceDevices.FEEDS.get(1), hosts())
+                        + level(1, node -> String.join(" ", FenceDevices.FEEDS)));
             case "fabric" -> lines.add(fabric());
             case "both" -> lines.add(fabric() + " ;; " + power("power", hosts()) + level(1, node -> "storage power"));
             default -> lines.add("property set stonith-enabled=false");

@@ -92,8 +92,9 @@ final class Moment {
     }
 
     Optional<String> resource(Predicate<Resource> wanted) {
-        return related(configured.resources().stream().filter(wanted).toList(), resource -> resource.descendants()
-                        .map(Resource::id))
+        return related(
+                        configured.resources().stream().filter(wanted).toList(),
+                        resource -> resource.descendants().map(Resource::id))
                 .map(Resource::id);
     }
 

@@ -60,8 +60,8 @@ final class SecretEvents {
                 : secret(moment).replace("right", "wrong");
         String update = noun(owner) + " update " + owner.id() + " password=";
         return switch (moment.dice.between(0, 6)) {
-            case 0, 1, 2 -> moment.change("systole " + update + "-" + moment.dice.maybe(0.1, " --force")) + " <<< "
-                    + value;
+            case 0, 1, 2 ->
+                moment.change("systole " + update + "-" + moment.dice.maybe(0.1, " --force")) + " <<< " + value;
             case 3 -> moment.change("systole " + update + value);
             case 4 -> moment.change("systole secret set " + owner.id() + " password") + " <<< " + value;
             case 5 -> moment.command("cibsecret set " + owner.id() + " password " + value);

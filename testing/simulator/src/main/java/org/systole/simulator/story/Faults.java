@@ -59,19 +59,25 @@ public final class Faults {
 
     private static void nodeFaults() {
         add("wait SECONDS", (cluster, given) -> cluster.busyWithin(1000L * given.number(0), 0, () -> {}));
-        add("power-cut NODE...", (cluster, given) -> given.nodes().forEach(node -> {
-            cluster.machine(node).broken = true;
-            cluster.cutPower(node, "fault");
-        }));
+        add(
+                "power-cut NODE...",
+                (cluster, given) -> given.nodes().forEach(node -> {
+                    cluster.machine(node).broken = true;
+                    cluster.cutPower(node, "fault");
+                }));
         add("reset NODE...", (cluster, given) -> given.nodes().forEach(node -> cluster.reset(node, "fault")));
         add("kill NODE", (cluster, given) -> {
             cluster.endProcess(given.node(), "killed");
             cluster.startProcessWithin(given.node(), 1000, 6000);
         });
-        add("shut-down NODE...", (cluster, given) -> given.nodes()
-                .forEach(node -> cluster.process(node).ifPresent(process -> process.tell(new Event.DrainSelf()))));
-        add("pause NODE MILLISECONDS", (cluster, given) -> cluster.process(given.node())
-                .ifPresent(process -> process.pause(given.number(1))));
+        add(
+                "shut-down NODE...",
+                (cluster, given) -> given.nodes()
+                        .forEach(node ->
+                                cluster.process(node).ifPresent(process -> process.tell(new Event.DrainSelf()))));
+        add(
+                "pause NODE MILLISECONDS",
+                (cluster, given) -> cluster.process(given.node()).ifPresent(process -> process.pause(given.number(1))));
         add("isolate NODE...", (cluster, given) -> isolate(cluster, given.nodes(), true));
         add("unplug NODE", (cluster, given) -> isolate(cluster, given.nodes(), false));
         add(
@@ -118,9 +124,10 @@ public final class Faults {
                 "fail NODE RESOURCE " + actions + "|" + AgentFaults.HALF_STOP + " TIMES",
                 (cluster, given) ->
                         cluster.machine(given.node()).faults.fail(given.text(1), given.text(2), given.number(3)));
-        add("slow NODE RESOURCE " + actions + " MILLISECONDS", (cluster, given) -> cluster.machine(given.node())
-                .faults
-                .delay(given.text(1), given.text(2), given.number(3)));
+        add(
+                "slow NODE RESOURCE " + actions + " MILLISECONDS",
+                (cluster, given) ->
+                        cluster.machine(given.node()).faults.delay(given.text(1), given.text(2), given.number(3)));
         add(
                 "remove-program NODE RESOURCE",
                 (cluster, given) ->

@@ -35,8 +35,8 @@ public record Timing(Trigger trigger, int count, long delayMillis) {
         public boolean matches(Observation seen) {
             return switch (this) {
                 case IDLE, THEN -> false;
-                case OPERATION -> seen.kind() == Observation.Kind.CALLED
-                        && !seen.detail().equals("probe");
+                case OPERATION ->
+                    seen.kind() == Observation.Kind.CALLED && !seen.detail().equals("probe");
                 case PROBE -> seen.is(Observation.Kind.CALLED, "probe");
                 case FENCING -> seen.kind() == Observation.Kind.FENCE_COMMAND;
                 case JOIN -> seen.kind() == Observation.Kind.PROCESS_STARTED;

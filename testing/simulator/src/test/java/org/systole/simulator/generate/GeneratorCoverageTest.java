@@ -37,8 +37,7 @@ class GeneratorCoverageTest {
             "systole (give-up|set-aside .*)", "it rewrites the files of the Raft log, which is modelled",
             "UpdateLogin", "only a login sends it, and no decision of the cluster reads it");
 
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
 systole stonith create power simulated pcmk_host_check=none
 systole stonith create spare simulated unit=power
 systole resource create r0 ocf:sim:Service password=- --group g0 <<< right-1
@@ -52,8 +51,7 @@ systole user add ana viewer <<< right-password
 """;
 
     /** Only in the second cluster. */
-    private static final String MORE =
-            """
+    private static final String MORE = """
 systole alert create mail /usr/local/bin/mail recipient day
 systole secret unstash r0 password
 systole standby node2
@@ -77,9 +75,10 @@ crm_attribute -N node2 -n systole-reboot -v failed
             Moment moment = new Moment(cluster, new Dice(1), List.of());
             runs.clear();
             for (int draw = 0; draw < DRAWS; draw++) {
-                StoryGenerator.everyKind().forEach(kind -> kind.draw()
-                        .apply(moment)
-                        .ifPresent(text -> take(cluster, new Step(Timing.IDLE, text))));
+                StoryGenerator.everyKind()
+                        .forEach(kind -> kind.draw()
+                                .apply(moment)
+                                .ifPresent(text -> take(cluster, new Step(Timing.IDLE, text))));
             }
 
             for (Verb verb : cluster.requests) {
@@ -174,7 +173,8 @@ crm_attribute -N node2 -n systole-reboot -v failed
 
     @Test
     void everyExceptionIsNeeded() {
-        assertThat(NOT_GENERATED.keySet()).allMatch(pattern -> everything().stream()
-                .anyMatch(name -> name.matches(pattern) && !generated.contains(name)));
+        assertThat(NOT_GENERATED.keySet())
+                .allMatch(pattern ->
+                        everything().stream().anyMatch(name -> name.matches(pattern) && !generated.contains(name)));
     }
 }

@@ -100,8 +100,7 @@ class SearchTest {
     /** An operator who confirms that a running node is off causes a violation with every version of the product. */
     @Test
     void theShrinkerKeepsOnlyWhatTheViolationNeeds() {
-        Story story = Story.parse(
-                """
+        Story story = Story.parse("""
                 setup boot-ms 8000
                 configure stonith create power simulated pcmk_host_check=none
                 configure resource create r0 ocf:sim:Service op monitor interval=4s
@@ -111,9 +110,7 @@ class SearchTest {
                 idle: break-devices
                 idle: isolate node1
                 then +8000ms: root@node2$ stonith_admin --confirm node1
-                """
-                        .lines()
-                        .toList());
+                """.lines().toList());
         Run.Outcome failed = Run.of(story, Optional.empty());
         String kind = failed.violations().get(0).kind();
 

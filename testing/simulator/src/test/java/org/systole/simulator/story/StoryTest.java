@@ -89,11 +89,7 @@ class StoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
                     setup voter 3; there is no setting 'voter'
                     idle +30ms: wait 1; takes no number and no delay
                     idle: fail node1 web halfstop 1; 'halfstop' is not valid

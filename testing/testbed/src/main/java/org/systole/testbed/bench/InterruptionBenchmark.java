@@ -46,9 +46,13 @@ public final class InterruptionBenchmark {
         cases.put(
                 "planned move of the group",
                 new Case(3, (cluster, group) -> type(cluster, "-r", "server" + group, "--move", "-N", "node5")));
-        cases.put("processes of the node killed", new Case(0, (cluster, group) -> cluster.bed()
-                .killAll(cluster.serving(group)
-                        .orElseThrow(() -> new BedException("server" + group + " does not answer")))));
+        cases.put(
+                "processes of the node killed",
+                new Case(
+                        0,
+                        (cluster, group) -> cluster.bed()
+                                .killAll(cluster.serving(group)
+                                        .orElseThrow(() -> new BedException("server" + group + " does not answer")))));
     }
 
     /** Argument: runs (5). */

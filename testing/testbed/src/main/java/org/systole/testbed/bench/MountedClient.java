@@ -17,8 +17,7 @@ import org.systole.testbed.story.StoryCluster;
  * every stripe of another, so that it needs all servers.
  */
 final class MountedClient implements AutoCloseable {
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             import os, subprocess, sys, time
             fuse, url, point, pause = sys.argv[1:]
             subprocess.Popen([fuse, point, "-f", "-o", "fs_spec=" + url], stderr=subprocess.DEVNULL)

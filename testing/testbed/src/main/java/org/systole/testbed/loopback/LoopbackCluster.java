@@ -73,14 +73,10 @@ public final class LoopbackCluster implements AutoCloseable {
     private Process startSupervisor(String stripClassPath) throws IOException {
         String community = randomText();
         write("community", community, "rw-------");
-        write(
-                "strip.arguments",
-                """
+        write("strip.arguments", """
                 -Xmx64m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData org.systole.powerstrip.PowerStrip
                 --listen 127.0.0.1:%s --write-community %s --hook "%s outlet"
-                """
-                        .formatted(stripPort, community, script()),
-                "rw-------");
+                """.formatted(stripPort, community, script()), "rw-------");
         return new ProcessBuilder(
                         "setsid",
                         script(),

@@ -46,8 +46,10 @@ final class Additions {
     /** Whether neither names nor addresses nor disks of these are taken. */
     static boolean isPossible(List<Resource> members, Configuration now) {
         return !members.isEmpty()
-                && members.stream().noneMatch(member -> now.resources().stream()
-                        .anyMatch(other -> isSame(member, other) || other.unit().equals(member.unit())));
+                && members.stream()
+                        .noneMatch(member -> now.resources().stream()
+                                .anyMatch(other ->
+                                        isSame(member, other) || other.unit().equals(member.unit())));
     }
 
     private static boolean isSame(Resource one, Resource other) {

@@ -69,8 +69,9 @@ final class Changes {
     Optional<Change> of(Change.Kind kind, Configuration now) {
         return switch (kind) {
             case PARAMETER -> resource(now, r -> soundness.isSound(r, now)).map(r -> set(kind, r, values.other(r)));
-            case PLACE -> resource(now, r -> soundness.isSound(r, now) && values.isFree(r))
-                    .map(r -> set(kind, r, values.otherPlace(r, now)));
+            case PLACE ->
+                resource(now, r -> soundness.isSound(r, now) && values.isFree(r))
+                        .map(r -> set(kind, r, values.otherPlace(r, now)));
             case MISTYPE -> resource(now, r -> soundness.areSound(now)).map(this::mistype);
             case CORRECT -> resource(now, r -> soundness.isWrong(r, now)).map(r -> correct(r, now));
             case TYPE -> resource(now, Resource::isAddress).map(Changes::otherType);
@@ -79,35 +80,42 @@ final class Changes {
             case DELETE -> now.units().size() > FEWEST_UNITS ? delete(now) : Optional.empty();
             case RENAME -> resource(now, r -> true).map(r -> rename(r, now));
             case REGROUP -> regroup(now);
-            case DISABLE -> resource(now, r -> now.resources().stream().noneMatch(Resource::isDisabled))
-                    .map(r -> role(kind, random.nextBoolean() ? r.id() : r.unit(), "Stopped"));
-            case ENABLE -> resource(now, Resource::isDisabled)
-                    .map(r -> role(kind, random.nextBoolean() ? r.id() : r.unit(), "Started"));
+            case DISABLE ->
+                resource(now, r -> now.resources().stream().noneMatch(Resource::isDisabled))
+                        .map(r -> role(kind, random.nextBoolean() ? r.id() : r.unit(), "Stopped"));
+            case ENABLE ->
+                resource(now, Resource::isDisabled)
+                        .map(r -> role(kind, random.nextBoolean() ? r.id() : r.unit(), "Started"));
             case BAN -> resource(now, r -> r.banned().isEmpty()).map(r -> ban(r.unit(), now));
-            case MOVE -> resource(now, r -> true)
-                    .flatMap(r -> node(now, n -> isFree(n, now) && !r.banned().contains(n))
-                            .map(n -> crmResource(kind, r.unit(), "--move", "-N", n)));
+            case MOVE ->
+                resource(now, r -> true)
+                        .flatMap(r -> node(
+                                        now, n -> isFree(n, now) && !r.banned().contains(n))
+                                .map(n -> crmResource(kind, r.unit(), "--move", "-N", n)));
             case CLEAR -> resource(now, r -> true).map(r -> crmResource(kind, r.unit(), "--clear"));
-            case CLEAN_UP -> resource(now, r -> true)
-                    .map(r -> crmResource(kind, r.unit(), random.nextBoolean() ? "--cleanup" : "--refresh"));
-            case UNMANAGE -> resource(now, r -> !now.isMaintained())
-                    .map(r -> meta(kind, r.unit(), "is-managed", "false"));
-            case MAINTENANCE -> now.isMaintained()
-                    ? Optional.empty()
-                    : Optional.of(Change.typed(
-                            kind, "cluster", List.of("crm_attribute", "-n", "maintenance-mode", "-v", "true")));
-            case STANDBY -> node(now, n -> isFree(n, now) && free(now) > FEWEST_NODES)
-                    .map(n -> standby(kind, n, "on"));
+            case CLEAN_UP ->
+                resource(now, r -> true)
+                        .map(r -> crmResource(kind, r.unit(), random.nextBoolean() ? "--cleanup" : "--refresh"));
+            case UNMANAGE ->
+                resource(now, r -> !now.isMaintained()).map(r -> meta(kind, r.unit(), "is-managed", "false"));
+            case MAINTENANCE ->
+                now.isMaintained()
+                        ? Optional.empty()
+                        : Optional.of(Change.typed(
+                                kind, "cluster", List.of("crm_attribute", "-n", "maintenance-mode", "-v", "true")));
+            case STANDBY ->
+                node(now, n -> isFree(n, now) && free(now) > FEWEST_NODES).map(n -> standby(kind, n, "on"));
             case ONLINE -> node(now, n -> now.standby().contains(n)).map(n -> standby(kind, n, "off"));
-            case KILL_DAEMON, HANG_DAEMON -> resource(now, r -> r.isDaemon() && !r.isDisabled())
-                    .map(r -> Change.byHand(kind, r.parameter("alias")));
-            case REMOVE_ADDRESS -> resource(now, r -> r.isAddress() && !r.isDisabled())
-                    .map(r -> Change.byHand(kind, r.parameter("ip")));
-            case UNMOUNT -> resource(now, r -> r.isMount() && values.isFree(r) && !r.isDisabled())
-                    .map(r -> Change.byHand(kind, r.parameter("directory")));
-            case CUT_POWER, KILL_NODE_PROCESS -> node(
-                            now, n -> now.online().size() == now.nodes().size() && free(now) > FEWEST_NODES)
-                    .map(n -> Change.byHand(kind, n));
+            case KILL_DAEMON, HANG_DAEMON ->
+                resource(now, r -> r.isDaemon() && !r.isDisabled()).map(r -> Change.byHand(kind, r.parameter("alias")));
+            case REMOVE_ADDRESS ->
+                resource(now, r -> r.isAddress() && !r.isDisabled()).map(r -> Change.byHand(kind, r.parameter("ip")));
+            case UNMOUNT ->
+                resource(now, r -> r.isMount() && values.isFree(r) && !r.isDisabled())
+                        .map(r -> Change.byHand(kind, r.parameter("directory")));
+            case CUT_POWER, KILL_NODE_PROCESS ->
+                node(now, n -> now.online().size() == now.nodes().size() && free(now) > FEWEST_NODES)
+                        .map(n -> Change.byHand(kind, n));
         };
     }
 

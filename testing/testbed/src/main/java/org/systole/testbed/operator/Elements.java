@@ -83,23 +83,18 @@ final class Elements {
         first.addAll(server(1));
         first.add(mount("disk0", Supplies.freeDisks().get(0)));
         first.add(address("address0", supplies.freeAddresses().get(0)));
-        StringBuilder text = new StringBuilder(
-                """
+        StringBuilder text = new StringBuilder("""
                 <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>\
                 <crm_config><cluster_property_set id="options">\
                 <nvpair id="options-fencing" name="stonith-enabled" value="true"/></cluster_property_set></crm_config><nodes>""");
         for (int i = 0; i < nodes.size(); i++) {
             text.append("<node id=\"" + (i + 1) + "\" uname=\"" + nodes.get(i) + "\"/>");
         }
-        return text.append("</nodes>")
-                .append(resources(first))
-                .append(
-                        """
+        return text.append("</nodes>").append(resources(first)).append("""
                 <constraints/><rsc_defaults><meta_attributes id="defaults">\
                 <nvpair id="defaults-stickiness" name="resource-stickiness" value="200"/></meta_attributes></rsc_defaults>\
                 </configuration><status/></cib>
-                """)
-                .toString();
+                """).toString();
     }
 
     private static Resource resource(String id, String type, Map<String, String> parameters) {

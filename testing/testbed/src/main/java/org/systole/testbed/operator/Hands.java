@@ -120,16 +120,18 @@ final class Hands {
     }
 
     private void unmount(String directory) {
-        kernel.look().forEach((node, things) -> things.stream()
-                .filter(thing -> thing.startsWith("mount ") && thing.split(" ")[2].equals(directory))
-                .forEach(thing -> bed.exec(node, "umount", directory)));
+        kernel.look()
+                .forEach((node, things) -> things.stream()
+                        .filter(thing -> thing.startsWith("mount ") && thing.split(" ")[2].equals(directory))
+                        .forEach(thing -> bed.exec(node, "umount", directory)));
     }
 
     private void removeAddress(String address) {
         String start = "address " + address + "/";
-        kernel.look().forEach((node, things) -> things.stream()
-                .filter(thing -> thing.startsWith(start))
-                .map(thing -> thing.split(" ")[1])
-                .forEach(prefixed -> bed.exec(node, "ip", "addr", "del", prefixed, "dev", "eth0")));
+        kernel.look()
+                .forEach((node, things) -> things.stream()
+                        .filter(thing -> thing.startsWith(start))
+                        .map(thing -> thing.split(" ")[1])
+                        .forEach(prefixed -> bed.exec(node, "ip", "addr", "del", prefixed, "dev", "eth0")));
     }
 }

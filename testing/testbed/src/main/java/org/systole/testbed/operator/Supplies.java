@@ -57,7 +57,6 @@ record Supplies(String network, String strip) {
                 <nvpair id="power_strip-ip" name="ip" value="%s"/>\
                 <nvpair id="power_strip-community_file" name="community_file" value="/etc/systole/apc.community"/>\
                 <nvpair id="power_strip-map" name="pcmk_host_map" value="node1:1;node2:2;node3:3;node4:4;node5:5"/>\
-                </instance_attributes></primitive>"""
-                .formatted(strip);
+                </instance_attributes></primitive>""".formatted(strip);
     }
 }

@@ -44,7 +44,6 @@ public record DemoAccess(String console, String jolokia, String jmx, String metr
                 Metrics   %s
                 Login     %s, password %s
                 These addresses switch to another node when you cut the one that serves them.
-                """
-                .formatted(console, jolokia, jmx, metrics, USER, password);
+                """.formatted(console, jolokia, jmx, metrics, USER, password);
     }
 }

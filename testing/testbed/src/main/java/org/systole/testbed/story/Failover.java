@@ -53,8 +53,9 @@ public record Failover(
         }
         String node = successor.get().orElse("nowhere");
         // The client may be quicker than the watcher's next sample.
-        StoryCluster.await(Duration.ofSeconds(1), () -> watcher.gained(cluster.daemon(group), node, failed)
-                .isPresent());
+        StoryCluster.await(
+                Duration.ofSeconds(1),
+                () -> watcher.gained(cluster.daemon(group), node, failed).isPresent());
         Optional<PowerEvent> off = cluster.bed().powerEvents().stream()
                 .filter(event -> event.node().equals(victim) && !event.on() && event.nanos() >= failed)
                 .findFirst();

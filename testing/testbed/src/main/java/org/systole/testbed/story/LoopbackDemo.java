@@ -45,8 +45,7 @@ final class LoopbackDemo {
             System.out.printf(
                     row, node, ports.consoleUrl(), ports.jolokiaUrl(), "127.0.0.1:" + ports.jmx(), ports.metricsUrl());
         }
-        System.out.printf(
-                """
+        System.out.printf("""
 
                 Login     %s, password %s
                 Service   %s responds with its node and process ID
@@ -60,7 +59,6 @@ final class LoopbackDemo {
                 To use systole and crm_mon in another terminal, first run:
                   . %4$s/env
                 Ctrl-C or 'quit' stops the cluster and removes everything.
-                """,
-                LoopbackCluster.USER, password, cluster.serviceUrl(), cluster.directory());
+                """, LoopbackCluster.USER, password, cluster.serviceUrl(), cluster.directory());
     }
 }

@@ -56,9 +56,10 @@ public final class LoopbackStory {
     /** Whether the daemon responds, and every node reports that all are online. */
     static boolean isReady(LoopbackCluster cluster) {
         return instance(cluster).isPresent()
-                && cluster.nodes().stream().allMatch(node -> StoryCluster.online(
-                                cluster.command(node, "crm_mon", "-1").output())
-                        .containsAll(cluster.nodes()));
+                && cluster.nodes().stream()
+                        .allMatch(node -> StoryCluster.online(
+                                        cluster.command(node, "crm_mon", "-1").output())
+                                .containsAll(cluster.nodes()));
     }
 
     private void management() throws InterruptedException {
@@ -68,11 +69,15 @@ public final class LoopbackStory {
                 Map.of("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
         ManagementPorts ports = cluster.management("node1");
         String bean = ports.jolokiaUrl() + "read/org.systole:type=Quorum";
-        step("console", ports.consoleUrl(), () -> get(ports.consoleUrl(), Map.of())
-                .contains("Systole"));
+        step(
+                "console",
+                ports.consoleUrl(),
+                () -> get(ports.consoleUrl(), Map.of()).contains("Systole"));
         step("jolokia", bean, () -> get(bean, headers).contains("\"status\":200"));
-        step("metrics", ports.metricsUrl(), () -> get(ports.metricsUrl(), Map.of())
-                .contains("systole_quorum_margin"));
+        step(
+                "metrics",
+                ports.metricsUrl(),
+                () -> get(ports.metricsUrl(), Map.of()).contains("systole_quorum_margin"));
     }
 
     private void deployment() throws IOException, InterruptedException {
@@ -99,9 +104,13 @@ public final class LoopbackStory {
                         "fence",
                         "the power strip has killed all processes of " + node,
                         () -> cluster.fencings(node) > fencings)
-                && step(start, "client", "another node responds to the client", () -> instance(cluster)
-                        .filter(now -> !now.node().equals(node))
-                        .isPresent())
+                && step(
+                        start,
+                        "client",
+                        "another node responds to the client",
+                        () -> instance(cluster)
+                                .filter(now -> !now.node().equals(node))
+                                .isPresent())
                 && step(start, "rejoin", node + " is switched on again and rejoins", () -> isReady(cluster));
     }
 
@@ -109,9 +118,10 @@ public final class LoopbackStory {
         Instance before = currentInstance();
         report.act("The daemon is killed on " + before.node());
         ProcessHandle.of(before.pid()).ifPresent(ProcessHandle::destroyForcibly);
-        step("restart", "a new process responds to the client", () -> instance(cluster)
-                .filter(now -> now.pid() != before.pid())
-                .isPresent());
+        step(
+                "restart",
+                "a new process responds to the client",
+                () -> instance(cluster).filter(now -> now.pid() != before.pid()).isPresent());
     }
 
     private boolean step(String name, String text, BooleanSupplier condition) throws InterruptedException {

@@ -57,12 +57,7 @@ public final class Preparation {
     }
 
     private void createStorage() {
-        Programs.Ended ended = bed.exec(
-                Duration.ofMinutes(2),
-                bed.nodes().get(0),
-                "bash",
-                "-ec",
-                """
+        Programs.Ended ended = bed.exec(Duration.ofMinutes(2), bed.nodes().get(0), "bash", "-ec", """
                 for n in 0 1 2 3; do
                     mount /dev/disk/by-label/label$n /san/$n
                     pvfs2-server -f -a virtual$((n + 1)) /etc/pvfs2/pvfs2-fs.conf

@@ -93,8 +93,7 @@ public final class Run {
                   %1$s --help                                   list all commands and faults
                 At this prompt, 'seen' shows which nodes serve the client, and when each node held which resource.
                 Ctrl-C or 'quit' stops the cluster and removes everything.
-                """
-                .formatted(bed);
+                """.formatted(bed);
     }
 
     private static int commands(StoryCluster cluster) throws IOException, InterruptedException {

@@ -39,8 +39,7 @@ class ConfigurationTest {
 
     @Test
     void readsWhatKeepsThingsFromRunning() {
-        Configuration read = Configuration.of(
-                """
+        Configuration read = Configuration.of("""
                 <cib><configuration><crm_config><cluster_property_set id='o'>
                 <nvpair id='m' name='maintenance-mode' value='true'/></cluster_property_set></crm_config>
                 <nodes><node id='1' uname='a'><instance_attributes id='s'><nvpair id='t' name='standby' value='on'/>

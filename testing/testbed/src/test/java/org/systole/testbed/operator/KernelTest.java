@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 class KernelTest {
     @Test
     void readsAddressesWithPrefixAndLabelButNotTheNodesOwn() {
-        String lines =
-                """
+        String lines = """
                 2: eth0    inet 10.77.0.11/24 brd 10.77.0.255 scope global eth0\\       valid_lft forever
                 2: eth0    inet 10.77.0.120/24 brd 10.77.0.255 scope global secondary eth0:l7\\       valid_lft forever
                 2: eth0    inet 10.77.0.121/32 scope global eth0\\       valid_lft forever preferred_lft forever
@@ -22,8 +21,7 @@ class KernelTest {
 
     @Test
     void readsMountsOfTheSharedDisksAlone() {
-        String lines =
-                """
+        String lines = """
                 50 30 8:1 / /usr rw,relatime - ext4 /dev/sda1 rw
                 52 30 7:4 / /san/4 rw,nosuid,nodev,noatime - ext4 /dev/loop4 rw
                 """;

@@ -7,8 +7,7 @@ import org.junit.jupiter.api.Test;
 class OperationsTest {
     @Test
     void readsWhatEndedWithoutMonitorsAndWithoutWhatIsToldAgain() {
-        String log =
-                """
+        String log = """
                 2026-12-22 07:58:42.651  INFO cluster: server0_daemon failed on node1: monitor returned 7
                 2026-12-22 07:58:42.781  INFO cluster: stop server0_daemon begins
                 2026-12-22 07:58:42.822  INFO cluster: stop server0_daemon ended DONE rc=0 after 26 ms

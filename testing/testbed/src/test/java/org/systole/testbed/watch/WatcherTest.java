@@ -48,9 +48,7 @@ class WatcherTest {
         bed = Bed.create(new BedOptions(2, 1, temporary, tools, temporary.resolve("logs")));
         address = bed.addresses().virtual(0);
         for (String node : bed.nodes()) {
-            Files.writeString(
-                    bed.inside(node, "/etc/fs.conf"),
-                    """
+            Files.writeString(bed.inside(node, "/etc/fs.conf"), """
                     <Aliases>
                         Alias virtual tcp://%s:%d
                     </Aliases>
@@ -67,8 +65,7 @@ class WatcherTest {
                             Range virtual 3-2147483647
                         </MetaHandleRanges>
                     </Filesystem>
-                    """
-                            .formatted(address, PORT));
+                    """.formatted(address, PORT));
             on(node, "pvfs2-server -f -a virtual /etc/fs.conf");
         }
     }

@@ -34,11 +34,12 @@ public final class Digest {
     /** The digest of parameters as they are. */
     public static String ofParameters(Map<String, String> parameters) {
         StringBuilder text = new StringBuilder(" <parameters");
-        new TreeMap<>(parameters).forEach((name, value) -> text.append(' ')
-                .append(name)
-                .append("=\"")
-                .append(escape(value))
-                .append('"'));
+        new TreeMap<>(parameters)
+                .forEach((name, value) -> text.append(' ')
+                        .append(name)
+                        .append("=\"")
+                        .append(escape(value))
+                        .append('"'));
         return md5(text.append("/>\n").toString());
     }
 

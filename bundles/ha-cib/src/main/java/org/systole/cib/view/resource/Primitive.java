@@ -300,8 +300,8 @@ public final class Primitive implements Resource {
         return switch (role(operation)) {
             case PROMOTED -> promoted;
             case UNPROMOTED -> !promoted;
-            case STARTED -> !promoted
-                    || recurring.stream().noneMatch(o -> o.enabled() && role(o) == TargetRole.PROMOTED);
+            case STARTED ->
+                !promoted || recurring.stream().noneMatch(o -> o.enabled() && role(o) == TargetRole.PROMOTED);
             case STOPPED -> false;
         };
     }

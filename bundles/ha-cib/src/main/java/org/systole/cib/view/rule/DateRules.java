@@ -19,13 +19,15 @@ public final class DateRules {
         return switch (condition.attribute("operation", "in_range")) {
             case "gt" -> start.isPresent() && now.isAfter(start.get());
             case "lt" -> end.isPresent() && now.isBefore(end.get());
-            case "date_spec" -> condition
-                    .child("date_spec")
-                    .map(s -> matches(s, now.atZone(zone.hours())))
-                    .orElse(false);
-            default -> (start.isPresent() || end.isPresent())
-                    && !start.map(now::isBefore).orElse(false)
-                    && !end.map(now::isAfter).orElse(false);
+            case "date_spec" ->
+                condition
+                        .child("date_spec")
+                        .map(s -> matches(s, now.atZone(zone.hours())))
+                        .orElse(false);
+            default ->
+                (start.isPresent() || end.isPresent())
+                        && !start.map(now::isBefore).orElse(false)
+                        && !end.map(now::isAfter).orElse(false);
         };
     }
 

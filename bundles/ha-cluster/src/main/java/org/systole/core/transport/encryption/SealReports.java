@@ -81,20 +81,25 @@ public final class SealReports {
 
     private static String sentence(SealedBox.Opened.Refused refused, String sender, String ownKeys) {
         return switch (refused.reason()) {
-            case NO_KEY -> "Messages from " + sender
-                    + " are not encrypted: it has no key of this cluster, or uses wire format 1, and cannot join."
-                    + " Copy authkeys from a member to it, upgrade it, or give it another multicast address or port.";
-            case KEY_NUMBER_UNKNOWN -> "Messages from " + sender + " are encrypted with key number " + refused.key()
-                    + ", which this node does not have (it has " + ownKeys
-                    + "); the two nodes cannot be in one cluster. Make authkeys identical on both.";
-            case WRONG_KEY -> "Messages from " + sender + " cannot be decrypted with this node's key number "
-                    + refused.key()
-                    + ": one of the two nodes has the wrong key and cannot join. Make authkeys identical on both.";
-            case REPLAY -> "Messages from " + sender
-                    + " are duplicates or predate its latest incarnation; they are ignored. Either recorded traffic"
-                    + " is being replayed, or that node's clock is or was wrong, which it corrects by itself.";
-            case OLD_FORMAT -> "Messages from " + sender
-                    + " are in wire format 1, which this version does not support. Upgrade that node.";
+            case NO_KEY ->
+                "Messages from " + sender
+                        + " are not encrypted: it has no key of this cluster, or uses wire format 1, and cannot join."
+                        + " Copy authkeys from a member to it, upgrade it, or give it another multicast address or port.";
+            case KEY_NUMBER_UNKNOWN ->
+                "Messages from " + sender + " are encrypted with key number " + refused.key()
+                        + ", which this node does not have (it has " + ownKeys
+                        + "); the two nodes cannot be in one cluster. Make authkeys identical on both.";
+            case WRONG_KEY ->
+                "Messages from " + sender + " cannot be decrypted with this node's key number "
+                        + refused.key()
+                        + ": one of the two nodes has the wrong key and cannot join. Make authkeys identical on both.";
+            case REPLAY ->
+                "Messages from " + sender
+                        + " are duplicates or predate its latest incarnation; they are ignored. Either recorded traffic"
+                        + " is being replayed, or that node's clock is or was wrong, which it corrects by itself.";
+            case OLD_FORMAT ->
+                "Messages from " + sender
+                        + " are in wire format 1, which this version does not support. Upgrade that node.";
         };
     }
 

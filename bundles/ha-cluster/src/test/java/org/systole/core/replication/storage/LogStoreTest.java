@@ -70,8 +70,10 @@ class LogStoreTest {
         try (Stream<Path> files = Files.list(directory)) {
             List<Path> logs = files.filter(file -> file.getFileName().toString().startsWith("log-"))
                     .toList();
-            assertThat(logs).isNotEmpty().allSatisfy(file -> assertThat(Files.getPosixFilePermissions(file))
-                    .isEqualTo(PosixFilePermissions.fromString("rw-------")));
+            assertThat(logs)
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(Files.getPosixFilePermissions(file))
+                            .isEqualTo(PosixFilePermissions.fromString("rw-------")));
         }
     }
 

@@ -77,8 +77,9 @@ class KeyRotationTest {
         rounds();
 
         assertThat(node(1).used().active()).isEqualTo(1);
-        assertThat(node(1).problem()).hasValueSatisfying(text -> assertThat(text)
-                .contains("(n1, n2: auth 2 with keys 1, 2; n3: auth 1 with keys 1)", "n1 sends with key 1"));
+        assertThat(node(1).problem())
+                .hasValueSatisfying(text -> assertThat(text)
+                        .contains("(n1, n2: auth 2 with keys 1, 2; n3: auth 1 with keys 1)", "n1 sends with key 1"));
         assertThat(node(3).problem()).isPresent();
 
         node(3).list(keys(2, "old", "new"));

@@ -67,8 +67,9 @@ class GuardedGmsTest {
         coordinator = connect(2, guarded(deadtimeSeconds), new DISCARD());
         connect(3, guarded(deadtimeSeconds), new DISCARD());
         member = connect(4, guarded(deadtimeSeconds), new DISCARD());
-        await().atMost(SOON).until(() -> channels.stream()
-                .allMatch(channel -> channel.getView().size() == 3));
+        await().atMost(SOON)
+                .until(() ->
+                        channels.stream().allMatch(channel -> channel.getView().size() == 3));
         DISCARD network = new DISCARD().discardAll(true);
         returning = connect(returningLeads ? 1 : 5, guarded(deadtimeSeconds).setMaxJoinAttempts(1), network);
         network.discardAll(false);

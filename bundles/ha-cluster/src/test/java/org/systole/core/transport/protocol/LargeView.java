@@ -81,9 +81,10 @@ final class LargeView implements AutoCloseable {
 
     /** Waits until these members have a view of themselves. */
     void sees(List<Integer> members) {
-        await().atMost(SOON).untilAsserted(() -> assertThat(members)
-                .map(member -> numbers(channels.get(member).getView()))
-                .containsOnly(members));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(members)
+                        .map(member -> numbers(channels.get(member).getView()))
+                        .containsOnly(members));
     }
 
     /** Every view that a member has had since all were there. */

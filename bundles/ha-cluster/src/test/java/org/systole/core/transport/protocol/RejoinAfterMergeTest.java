@@ -100,9 +100,10 @@ class RejoinAfterMergeTest {
     }
 
     private void awaitSizes(Integer... sizes) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(channels)
-                .extracting(channel -> channel.getView().size())
-                .containsExactly(sizes));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(channels)
+                        .extracting(channel -> channel.getView().size())
+                        .containsExactly(sizes));
     }
 
     private void mergeTheCollectedView() {

@@ -23,8 +23,9 @@ class RelayFrameTest {
         return switch (random.nextInt(3)) {
             case 0 -> new RelayFrame.Request(path(random));
             case 1 -> new RelayFrame.Offer(List.of(path(random), path(random)));
-            default -> new RelayFrame.Data(
-                    path(random), random.nextBoolean(), ByteBuffer.wrap(payload, 1, payload.length - 2));
+            default ->
+                new RelayFrame.Data(
+                        path(random), random.nextBoolean(), ByteBuffer.wrap(payload, 1, payload.length - 2));
         };
     }
 

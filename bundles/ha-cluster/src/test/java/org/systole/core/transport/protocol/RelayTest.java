@@ -77,8 +77,9 @@ class RelayTest {
     }
 
     private void awaitView(int size) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(ends.values())
-                .allSatisfy(end -> assertThat(end.members()).isEqualTo(size)));
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(ends.values())
+                        .allSatisfy(end -> assertThat(end.members()).isEqualTo(size)));
     }
 
     private List<View> views() {
@@ -106,10 +107,12 @@ class RelayTest {
                 from.send(to, text + padding);
                 expected.add(text);
             }
-            await().atMost(LIMIT).pollInterval(Duration.ofMillis(10)).untilAsserted(() -> assertThat(to.heard().stream()
-                            .filter(text -> text.startsWith(round))
-                            .map(text -> text.substring(0, text.length() - padding.length())))
-                    .containsExactlyInAnyOrderElementsOf(expected));
+            await().atMost(LIMIT)
+                    .pollInterval(Duration.ofMillis(10))
+                    .untilAsserted(() -> assertThat(to.heard().stream()
+                                    .filter(text -> text.startsWith(round))
+                                    .map(text -> text.substring(0, text.length() - padding.length())))
+                            .containsExactlyInAnyOrderElementsOf(expected));
         }
     }
 

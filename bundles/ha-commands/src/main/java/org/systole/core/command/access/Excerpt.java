@@ -123,9 +123,10 @@ final class Excerpt {
     private boolean isTrace(Element element) {
         return switch (element.name()) {
             case "lrm_resource" -> hidden.contains(element.id().replaceFirst(":\\d+$", ""));
-            case "nvpair" -> hidden.contains(element.attribute("name", "")
-                    .replaceFirst("^(fail-count|last-failure|master)-", "")
-                    .replaceFirst("[:#].*$", ""));
+            case "nvpair" ->
+                hidden.contains(element.attribute("name", "")
+                        .replaceFirst("^(fail-count|last-failure|master)-", "")
+                        .replaceFirst("[:#].*$", ""));
             default -> false;
         };
     }

@@ -215,13 +215,12 @@ public final class AgentCheck {
                 !agent.matches("(ocf:heartbeat|ocf:pacemaker|stonith):.*") && NameSeries.continues(agent, offered);
         boolean certain = (!added && similar.isPresent())
                 || ServiceImpact.isActive(now, use.primitive().id());
-        String remedy =
-                switch (agent.split(":", 2)[0]) {
-                    case "lsb" -> "install the init script on the nodes";
-                    case "systemd" -> "install the unit on the nodes: a service, socket, mount, timer or path";
-                    case "service" -> "install an init script or a systemd unit of that name on the nodes";
-                    default -> "install it on the nodes, or see systole agent list";
-                };
+        String remedy = switch (agent.split(":", 2)[0]) {
+            case "lsb" -> "install the init script on the nodes";
+            case "systemd" -> "install the unit on the nodes: a service, socket, mount, timer or path";
+            case "service" -> "install an init script or a systemd unit of that name on the nodes";
+            default -> "install it on the nodes, or see systole agent list";
+        };
         return use.finding(
                 Severity.WARNING,
                 "agent-missing",
@@ -277,16 +276,17 @@ public final class AgentCheck {
     /** A driver may find a missing value elsewhere, but an unknown parameter has no effect at all. */
     private Optional<Stream<Finding>> ofDevice(Use use) {
         String type = use.agent().substring(AgentNames.STONITH.length());
-        return drivers.computeIfAbsent(type, cluster.fencing()::metadata).map(metadata -> Stream.concat(
-                        FencingParameters.problems(type, metadata, use.values()).stream(),
-                        missingAddress(metadata, use.values()))
-                .map(problem -> use.finding(
-                        problem.unknown() ? Severity.ERROR : Severity.WARNING,
-                        problem.unknown() ? "fencing-parameter-unknown" : "fencing-parameter-missing",
-                        problem.parameter(),
-                        "fence device " + use.primitive().id() + ": " + problem.sentence(),
-                        problem.fix(),
-                        Mistake.CERTAIN)));
+        return drivers.computeIfAbsent(type, cluster.fencing()::metadata)
+                .map(metadata -> Stream.concat(
+                                FencingParameters.problems(type, metadata, use.values()).stream(),
+                                missingAddress(metadata, use.values()))
+                        .map(problem -> use.finding(
+                                problem.unknown() ? Severity.ERROR : Severity.WARNING,
+                                problem.unknown() ? "fencing-parameter-unknown" : "fencing-parameter-missing",
+                                problem.parameter(),
+                                "fence device " + use.primitive().id() + ": " + problem.sentence(),
+                                problem.fix(),
+                                Mistake.CERTAIN)));
     }
 
     /** Metadata cannot mark the address as required, because it has two names and may come from the node's plug. */

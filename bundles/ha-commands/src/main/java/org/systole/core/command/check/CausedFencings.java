@@ -47,8 +47,9 @@ public final class CausedFencings {
                 || status.anyMatch(element -> element.id().endsWith("_last_failure_0")
                         || element.attribute("name", "").startsWith("fail-count-")
                         || element.attribute("name", "").equals("terminate"))
-                || configuration.childOrEmpty("nodes").anyMatch(pair -> pair.attribute("name", "")
-                        .equals("terminate"))
+                || configuration
+                        .childOrEmpty("nodes")
+                        .anyMatch(pair -> pair.attribute("name", "").equals("terminate"))
                 || configuration
                         .childOrEmpty("constraints")
                         .children("rsc_ticket")

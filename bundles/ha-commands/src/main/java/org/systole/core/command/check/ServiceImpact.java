@@ -117,8 +117,10 @@ public final class ServiceImpact {
     }
 
     private static Stream<Element> primitives(Element configuration) {
-        return configuration.childOrEmpty("resources").descendants().filter(element -> element.name()
-                .equals("primitive"));
+        return configuration
+                .childOrEmpty("resources")
+                .descendants()
+                .filter(element -> element.name().equals("primitive"));
     }
 
     /** A sentence for each new worker and promotion, and for each failure that is survived only before the change. */
@@ -169,9 +171,10 @@ public final class ServiceImpact {
     }
 
     private Stream<Action.ResourceAction> caused(Action.Operation operation) {
-        return steps(plan(true), operation).filter(step -> steps(plan(false), operation)
-                .noneMatch(other ->
-                        other.resource().equals(step.resource()) && other.node().equals(step.node())));
+        return steps(plan(true), operation)
+                .filter(step -> steps(plan(false), operation)
+                        .noneMatch(other -> other.resource().equals(step.resource())
+                                && other.node().equals(step.node())));
     }
 
     private static Stream<Action.ResourceAction> steps(Plan plan, Action.Operation operation) {

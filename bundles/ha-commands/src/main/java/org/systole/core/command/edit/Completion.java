@@ -46,17 +46,14 @@ public record Completion(AgentCatalog agents, Draft draft) {
         return switch (typed.get(0) + " " + subcommand) {
             case "resource create", "resource update", "stonith create", "stonith update" -> forResource(typed);
             case "property set" -> assignments(SettingsTable.names(Scope.CLUSTER));
-            case "group create", "group update" -> typed.size() == 2
-                    ? List.of()
-                    : draft.resources().primitives();
-            case "clone create", "clone update" -> typed.size() == 2
-                    ? draft.resources().ids()
-                    : assignments(SettingsTable.names(Scope.RESOURCE));
-            case "constraint create" -> typed.size() == 2
-                    ? ConstraintType.KINDS
-                    : forConstraint(typed.subList(2, typed.size()));
-            case "constraint location", "constraint colocation", "constraint order" -> forConstraint(
-                    typed.subList(1, typed.size()));
+            case "group create", "group update" ->
+                typed.size() == 2 ? List.of() : draft.resources().primitives();
+            case "clone create", "clone update" ->
+                typed.size() == 2 ? draft.resources().ids() : assignments(SettingsTable.names(Scope.RESOURCE));
+            case "constraint create" ->
+                typed.size() == 2 ? ConstraintType.KINDS : forConstraint(typed.subList(2, typed.size()));
+            case "constraint location", "constraint colocation", "constraint order" ->
+                forConstraint(typed.subList(1, typed.size()));
             default -> List.of();
         };
     }

@@ -59,8 +59,8 @@ final class ConstraintType implements ObjectType {
             case "location" -> location(draft, arguments);
             case "colocation" -> colocation(draft, arguments);
             case "order" -> order(draft, arguments);
-            default -> throw new UsageError(
-                    "unknown kind of constraint '" + kind + "'." + DidYouMean.hint(kind, KINDS));
+            default ->
+                throw new UsageError("unknown kind of constraint '" + kind + "'." + DidYouMean.hint(kind, KINDS));
         }
     }
 

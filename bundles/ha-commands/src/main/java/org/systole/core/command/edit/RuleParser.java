@@ -55,8 +55,8 @@ final class RuleParser {
                 next("[)]", "a closing parenthesis");
                 yield inner;
             }
-            case "defined", "not_defined" -> Element.of(
-                    "expression", "operation", first, "attribute", next(".+", "an attribute"));
+            case "defined", "not_defined" ->
+                Element.of("expression", "operation", first, "attribute", next(".+", "an attribute"));
             case "date" -> date();
             case "date-spec" -> dateSpec();
             default -> comparison(first);

@@ -99,9 +99,11 @@ public final class PlanForecast implements Session.Forecast {
                         .append(s.blocked())
                         .append('\n'));
         moved(before, after).forEach(l -> out.append(l).append('\n'));
-        leftBehind(change.cib(), before, after).forEach(node -> out.append(node)
-                .append(" has shut down and left resources running. They move only when it has rejoined or is off."
-                        + " Once all of them are managed, it would be fenced after 30 s.\n"));
+        leftBehind(change.cib(), before, after)
+                .forEach(node -> out.append(node)
+                        .append(
+                                " has shut down and left resources running. They move only when it has rejoined or is off."
+                                        + " Once all of them are managed, it would be fenced after 30 s.\n"));
         return out.toString();
     }
 
@@ -243,8 +245,9 @@ public final class PlanForecast implements Session.Forecast {
 
     private static Map<String, List<NodeId>> nodesByPrimitive(Plan plan) {
         Map<String, List<NodeId>> nodes = new TreeMap<>();
-        plan.placement().forEach((id, placed) -> nodes.computeIfAbsent(primitive(id), any -> new ArrayList<>())
-                .addAll(placed));
+        plan.placement()
+                .forEach((id, placed) -> nodes.computeIfAbsent(primitive(id), any -> new ArrayList<>())
+                        .addAll(placed));
         nodes.values().forEach(Collections::sort);
         return nodes;
     }

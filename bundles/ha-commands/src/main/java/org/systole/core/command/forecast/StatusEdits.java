@@ -20,8 +20,8 @@ public final class StatusEdits {
                     .noneMatch(pair -> pair.attribute("name", "").equals(name))) {
                 set = set.and(Element.of("nvpair", "id", set.id() + "-" + Values.toId(name), "name", name));
             }
-            return state.replacing(all.replacing(
-                    set.mapChildren(pair -> pair.attribute("name", "").equals(name)
+            return state.replacing(all.replacing(set.mapChildren(
+                    pair -> pair.attribute("name", "").equals(name)
                             ? value.map(text -> pair.with("value", text)).orElse(null)
                             : pair)));
         });

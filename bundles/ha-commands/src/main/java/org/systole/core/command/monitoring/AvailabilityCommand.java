@@ -84,14 +84,13 @@ public final class AvailabilityCommand {
     static Instant since(String text, Show show) throws UsageError {
         Matcher age = AGE.matcher(text.strip());
         if (age.matches()) {
-            Duration unit =
-                    switch (age.group(2)) {
-                        case "s" -> Duration.ofSeconds(1);
-                        case "h" -> Duration.ofHours(1);
-                        case "d" -> Duration.ofDays(1);
-                        case "w" -> Duration.ofDays(7);
-                        default -> Duration.ofMinutes(1);
-                    };
+            Duration unit = switch (age.group(2)) {
+                case "s" -> Duration.ofSeconds(1);
+                case "h" -> Duration.ofHours(1);
+                case "d" -> Duration.ofDays(1);
+                case "w" -> Duration.ofDays(7);
+                default -> Duration.ofMinutes(1);
+            };
             return show.now().minus(unit.multipliedBy(Long.parseLong(age.group(1))));
         }
         Instant time;

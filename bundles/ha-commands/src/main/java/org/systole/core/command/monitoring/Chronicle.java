@@ -29,10 +29,17 @@ public final class Chronicle {
     public static ExitCode print(Session session) {
         ClusterReport report = session.snapshot().report();
         List<Entry> entries = new ArrayList<>();
-        report.nodes().forEach(n -> n.history().forEach(h -> h.operations().stream()
-                .filter(o -> o.failed() || !o.task().equals("monitor"))
-                .forEach(o -> entries.add(new Entry(
-                        o.at(), operation(o, h.resource(), n.name()), o.task(), h.resource(), n.name(), o.failed())))));
+        report.nodes()
+                .forEach(n -> n.history()
+                        .forEach(h -> h.operations().stream()
+                                .filter(o -> o.failed() || !o.task().equals("monitor"))
+                                .forEach(o -> entries.add(new Entry(
+                                        o.at(),
+                                        operation(o, h.resource(), n.name()),
+                                        o.task(),
+                                        h.resource(),
+                                        n.name(),
+                                        o.failed())))));
         report.fencing()
                 .forEach(f -> entries.add(new Entry(
                         f.ended() == 0 ? f.started() : f.ended(),

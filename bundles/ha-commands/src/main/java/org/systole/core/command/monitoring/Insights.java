@@ -82,8 +82,9 @@ public final class Insights {
 
     private static SortedMap<String, Presence> presences(List<Instance> instances, int all, Whereabouts whereabouts) {
         Map<String, List<Instance>> there = new HashMap<>();
-        instances.forEach(i -> i.places().forEach(p -> there.computeIfAbsent(p.node(), k -> new ArrayList<>())
-                .add(i)));
+        instances.forEach(i -> i.places()
+                .forEach(p ->
+                        there.computeIfAbsent(p.node(), k -> new ArrayList<>()).add(i)));
         SortedMap<String, Presence> out = new TreeMap<>();
         there.forEach((node, here) -> {
             List<Place> places = here.stream()

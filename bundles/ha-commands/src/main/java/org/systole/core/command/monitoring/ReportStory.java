@@ -58,8 +58,7 @@ final class ReportStory {
             story.cluster(show);
         }
         story.told(parts);
-        story.page.append(
-                """
+        story.page.append("""
 
                 CONTENTS OF THIS ARCHIVE
                 cluster/    configuration with its versions, status, plans, fencing history

@@ -44,13 +44,16 @@ public final class Views {
     private final Map<String, RecoveryView> recoveries = new TreeMap<>();
 
     private Views(Snapshot snapshot, ClusterReport report) {
-        report.resources().forEach(item -> snapshot.outages()
-                .lastRecovery(item.id())
-                .map(r -> new RecoveryView(r.millis(0), r.ended(), r.cause().label(), r.drill()))
-                .ifPresent(view -> item.instances().forEach(i -> recoveries.put(i.id(), view))));
+        report.resources()
+                .forEach(item -> snapshot.outages()
+                        .lastRecovery(item.id())
+                        .map(r -> new RecoveryView(
+                                r.millis(0), r.ended(), r.cause().label(), r.drill()))
+                        .ifPresent(view -> item.instances().forEach(i -> recoveries.put(i.id(), view))));
         report.instances()
-                .forEach(i -> i.places().forEach(p -> running.computeIfAbsent(p.node(), node -> new LinkedHashSet<>())
-                        .add(i.id())));
+                .forEach(i -> i.places()
+                        .forEach(p -> running.computeIfAbsent(p.node(), node -> new LinkedHashSet<>())
+                                .add(i.id())));
         this.snapshot = snapshot;
         this.report = report;
         report.nodes().stream()

@@ -41,15 +41,18 @@ final class Whereabouts {
         if (!reasons.isEmpty()) {
             report.resources().forEach(item -> ids(item).forEach(id -> parents.put(id, item.id())));
         }
-        reasons.stream().filter(Whereabouts::isAgainst).forEach(r -> avoided.computeIfAbsent(
-                        r.resource().value(), k -> new HashSet<>())
-                .add(r.node()));
+        reasons.stream()
+                .filter(Whereabouts::isAgainst)
+                .forEach(r -> avoided.computeIfAbsent(r.resource().value(), k -> new HashSet<>())
+                        .add(r.node()));
         report.nodes().forEach(n -> {
             Map<String, Long> here = started.computeIfAbsent(n.name(), k -> new HashMap<>());
             n.history().forEach(h -> lastStart(h).ifPresent(at -> here.put(h.resource(), at)));
         });
-        reasons.stream().filter(r -> weight(r) > 0).forEach(r -> best.computeIfAbsent(r.node(), k -> new HashMap<>())
-                .merge(r.resource().value(), r, this::heavier));
+        reasons.stream()
+                .filter(r -> weight(r) > 0)
+                .forEach(r -> best.computeIfAbsent(r.node(), k -> new HashMap<>())
+                        .merge(r.resource().value(), r, this::heavier));
     }
 
     private static Optional<Long> lastStart(ResourceHistory history) {

@@ -161,9 +161,11 @@ public record PairSelection(
             return false;
         }
         String id = unmarked.get().id();
-        if (session.cib().childOrEmpty("configuration").descendants().anyMatch(element -> element.attribute(
-                        "id-ref", element.attribute("reference", ""))
-                .equals(id))) {
+        if (session.cib()
+                .childOrEmpty("configuration")
+                .descendants()
+                .anyMatch(element -> element.attribute("id-ref", element.attribute("reference", ""))
+                        .equals(id))) {
             return false;
         }
         // The agent on another node may have marked the pair meanwhile.

@@ -135,9 +135,10 @@ public final class ResourceRepair {
     private static TreeSet<String> failed(ClusterReport report) {
         TreeSet<String> failed = new TreeSet<>();
         report.failures().forEach(f -> failed.add(f.resource()));
-        report.nodes().forEach(n -> n.history().stream()
-                .filter(h -> !h.failCount().isEmpty())
-                .forEach(h -> failed.add(h.resource())));
+        report.nodes()
+                .forEach(n -> n.history().stream()
+                        .filter(h -> !h.failCount().isEmpty())
+                        .forEach(h -> failed.add(h.resource())));
         return failed;
     }
 

@@ -147,19 +147,24 @@ final class AgentCalls {
         }
         return switch (outcome.end()) {
             case DONE -> answered(what, shown, with, overrides, outcome);
-            case TIMED_OUT -> throw new Refusal(
-                    ExitCode.ERROR,
-                    what + "could not be executed (Timed Out: Resource agent did not exit within specified timeout, "
-                            + patience.toSeconds() + "s" + reason(": ", outcome) + ")");
-            case MISSING -> throw new Refusal(
-                    ExitCode.NOT_INSTALLED,
-                    what + "could not be executed (Not installed" + reason(": ", outcome) + ")");
-            case REFUSED -> throw new Refusal(
-                    ExitCode.UNSAFE,
-                    "It is not safe to " + operation.key() + " " + shown + " here: " + outcome.reason());
-            case NO_NODE -> throw new Refusal(
-                    ExitCode.NOT_CONNECTED,
-                    "calling an agent requires the local node; to call one without a node, use systole agent TYPE");
+            case TIMED_OUT ->
+                throw new Refusal(
+                        ExitCode.ERROR,
+                        what
+                                + "could not be executed (Timed Out: Resource agent did not exit within specified timeout, "
+                                + patience.toSeconds() + "s" + reason(": ", outcome) + ")");
+            case MISSING ->
+                throw new Refusal(
+                        ExitCode.NOT_INSTALLED,
+                        what + "could not be executed (Not installed" + reason(": ", outcome) + ")");
+            case REFUSED ->
+                throw new Refusal(
+                        ExitCode.UNSAFE,
+                        "It is not safe to " + operation.key() + " " + shown + " here: " + outcome.reason());
+            case NO_NODE ->
+                throw new Refusal(
+                        ExitCode.NOT_CONNECTED,
+                        "calling an agent requires the local node; to call one without a node, use systole agent TYPE");
         };
     }
 

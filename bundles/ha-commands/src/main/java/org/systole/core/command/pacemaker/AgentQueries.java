@@ -21,9 +21,12 @@ final class AgentQueries {
 
     private static Map<String, TreeSet<String>> offered(Session session) {
         Map<String, TreeSet<String>> agents = new TreeMap<>();
-        session.snapshot().agents().forEach((node, all) -> all.stream()
-                .filter(a -> !a.startsWith(OF_THE_NODE))
-                .forEach(a -> agents.computeIfAbsent(a, x -> new TreeSet<>()).add(node.value())));
+        session.snapshot()
+                .agents()
+                .forEach((node, all) -> all.stream()
+                        .filter(a -> !a.startsWith(OF_THE_NODE))
+                        .forEach(a ->
+                                agents.computeIfAbsent(a, x -> new TreeSet<>()).add(node.value())));
         return agents;
     }
 

@@ -165,10 +165,11 @@ public final class CrmMon implements Command {
         Element result =
                 MonSections.shown(XmlReport.of(report, show, String.join(" ", session.line())), session.line());
         return switch (format) {
-            case "xml" -> Xml.print(
-                    session.words().has("as-xml")
-                            ? XmlReport.legacy(result, report.summary().version())
-                            : result);
+            case "xml" ->
+                Xml.print(
+                        session.words().has("as-xml")
+                                ? XmlReport.legacy(result, report.summary().version())
+                                : result);
             case "json" -> JsonText.of(result);
             case "html" -> page(session.words(), TextReport.of(report, show));
             default -> TextReport.of(report, show) + remarks(session, report);

@@ -58,11 +58,14 @@ public final class CrmNode implements Command {
         switch (asked.get()) {
             case "list" -> snapshot.report().nodes().forEach(n -> session.println(line(n)));
             case "name" -> session.println(snapshot.self().value());
-            case "cluster-id" -> session.println(new ResourceTree(snapshot.cib())
-                    .node(snapshot.self().value())
-                    .id());
-            case "partition" -> session.println(
-                    snapshot.presentWithoutWorkers().stream().map(NodeId::value).collect(Collectors.joining(" ")));
+            case "cluster-id" ->
+                session.println(new ResourceTree(snapshot.cib())
+                        .node(snapshot.self().value())
+                        .id());
+            case "partition" ->
+                session.println(snapshot.presentWithoutWorkers().stream()
+                        .map(NodeId::value)
+                        .collect(Collectors.joining(" ")));
             case "quorum" -> session.println(snapshot.quorate() ? "1" : "0");
             case "remove" -> {
                 NodeId node = NodeRemoval.certainlyOff(session, words.need("remove"));
@@ -72,9 +75,10 @@ public final class CrmNode implements Command {
                 }
                 return NodeRemoval.of(session, node);
             }
-            default -> session.println(new ResourceTree(snapshot.cib())
-                    .node(words.need("name-for-id"))
-                    .attribute("uname", ""));
+            default ->
+                session.println(new ResourceTree(snapshot.cib())
+                        .node(words.need("name-for-id"))
+                        .attribute("uname", ""));
         }
         return ExitCode.OK;
     }

@@ -128,8 +128,8 @@ public final class CrmReport implements Command {
         }
         Element version =
                 Element.of("nvpair", "id", id + "-dc-version", "name", "dc-version", "value", "1.1.24-systole");
-        return cib.replacing(
-                configuration.replacing(options.mapChildren(set -> set.id().equals(id)
+        return cib.replacing(configuration.replacing(options.mapChildren(set ->
+                set.id().equals(id)
                         ? set.mapChildren(pair -> pair.attribute("name", "").equals("dc-version") ? null : pair)
                                 .and(version)
                         : set)));

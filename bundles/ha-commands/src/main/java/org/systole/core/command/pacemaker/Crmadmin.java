@@ -60,11 +60,12 @@ public final class Crmadmin implements Command {
                 session.println(quiet ? state : "Controller on " + node + " in state " + state + ": ok");
             }
             case "nodes" -> nodes(session, now);
-            default -> session.println(
-                    quiet
-                            ? "running"
-                            : "Status of pacemakerd: 'Pacemaker is running' (last updated "
-                                    + session.show().time(session.clock().instant()) + ")");
+            default ->
+                session.println(
+                        quiet
+                                ? "running"
+                                : "Status of pacemakerd: 'Pacemaker is running' (last updated "
+                                        + session.show().time(session.clock().instant()) + ")");
         }
         return ExitCode.OK;
     }

@@ -40,8 +40,9 @@ final class OperationListing {
         }
         ClusterReport report = session.snapshot().report();
         Map<String, List<Instance>> byId = new LinkedHashMap<>();
-        report.instances().forEach(i -> byId.computeIfAbsent(i.id(), id -> new ArrayList<>())
-                .add(i));
+        report.instances()
+                .forEach(i ->
+                        byId.computeIfAbsent(i.id(), id -> new ArrayList<>()).add(i));
         OperationListing listing = new OperationListing(session);
         for (ClusterReport.NodeLine node : report.nodes()) {
             for (ClusterReport.ResourceHistory history : node.history()) {

@@ -134,11 +134,12 @@ public final class StonithAdmin implements Command {
             case "unfence" -> order(session, session.node(words.need(task)), "on");
             case "confirm" -> session.submit(new Verb.ConfirmDown(session.node(words.need(task)), session.origin()));
             case "release-brake" -> session.submit(new Verb.ReleaseBrake(words.need("reason"), session.origin()));
-            case "history" -> history(
-                    session, session.node(Optional.of(words.need(task)).filter(name -> !name.equals("*"))));
-            case "last" -> FencingHistory.last(
-                    session,
-                    words.has("as-node-id") ? nodeById(session, words.need(task)) : session.node(words.need(task)));
+            case "history" ->
+                history(session, session.node(Optional.of(words.need(task)).filter(name -> !name.equals("*"))));
+            case "last" ->
+                FencingHistory.last(
+                        session,
+                        words.has("as-node-id") ? nodeById(session, words.need(task)) : session.node(words.need(task)));
             case "list" -> queries.fencing(session.node(words.need(task)));
             case "list-registered" -> queries.registered();
             case "list-installed" -> queries.installed();

@@ -31,8 +31,7 @@ public record DrillCommand(Session session) {
                     Option.flag(' ', "fence", "fence the service's node instead of moving the service"),
                     Option.value(' ', "check", "COMMAND", "a shell command that succeeds if a client is served"),
                     Option.value(' ', "check-timeout", "SECONDS", "the time limit of that command; default: 30"))
-            .withDetails(
-                    """
+            .withDetails("""
     It needs a HEALTHY cluster, and ends after 600 s unless --timeout is given. The check runs in your own process:
     before the drill, and repeatedly while the service moves. An interrupted drill leaves no constraint behind.
     Exits with 1 if the service or the check has failed.

@@ -166,9 +166,10 @@ record DrillService(String id, boolean promotable) {
     boolean isPlacedOn(Plan plan, Snapshot now, String node) {
         NodeId place = new NodeId(node);
         if (!promotable) {
-            return wanted(now).stream().allMatch(instance -> plan.placement()
-                    .getOrDefault(new ResourceId(instance.id()), new TreeSet<>())
-                    .equals(Set.of(place)));
+            return wanted(now).stream()
+                    .allMatch(instance -> plan.placement()
+                            .getOrDefault(new ResourceId(instance.id()), new TreeSet<>())
+                            .equals(Set.of(place)));
         }
         List<String> ids = instances(now).map(Instance::primitive).toList();
         return nodes(now).equals(List.of(node))

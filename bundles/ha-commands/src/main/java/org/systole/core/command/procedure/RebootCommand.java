@@ -44,8 +44,7 @@ public final class RebootCommand {
                                 "reboot this node in its turn, after a command such as an upgrade",
                                 ADMINISTRATOR,
                                 OPTIONS)
-                        .withDetails(
-                                """
+                        .withDetails("""
     Waits for its turn and for HEALTHY, moves this node's services away, runs COMMAND, and reboots. The node
     then returns to service by itself. Start it on all nodes at once to patch the cluster. If COMMAND fails,
     or the node does not return, the others wait. --timeout limits the waiting; the default is 12 hours.

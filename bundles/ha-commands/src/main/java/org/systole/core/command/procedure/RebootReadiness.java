@@ -207,8 +207,9 @@ final class RebootReadiness {
                 && !isInOtherDomain(problem)
                 && now.report().resources().stream()
                         .filter(item -> item.id().equals(problem.subject())
-                                || item.instances().stream().anyMatch(instance -> instance.primitive()
-                                        .equals(problem.subject())))
+                                || item.instances().stream()
+                                        .anyMatch(
+                                                instance -> instance.primitive().equals(problem.subject())))
                         .map(Item::id)
                         .noneMatch(this::mayStop);
     }

@@ -98,10 +98,11 @@ public final class RebootStep {
         }
         return switch (goal) {
             case "start" -> start();
-            case "cancel" -> own.filter(turn -> turn.phase() != Phase.FAILED).isEmpty()
-                            || submit(changes.release(self, "canceled")).isEmpty()
-                    ? "waiting "
-                    : "held ";
+            case "cancel" ->
+                own.filter(turn -> turn.phase() != Phase.FAILED).isEmpty()
+                                || submit(changes.release(self, "canceled")).isEmpty()
+                        ? "waiting "
+                        : "held ";
             case "command" -> approach(Phase.COMMAND, state, unchanged);
             case "reboot" -> approach(Phase.REBOOTING, state, unchanged);
             default -> throw new UsageError("unknown step " + goal + "; use the commands of the node's version");
@@ -180,8 +181,9 @@ public final class RebootStep {
         return switch (FailoverCheck.request(session, services)) {
             case ACCEPTED -> checking;
             case NOT_MADE -> Optional.empty();
-            case UNCONFIRMED -> Optional.of(
-                    waiting(false, "the coordinator has not confirmed the request to check the failover targets"));
+            case UNCONFIRMED ->
+                Optional.of(
+                        waiting(false, "the coordinator has not confirmed the request to check the failover targets"));
         };
     }
 

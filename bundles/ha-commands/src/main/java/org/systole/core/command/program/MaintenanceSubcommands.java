@@ -29,8 +29,7 @@ import org.systole.core.command.words.UsageError;
 
 /** Declares the subcommands for planned work, and runs {@code systole maintenance}. */
 final class MaintenanceSubcommands {
-    private static final String DETAILS =
-            """
+    private static final String DETAILS = """
     Without a name, it applies to the whole cluster. In maintenance mode, resources keep running, but the cluster
     does not start, stop or monitor them. If a node and a resource share a name, write node=NAME or resource=NAME.
     """;
@@ -48,16 +47,14 @@ final class MaintenanceSubcommands {
                 MaintenanceSubcommands::end);
         table.add(
                 change("move RESOURCE NODE", "move a resource; keeps a constraint only if one is needed", OPERATOR)
-                        .withDetails(
-                                """
+                        .withDetails("""
     It waits up to 120 s. If the resource would move back without the constraint, it reports where to.
     """),
                 s -> PlannedMove.run(
                         s, s.words().operand(1, "the resource"), s.words().operand(2, "the target node")));
         table.add(
                 change("rebalance", "move resources back to their preferred nodes, one at a time", OPERATOR)
-                        .withDetails(
-                                """
+                        .withDetails("""
     The preferred node has the highest sum of location scores, including rules. A move that would stop another
     resource is skipped, and one that fails ends the command.
     """),
@@ -74,8 +71,7 @@ final class MaintenanceSubcommands {
                                 "stop the resources of a node, and let it leave the cluster",
                                 OPERATOR,
                                 Option.flag('a', "all", "instead of NODE: all nodes, which shuts down the cluster"))
-                        .withDetails(
-                                """
+                        .withDetails("""
     With --all, all resources stop in order without moving, and then all nodes leave.
     """),
                 NodeSubcommands::drain);

@@ -25,8 +25,7 @@ final class MonitoringSubcommands {
     static void declare(SubcommandTable table) {
         table.add(
                 query("status", "show cluster health and pending actions", VIEWER, ObjectCommand.FULL)
-                        .withDetails(
-                                """
+                        .withDetails("""
     It lists the problems, where each resource runs and why, and where it would fail over to. Exits with 1 if
     there are problems.
     """),
@@ -37,19 +36,14 @@ final class MonitoringSubcommands {
                                 "explain where a resource runs, or why it is stopped",
                                 VIEWER,
                                 Option.flag(' ', "scores", "also list the score of every rule on every node"))
-                        .withDetails(
-                                """
+                        .withDetails("""
     If it stops, moves or does not run, it shows the deciding reason, verified by a plan without that reason. It
     then lists what keeps it off each node, and its failures.
     """),
                 Why::run);
-        table.add(
-                query("diagnose", "list problems and how to fix them", VIEWER)
-                        .withDetails(
-                                """
+        table.add(query("diagnose", "list problems and how to fix them", VIEWER).withDetails("""
     It covers failures, blocked steps and the configuration. Exits with 1 if it finds anything.
-    """),
-                Diagnosis::print);
+    """), Diagnosis::print);
         table.add(
                 query(
                                 "availability [SERVICE]",
@@ -60,8 +54,7 @@ final class MonitoringSubcommands {
                                         "since",
                                         "TIME",
                                         "such as 30d, 12h or \"2030-1-31 12:00\"; default: all time"))
-                        .withDetails(
-                                """
+                        .withDetails("""
     Only unplanned outages lower the availability. With SERVICE, it also lists the outages and their phases.
     Exits with 105 if nothing is recorded for the service, and with 111 if the cluster does not record outages yet.
     """),

@@ -133,9 +133,12 @@ record ResourceSubcommands(Session session, Map<String, String> operands) {
 
     private static ExitCode failCounts(Session session) {
         List<List<String>> rows = new ArrayList<>();
-        session.snapshot().report().nodes().forEach(node -> node.history().stream()
-                .filter(history -> !history.failCount().isEmpty())
-                .forEach(history -> rows.add(List.of(history.resource(), node.name(), history.failCount()))));
+        session.snapshot()
+                .report()
+                .nodes()
+                .forEach(node -> node.history().stream()
+                        .filter(history -> !history.failCount().isEmpty())
+                        .forEach(history -> rows.add(List.of(history.resource(), node.name(), history.failCount()))));
         session.data("failcounts", rows, "resource node count", row -> row);
         rows.add(0, List.of("RESOURCE", "NODE", "FAILURES"));
         session.print(rows.size() == 1 ? "No resource has a fail count.\n" : Columns.of(rows));

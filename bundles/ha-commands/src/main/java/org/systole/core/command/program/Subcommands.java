@@ -78,8 +78,8 @@ final class Subcommands {
         MonitoringSubcommands.declare(table);
         table.beginTopic("Configure");
         ObjectCommand.declarations()
-                .forEach(
-                        declaration -> table.add(declaration, s -> new ObjectCommand(s, s.words(), declaration).run()));
+                .forEach(declaration ->
+                        table.add(declaration, s -> new ObjectCommand(s, s.words(), declaration).run()));
         ResourceSubcommands.declare(table);
         table.beginTopic("Automate");
         configuration();
@@ -123,13 +123,15 @@ final class Subcommands {
                 query("config history", "list the versions of the configuration", VIEWER, EVERYTHING)
                         .withDetails("Each has its time, user, command, changes and reason.\n"),
                 s -> new ConfigurationHistory(s).list());
-        table.add(query("config show VERSION", "print a version as XML", VIEWER), s -> new ConfigurationHistory(s)
-                .show());
+        table.add(
+                query("config show VERSION", "print a version as XML", VIEWER),
+                s -> new ConfigurationHistory(s).show());
         table.add(
                 query("config diff VERSION [VERSION]", "compare two versions, or one with the current one", VIEWER),
                 s -> new ConfigurationHistory(s).difference());
-        table.add(query("config blame ID", "show who changed an object", VIEWER), s -> new ConfigurationHistory(s)
-                .blame());
+        table.add(
+                query("config blame ID", "show who changed an object", VIEWER),
+                s -> new ConfigurationHistory(s).blame());
         table.add(
                 change(
                         "config rollback VERSION",
@@ -153,8 +155,7 @@ final class Subcommands {
                                         "VERSION",
                                         "the file is an edited VERSION; keep later changes of others"),
                                 Option.flag(' ', "exit-code", "exit with 2 if anything differed"))
-                        .withDetails(
-                                """
+                        .withDetails("""
     Options and node attributes that the file does not name are left unchanged.
     """),
                 Apply::run);
@@ -165,8 +166,7 @@ final class Subcommands {
                                 ADMINISTRATOR,
                                 FILE,
                                 ObjectCommand.FORCE)
-                        .withDetails(
-                                """
+                        .withDetails("""
     Each line is a resource, group, clone, constraint, stonith, alert or property command, quoted as in a shell.
     """),
                 s -> BatchCommand.run(s, table));
@@ -192,8 +192,7 @@ final class Subcommands {
                                         "so many consecutive nodes share disks; 2 makes pairs"),
                                 Option.value(' ', "spares", "N", "so many nodes of each domain stay empty"),
                                 Option.flag(' ', "create-storage", "let the servers initialize empty disks"))
-                        .withDetails(
-                                """
+                        .withDetails("""
     Creates a group of an address, a disk and a server for each alias of FS_CONF that has none yet, and shows
     the plan. FS_CONF is the file's absolute path on all nodes. ALIAS:metadata=DEVICE adds a metadata disk.
     ALIAS may be a range, and %alias in DEVICE stands for each alias. Copies FS_CONF to the nodes, and waits
@@ -206,8 +205,7 @@ final class Subcommands {
                                 "make all PVFS2 servers use a changed configuration file",
                                 ADMINISTRATOR,
                                 ObjectCommand.FORCE)
-                        .withDetails(
-                                """
+                        .withDetails("""
     Checks this node's FS_CONF, copies it to the other nodes, and restarts all servers that are running with
     another version at once. If one does not start, the previous version is restored.
     """),
@@ -225,8 +223,7 @@ final class Subcommands {
                 NodeRole::addWorkers);
         table.add(
                 query("worker key", "print the workers' key, as authkeys for a boot image", ADMINISTRATOR)
-                        .withDetails(
-                                """
+                        .withDetails("""
     It works only in a shell on a voter. All workers share this key, so its holder can take the name of a worker that
     is down or cut off. Keep other hosts off the cluster network; see docs/reference/security.md.
     """),
@@ -245,8 +242,7 @@ final class Subcommands {
                         s.words().has("keep")));
         table.add(
                 change("replace NODE [NEW]", "replace a node that is down; prints a join token", ADMINISTRATOR)
-                        .withDetails(
-                                """
+                        .withDetails("""
     NEW, a new machine or an existing node, takes over all references in the configuration.
     """),
                 Replacement::run);
@@ -308,8 +304,9 @@ final class Subcommands {
                                 .map(option -> Option.value(' ', option.name(), option.argument(), option.help()))
                                 .toList()),
                 Subcommands::simulate);
-        table.add(query("fencing drivers", "list the installed fencing drivers", VIEWER), s -> new FencingQueries(s)
-                .installed());
+        table.add(
+                query("fencing drivers", "list the installed fencing drivers", VIEWER),
+                s -> new FencingQueries(s).installed());
         table.add(
                 query("fencing check", "show which devices can fence each node", VIEWER)
                         .withDetails("It also shows which nodes can use them, and their last device check.\n"),
@@ -329,8 +326,7 @@ final class Subcommands {
                                 OPERATOR,
                                 Common.DRY_RUN,
                                 Common.TIMEOUT)
-                        .withDetails(
-                                """
+                        .withDetails("""
     Each node runs the agent's validate-all for the resources that it could run, and starts nothing. A member of a
     group stands for the whole group. It waits for 60 s unless --timeout is given. It exits with 1 if a check has
     failed, and with 124 if a node has not finished.
@@ -414,8 +410,9 @@ final class Subcommands {
                         ADMINISTRATOR,
                         ObjectCommand.FORCE),
                 s -> secret(s).set(Texts.secret(s.terminal(), Terminal.PASSWORD), false));
-        table.add(query("secret show RESOURCE PARAMETER", "print a stored value", ADMINISTRATOR), s -> secret(s)
-                .print());
+        table.add(
+                query("secret show RESOURCE PARAMETER", "print a stored value", ADMINISTRATOR),
+                s -> secret(s).print());
         table.add(
                 change("secret stash RESOURCE PARAMETER", "move a value out of the configuration", ADMINISTRATOR),
                 s -> secret(s).stash());
@@ -461,8 +458,7 @@ final class Subcommands {
         table.add(change("plugin rollback NAME", "return to its previous version", ADMINISTRATOR), PluginCommand::run);
         table.add(
                 change("plugin resume NAME", "resume calls that a crash suspended", ADMINISTRATOR)
-                        .withDetails(
-                                """
+                        .withDetails("""
     NAME is a plug-in, one of its types, an alert, a resource or a fence device.
     """),
                 PluginResume::run);

@@ -25,9 +25,10 @@ final class SystoleHelp {
 
     static String overview() {
         Map<String, Set<String>> topics = new LinkedHashMap<>();
-        Subcommands.ALL.below(List.of()).forEach(entry -> topics.computeIfAbsent(
-                        entry.topic(), topic -> new LinkedHashSet<>())
-                .add(entry.declaration().path().get(0)));
+        Subcommands.ALL
+                .below(List.of())
+                .forEach(entry -> topics.computeIfAbsent(entry.topic(), topic -> new LinkedHashSet<>())
+                        .add(entry.declaration().path().get(0)));
         return "systole: " + PURPOSE + "\n\nUsage: systole SUBCOMMAND [ARGUMENT...]\n\n"
                 + Columns.of(topics.entrySet().stream()
                         .map(topic -> List.of("  " + topic.getKey(), String.join(" ", topic.getValue())))
@@ -82,8 +83,10 @@ final class SystoleHelp {
                 .filter(declaration -> declaration.access() != Subcommand.Access.LOCAL)
                 .forEach(declaration -> {
                     String name = declaration.name();
-                    declaration.options().forEach(option -> users.computeIfAbsent(option, key -> new LinkedHashSet<>())
-                            .add(name));
+                    declaration
+                            .options()
+                            .forEach(option -> users.computeIfAbsent(option, key -> new LinkedHashSet<>())
+                                    .add(name));
                 });
         Syntax.OUTPUT.forEach(users::remove); // Commands adds these, and formats the output
         Map<String, Option> options = new LinkedHashMap<>();

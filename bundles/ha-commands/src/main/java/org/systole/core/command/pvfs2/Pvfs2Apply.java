@@ -63,13 +63,15 @@ public record Pvfs2Apply(Session session) {
     /** The nodes report their versions every few seconds, and the next command must not see the old ones. */
     private void awaitReports(Pvfs2File file) throws Refusal {
         long end = session.nanoTime() + REPORT_PATIENCE.toNanos();
-        session.await(end, () -> session.snapshot()
-                .status()
-                .health()
-                .all()
-                .noneMatch(problem -> problem.subject().equals(file.path())
-                        && (problem.code() == ProblemCode.SHARED_FILE
-                                || problem.code() == ProblemCode.SHARED_FILE_CONFLICT)));
+        session.await(
+                end,
+                () -> session.snapshot()
+                        .status()
+                        .health()
+                        .all()
+                        .noneMatch(problem -> problem.subject().equals(file.path())
+                                && (problem.code() == ProblemCode.SHARED_FILE
+                                        || problem.code() == ProblemCode.SHARED_FILE_CONFLICT)));
     }
 
     /** An earlier version of the file may be why they failed. A new server is left to {@code setup}. */

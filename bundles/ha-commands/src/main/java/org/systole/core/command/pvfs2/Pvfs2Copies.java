@@ -39,8 +39,10 @@ final class Pvfs2Copies {
         this.session = session;
         this.files = files;
         this.path = path;
-        files.inspect(session.snapshot().present(), path).forEach((node, reply) -> reply.report()
-                .ifPresentOrElse(report -> reports.put(node, report), () -> failures.put(node, reply.failure())));
+        files.inspect(session.snapshot().present(), path)
+                .forEach((node, reply) -> reply.report()
+                        .ifPresentOrElse(
+                                report -> reports.put(node, report), () -> failures.put(node, reply.failure())));
     }
 
     Pvfs2Copies refreshed() {

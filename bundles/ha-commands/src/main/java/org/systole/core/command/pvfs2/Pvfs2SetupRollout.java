@@ -41,9 +41,10 @@ final class Pvfs2SetupRollout {
         this.addsServers =
                 Pvfs2Server.allOf(Configuration.of(after), file.path()).size() > existing.size()
                         || (!awaited().isEmpty() && running.isEmpty())
-                        || running.stream().anyMatch(version -> !new Pvfs2FileChange(version, file)
-                                .addedAliases()
-                                .isEmpty());
+                        || running.stream()
+                                .anyMatch(version -> !new Pvfs2FileChange(version, file)
+                                        .addedAliases()
+                                        .isEmpty());
     }
 
     /** Empty if the command works on a file instead of a cluster. */

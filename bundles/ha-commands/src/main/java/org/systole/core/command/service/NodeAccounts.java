@@ -83,8 +83,9 @@ public final class NodeAccounts implements Accounts {
 
     @Override
     public Optional<String> seal(String name, String text) {
-        return cluster.users().user(name).map(user -> PasswordDigest.read(user.digest())
-                .seal(text));
+        return cluster.users()
+                .user(name)
+                .map(user -> PasswordDigest.read(user.digest()).seal(text));
     }
 
     private CompletableFuture<Answer> submit(LoginUpdate update) {

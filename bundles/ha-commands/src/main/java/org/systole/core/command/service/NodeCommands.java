@@ -70,8 +70,9 @@ public final class NodeCommands implements Console {
         this.commands = new Commands(
                 new Session.Surroundings(
                         cluster,
-                        new FileAudit(process.base().resolve("var/log/audit.log"), change -> cluster.audit()
-                                .keep(change)),
+                        new FileAudit(
+                                process.base().resolve("var/log/audit.log"),
+                                change -> cluster.audit().keep(change)),
                         PlanForecast.withScheduler(cluster.clock()),
                         cluster.clock()),
                 (program, bug) -> log.error("SY-1701 Command {} failed with an internal error.", program, bug));

@@ -146,9 +146,10 @@ public record ChangeReview(Session session, Policy policy) {
         mistakes.stream()
                 .filter(mistake -> !Mistakes.isInResponse(mistake))
                 .forEach(mistake -> warnings.add(Mistakes.text(mistake)));
-        impact.filter(any -> deletions).ifPresent(known -> known.deletedWhileActive()
-                .forEach((resource, node) ->
-                        warnings.add("This change deletes " + resource + ", which is active on " + node + ".")));
+        impact.filter(any -> deletions)
+                .ifPresent(known -> known.deletedWhileActive()
+                        .forEach((resource, node) -> warnings.add(
+                                "This change deletes " + resource + ", which is active on " + node + ".")));
         impact.ifPresent(known -> warnings.addAll(known.warnings()));
         return warnings;
     }

@@ -71,12 +71,11 @@ public final class Printout implements Terminal {
     public void end(List<String> line, ExitCode code) throws Refusal {
         ResultDocument document = new ResultDocument(
                 line.isEmpty() ? "" : Masking.line(line), elements, text.toString(), code, errors.toString());
-        String content =
-                switch (format) {
-                    case "xml" -> document.xml();
-                    case "json" -> document.json(data);
-                    default -> text.toString();
-                };
+        String content = switch (format) {
+            case "xml" -> document.xml();
+            case "json" -> document.json(data);
+            default -> text.toString();
+        };
         if (file.equals("-")) {
             terminal.out(content);
         } else {

@@ -93,8 +93,8 @@ final class RemoteTerminal implements Terminal {
         return switch (frame.kind()) {
             case CONTENT -> frame.content();
             case FAILED -> throw new IOException(frame.text());
-            case CALL, OUT, ERR, READ, WRITE, AGAIN, EXIT -> throw new Frame.Broken(
-                    "the client sent " + frame.kind() + " in response to a file request");
+            case CALL, OUT, ERR, READ, WRITE, AGAIN, EXIT ->
+                throw new Frame.Broken("the client sent " + frame.kind() + " in response to a file request");
         };
     }
 

@@ -11,8 +11,7 @@ import org.systole.core.command.words.UsageError;
 /** Command lines of pcs that {@code systole} spells differently. */
 public final class PcsForms {
     /** Leading keywords, and those that they stand for. */
-    private static final List<Form> SYNONYMS = forms(
-            """
+    private static final List<Form> SYNONYMS = forms("""
     (resource|stonith|constraint|property|alert) config -> $1 show
     (resource|stonith|constraint|alert) remove -> $1 delete
     (resource|stonith) op (remove|delete) -> $1 remove-op
@@ -34,8 +33,7 @@ public final class PcsForms {
     """);
 
     /** Leading keywords, and what to use instead. */
-    private static final List<Form> EQUIVALENTS = forms(
-            """
+    private static final List<Form> EQUIVALENTS = forms("""
     (resource|stonith|cluster) status -> systole status
     status (nodes|resources|cluster|xml) -> systole status
     nodes|node (list|show|status) -> systole status

@@ -126,13 +126,11 @@ final class OmittedIds {
 
     /** What identifies an element among its siblings. Those with equal keys correspond in their order. */
     private static String key(Element element) {
-        List<String> attributes =
-                switch (element.name()) {
-                    case "recipient" -> List.of("value");
-                    case "fencing-level" -> List.of(
-                            "index", "target", "target-pattern", "target-attribute", "target-value");
-                    default -> List.of("name", "uname");
-                };
+        List<String> attributes = switch (element.name()) {
+            case "recipient" -> List.of("value");
+            case "fencing-level" -> List.of("index", "target", "target-pattern", "target-attribute", "target-value");
+            default -> List.of("name", "uname");
+        };
         return element.name() + attributes.stream().map(element::attribute).toList();
     }
 }

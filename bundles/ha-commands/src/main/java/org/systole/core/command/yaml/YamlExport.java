@@ -59,11 +59,12 @@ public final class YamlExport {
     private Object value(Slot slot, List<Element> elements) {
         return switch (slot.style()) {
             case IDS -> elements.stream().map(Element::id).toList();
-            case OBJECTS -> elements.stream()
-                    .map(element -> slot.elements().contains(element.name()) && fitsSchema(element)
-                            ? object(element)
-                            : Map.of(YamlSchema.XML, Xml.print(element)))
-                    .toList();
+            case OBJECTS ->
+                elements.stream()
+                        .map(element -> slot.elements().contains(element.name()) && fitsSchema(element)
+                                ? object(element)
+                                : Map.of(YamlSchema.XML, Xml.print(element)))
+                        .toList();
             case PAIRS -> {
                 Map<String, String> pairs = new LinkedHashMap<>();
                 elements.forEach(set -> set.children()

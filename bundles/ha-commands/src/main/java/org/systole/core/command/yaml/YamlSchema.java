@@ -73,8 +73,12 @@ final class YamlSchema {
 
     static List<Slot> slots(String element) {
         return switch (element) {
-            case "primitive" -> List.of(
-                    PARAMETERS, META, UTILIZATION, new Slot("operations", Style.OBJECTS, "operations", List.of("op")));
+            case "primitive" ->
+                List.of(
+                        PARAMETERS,
+                        META,
+                        UTILIZATION,
+                        new Slot("operations", Style.OBJECTS, "operations", List.of("op")));
             case "group", "clone" -> List.of(PARAMETERS, META, slot("members", Style.OBJECTS, "primitive", "group"));
             case "op", "recipient" -> List.of(PARAMETERS, META);
             case "alert" -> List.of(PARAMETERS, META, slot("recipients", Style.OBJECTS, "recipient"));
@@ -82,10 +86,11 @@ final class YamlSchema {
             case "rsc_location" -> List.of(RULES);
             case "rsc_colocation", "rsc_order" -> List.of(slot("sets", Style.OBJECTS, "resource_set"));
             case "resource_set" -> List.of(slot("resources", Style.IDS, "resource_ref"));
-            case "rule" -> List.of(
-                    slot("expressions", Style.OBJECTS, "expression"),
-                    slot("dates", Style.OBJECTS, "date_expression"),
-                    RULES);
+            case "rule" ->
+                List.of(
+                        slot("expressions", Style.OBJECTS, "expression"),
+                        slot("dates", Style.OBJECTS, "date_expression"),
+                        RULES);
             default -> List.of();
         };
     }

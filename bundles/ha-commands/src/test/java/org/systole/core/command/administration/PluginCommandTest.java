@@ -27,9 +27,7 @@ class PluginCommandTest {
     @Test
     void listGroupsEqualNodesAndExplainsFailures() {
         assertThat(run("plugin list")).isEqualTo(ExitCode.OK);
-        assertThat(terminal.out())
-                .isEqualTo(
-                        """
+        assertThat(terminal.out()).isEqualTo("""
                 NAME  VERSION  SHA-256       ORIGIN   STATE       NODES        SERVICES  USED BY
                 demo  2.0.0    222222222222  cluster  active      node1,node2  ocf:x:Y   web,pager
                 demo  2.0.0    222222222222  cluster  unresolved  node3        ocf:x:Y   web,pager

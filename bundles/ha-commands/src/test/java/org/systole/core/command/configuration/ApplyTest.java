@@ -14,8 +14,7 @@ import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 
 class ApplyTest {
-    private static final String FILE =
-            """
+    private static final String FILE = """
             <configuration>
               <crm_config><cluster_property_set id="cib-bootstrap-options">
                 <nvpair id="o2" name="no-quorum-policy" value="stop"/></cluster_property_set></crm_config>

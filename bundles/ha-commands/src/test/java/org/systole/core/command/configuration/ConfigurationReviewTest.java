@@ -53,8 +53,9 @@ class ConfigurationReviewTest {
         assertThat(review.review("0.12", "<primitive id='x'/>").findings())
                 .singleElement()
                 .matches(f -> f.sentence().contains("<primitive> is not a configuration"));
-        assertThat(review.review("0.99", text).findings()).singleElement().matches(f -> f.sentence()
-                .contains("no version '0.99'"));
+        assertThat(review.review("0.99", text).findings())
+                .singleElement()
+                .matches(f -> f.sentence().contains("no version '0.99'"));
     }
 
     @Test

@@ -16,8 +16,7 @@ import org.systole.core.command.session.FakeTerminal;
 
 /** What Systole, agents and fence handlers have written survives each way to replace the configuration. */
 class SettingAuthorsTest {
-    private static final String SITE =
-            """
+    private static final String SITE = """
             properties: {batch-limit: 7, stonith-enabled: false}
             nodes:
               - {name: node1, attributes: {rack: a, master-site: b}}

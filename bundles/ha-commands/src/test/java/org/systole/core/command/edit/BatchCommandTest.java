@@ -21,17 +21,13 @@ class BatchCommandTest {
 
     @Test
     void appliesAllLinesAsOneChangeAndKeepsSecretsOutOfTheAuditLog() {
-        FakeTerminal terminal = new FakeTerminal()
-                .file(
-                        "-",
-                        """
+        FakeTerminal terminal = new FakeTerminal().file("-", """
                 # a service
                 resource create ip Address ip='a <b>' password=hunter2 --group web
 
                 systole resource create app unit --group web  # the server
                 constraint location web prefers node1
-                """
-                                .replace("\n", "\r\n"));
+                """.replace("\n", "\r\n"));
 
         assertThat(cluster.execute("batch", terminal)).as(terminal.err()).isEqualTo(ExitCode.OK);
 

@@ -20,9 +20,8 @@ class CausedFencingsTest {
 
     /** Three nodes, of which the first runs app. */
     private static EditedCluster cluster(boolean maintenance, String third) {
-        return new EditedCluster(assertDoesNotThrow(() -> Xml.parse(
-                "test",
-                """
+        return new EditedCluster(
+                assertDoesNotThrow(() -> Xml.parse("test", """
                 <cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0' have-quorum='1'>
                 <configuration><crm_config><cluster_property_set id='cib-bootstrap-options'>
                 <nvpair id='m' name='maintenance-mode' value='%1$s'/></cluster_property_set></crm_config>
@@ -34,8 +33,7 @@ class CausedFencingsTest {
                 <lrm_rsc_op id='app_last_0' operation_key='app_start_0' operation='start' call-id='1' rc-code='0'
                   op-status='0' interval='0' transition-key='1:1:0:x' transition-magic='0:0;1:1:0:x'/>
                 </lrm_resource></lrm_resources></lrm></node_state>
-                <node_state id='2' uname='node2' %2$s/><node_state id='3' uname='node3' %3$s/></status></cib>"""
-                        .formatted(maintenance, ONLINE, third))));
+                <node_state id='2' uname='node2' %2$s/><node_state id='3' uname='node3' %3$s/></status></cib>""".formatted(maintenance, ONLINE, third))));
     }
 
     private ExitCode execute(String line, String input) {

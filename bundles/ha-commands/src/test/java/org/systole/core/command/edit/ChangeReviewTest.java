@@ -30,9 +30,8 @@ class ChangeReviewTest {
     /** Two nodes, of which the first runs app and may promote it. */
     private static EditedCluster running(String resources, String constraints, String options) {
         String online = "in_ccm='true' crmd='online' join='member' expected='member'";
-        return new EditedCluster(assertDoesNotThrow(() -> Xml.parse(
-                "test",
-                """
+        return new EditedCluster(assertDoesNotThrow(
+                () -> Xml.parse("test", """
                 <cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0' have-quorum='1'>
                 <configuration><crm_config><cluster_property_set id='cib-bootstrap-options'>
                 <nvpair id='two' name='two-node' value='true'/>%s</cluster_property_set></crm_config>
@@ -44,8 +43,7 @@ class ChangeReviewTest {
                 <lrm_rsc_op id='app_last_0' operation_key='app_start_0' operation='start' call-id='1' rc-code='0'
                   op-status='0' interval='0' transition-key='1:1:0:x' transition-magic='0:0;1:1:0:x'/>
                 </lrm_resource></lrm_resources></lrm></node_state>
-                <node_state id='2' uname='node2' %4$s/></status></cib>"""
-                        .formatted(options, resources + DEVICE, constraints, online))));
+                <node_state id='2' uname='node2' %4$s/></status></cib>""".formatted(options, resources + DEVICE, constraints, online))));
     }
 
     private ExitCode execute(String line, String input) {
@@ -62,11 +60,7 @@ class ChangeReviewTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         resource create b ocf:a:Adress ip=1 | resources: [{primitive: b, agent: 'ocf:a:Adress'}] | 'ocf:a:Address'?
         resource create b ocf::a:Address    | resources: [{primitive: b, agent: 'ocf::a:Address'}] | 'ocf:a:Address'?
         resource create b systemd:unti      | resources: [{primitive: b, agent: 'systemd:unti'}] | 'systemd:unit'?
@@ -109,8 +103,7 @@ class ChangeReviewTest {
 
     @Test
     void aFileMayNameWhatOtherProgramsReadAndWhatComesLater() {
-        String yaml =
-                """
+        String yaml = """
                 properties: {last-backup: monday}
                 resources: [{primitive: b, agent: 'ocf:site:Printer', meta: {owner: sales}}]
                 constraints: [{location: l, rsc: app, node: node3, score: 1}]""";
@@ -195,11 +188,7 @@ class ChangeReviewTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         nodes | <node id='b' uname='b' type='remote'/>
         acls  | <acl_target id='b'/>
         """)

@@ -15,8 +15,7 @@ class NameValueSetsTest {
 
     @Test
     void setsWithRulesStayAndSharedSetsAreRefused() {
-        EditedCluster other = new EditedCluster(
-                """
+        EditedCluster other = new EditedCluster("""
         <resources><primitive id='a' class='systemd' type='a'><meta_attributes id='m'><rule id='r' score='1'>
         <date_expression id='e' operation='gt' start='2030-01-01'/></rule>
         <nvpair id='p' name='priority' value='9'/></meta_attributes></primitive>

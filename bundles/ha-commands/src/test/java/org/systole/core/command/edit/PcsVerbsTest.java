@@ -18,10 +18,7 @@ class PcsVerbsTest {
     private final EditedCluster cluster = new EditedCluster().withUnits("a", "b", "c");
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     constraint colocation add a with b -INFINITY | constraint config --full | score=-INFINITY
     constraint colocation add a with b -5 | constraint list | score=-5
     constraint location a rule score=-INFINITY not_defined ping or ping lt integer 1 | constraint show | boolean-op=or score=-INFINITY
@@ -54,10 +51,7 @@ class PcsVerbsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     cluster verify | systole verify
     resource debug-start a | crm_resource --force-start
     constraint location a rule x eq 1 or y eq 1 and z eq 1 | use parentheses

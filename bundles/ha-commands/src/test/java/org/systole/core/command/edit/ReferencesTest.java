@@ -21,8 +21,7 @@ class ReferencesTest {
 
     @Test
     void setsAndTagsShrinkButAFencingLevelDoesNot() {
-        EditedCluster other = new EditedCluster(
-                """
+        EditedCluster other = new EditedCluster("""
         <resources><primitive id='a' class='systemd' type='a'/><primitive id='b' class='systemd' type='b'/>
         <primitive id='pdu' class='stonith' type='fence_x'/></resources><constraints>
         <rsc_location id='l' rsc='t' node='node1' score='1'/><rsc_order id='o'><resource_set id='s'>

@@ -9,8 +9,7 @@ import org.systole.core.status.StatusModel.Forecast;
 
 /** The forecast for a primary whose replica has no promotion score. */
 class ElectingAgentTest {
-    private static final String NODE =
-            """
+    private static final String NODE = """
             <node_state id='%1$d' uname='node%1$d' in_ccm='true' crmd='online' join='member' expected='member'>
               <transient_attributes id='%1$d'><instance_attributes id='status-%1$d'>%2$s</instance_attributes>
               </transient_attributes>
@@ -21,8 +20,7 @@ class ElectingAgentTest {
             """;
 
     private static Forecast withoutPrimary(String agent, String constraints) throws Xml.Malformed {
-        String cib =
-                """
+        String cib = """
                 <cib validate-with='pacemaker-3.9' admin_epoch='0' epoch='1' num_updates='0' have-quorum='1'>
                 <configuration><crm_config><cluster_property_set id='options'>
                   <nvpair id='fencing' name='stonith-enabled' value='false'/></cluster_property_set></crm_config>
@@ -32,12 +30,11 @@ class ElectingAgentTest {
                   <primitive id='db' class='ocf' provider='heartbeat' type='AGENT'/>
                 </clone></resources>
                 <constraints>%s</constraints></configuration><status>%s%s%s</status></cib>
-                """
-                        .formatted(
-                                constraints,
-                                NODE.formatted(1, "<nvpair id='score' name='master-db' value='100'/>", "promote"),
-                                NODE.formatted(2, "", "start"),
-                                NODE.formatted(3, "", "start"));
+                """.formatted(
+                        constraints,
+                        NODE.formatted(1, "<nvpair id='score' name='master-db' value='100'/>", "promote"),
+                        NODE.formatted(2, "", "start"),
+                        NODE.formatted(3, "", "start"));
         return FakeCluster.of(Xml.parse("cib", cib.replace("AGENT", agent)))
                 .snapshot()
                 .status()

@@ -79,8 +79,7 @@ class PlanForecastTest {
                 CibRequest.Operation.MODIFY_OR_CREATE, "", Optional.of(payload), "ana", "crm_standby", "");
 
         assertThat(forecast(new Verb.ChangeConfiguration(request, "ana crm_standby")))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         Dry run, nothing was changed.
                         The configuration would change: changed node 5; configuration 0.12.34 -> 0.13.0.
                         The cluster would then:

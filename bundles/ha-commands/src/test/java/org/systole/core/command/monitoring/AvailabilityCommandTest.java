@@ -98,9 +98,7 @@ public class AvailabilityCommandTest {
 
         assertThat(run("systole", "availability")).isEqualTo(ExitCode.OK);
 
-        assertThat(terminal.out())
-                .isEqualTo(
-                        """
+        assertThat(terminal.out()).isEqualTo("""
                         SERVICE  STATE    AVAILABLE  OUTAGES  DOWN       LONGEST    PLANNED  DOWN    LONGEST  SINCE
                         server0  running  99.980%    1        7.2 s      7.2 s      1        0.90 s  0.90 s   Mon Nov 23 02:00:00 2026
                         server1  down     90.000%    1        1 h 0 min  1 h 0 min  0        -       -        Mon Nov 23 02:00:00 2026
@@ -126,8 +124,7 @@ public class AvailabilityCommandTest {
     @Test
     void listsThePhasesForAServiceAndInTheHistory() {
         record();
-        String phases =
-                """
+        String phases = """
                 Mon Nov 23 07:00:00 2026  server0 was down for 7.2 s, unplanned: node2 is no longer in view
                         +3.0 s  detected
                         +7.2 s  running on node1

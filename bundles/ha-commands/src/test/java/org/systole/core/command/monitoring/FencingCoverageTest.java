@@ -56,9 +56,7 @@ class FencingCoverageTest {
 
     private static Element cib() {
         try {
-            return Xml.parse(
-                    "test",
-                    """
+            return Xml.parse("test", """
                     <cib><configuration><crm_config/><nodes><node id="1" uname="node1"/><node id="2" uname="node2"/>
                     <node id="5" uname="node5"/></nodes><resources>
                     <primitive id="pdu" class="stonith" type="apc"><instance_attributes id="i"><nvpair id="n"

@@ -18,8 +18,7 @@ import org.systole.core.command.session.Session;
 
 /** What operators are told of remote nodes and bundles, which a running cluster leaves alone. */
 class LeftAloneViewTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib have-quorum="1" dc-uuid="1"><configuration><crm_config/><nodes><node id="1" uname="node1"/>
             <node id="far" uname="far" type="remote"/></nodes><resources>
             <primitive id="far" class="ocf" provider="pacemaker" type="remote"/>

@@ -11,8 +11,7 @@ import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Terminal;
 
 class UserAccessTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib epoch="1"><configuration><crm_config><cluster_property_set id="options">
               <nvpair id="acl" name="enable-acl" value="true"/></cluster_property_set></crm_config>
               <nodes/><resources/><constraints/><acls>

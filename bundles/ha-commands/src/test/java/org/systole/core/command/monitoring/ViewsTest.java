@@ -77,8 +77,9 @@ class ViewsTest {
         assertThat(resource(view, "fs1").failCount()).isEqualTo(1_000_000);
         assertThat(resource(view, "fencing").kind()).isEqualTo("clone");
         assertThat(resource(view, "strip").nodes()).containsExactly("node1", "node2", "node4", "node5");
-        assertThat(view.fencing()).singleElement().satisfies(f -> assertThat(f.outcome())
-                .isEqualTo("failed"));
+        assertThat(view.fencing())
+                .singleElement()
+                .satisfies(f -> assertThat(f.outcome()).isEqualTo("failed"));
         assertThat(view.plan().steps()).isNotEmpty();
     }
 }

@@ -55,8 +55,7 @@ class WhyTest {
     @Test
     void aGroupShowsItsOwnReasonsAndThoseOfItsMembersByNode() throws Refusal {
         assertThat(Why.of(cluster.snapshot(), forecast, "server1", Optional.empty()))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         server1 failed on node4. It was last seen on node2; whether it still runs there is unknown.
                           on node1:
                           on node2: unknown
@@ -112,10 +111,7 @@ class WhyTest {
 
     /** The group server1 runs on node2, here without stickiness or a preferred node. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
     version | no preference
     constraint location server1 prefers node2=50 | preferred node (location-server1-node2)
     resource meta server1 resource-stickiness=10 | stays where it runs (stickiness)

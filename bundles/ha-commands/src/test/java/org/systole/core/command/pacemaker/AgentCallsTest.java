@@ -43,9 +43,7 @@ class AgentCallsTest {
         assertThat(run(answer(0, ""), "--force-check=10")).isEqualTo(ExitCode.OK);
         assertThat(run(answer(7, ""), "--force-check")).isEqualTo(ExitCode.NOT_RUNNING);
         assertThat(run(answer(190, "hot"), "--force-check")).isEqualTo(ExitCode.DEGRADED);
-        assertThat(terminal.out())
-                .isEqualTo(
-                        """
+        assertThat(terminal.out()).isEqualTo("""
                         Operation force-check for server0_fs (ocf:heartbeat:Filesystem) returned 0 (ok)
                         Operation force-check for server0_fs (ocf:heartbeat:Filesystem) returned 7 (not running)
                         Operation force-check for server0_fs (ocf:heartbeat:Filesystem) returned 190 (degraded: hot)
@@ -83,9 +81,7 @@ class AgentCallsTest {
     @Test
     void programsReadTheReasonWhereAScriptWritesIt() {
         run(answer(6, "no <ip>"), "--validate", "--output-as=xml");
-        assertThat(terminal.out())
-                .contains(
-                        """
+        assertThat(terminal.out()).contains("""
                           <resource-agent-action action="validate" class="ocf" type="Filesystem" rsc="server0_fs" provider="heartbeat">
                             <overrides/>
                             <agent-status code="6" message="not configured" execution_code="0" execution_message="complete" reason="no &lt;ip&gt;"/>

@@ -20,8 +20,7 @@ import org.systole.core.command.session.Session;
  * 11.
  */
 class SimulateLocalTimeTest {
-    private static final String FILE =
-            """
+    private static final String FILE = """
             <cib validate-with='pacemaker-3.9' have-quorum='1' %s><configuration><crm_config>
             <cluster_property_set id='o'><nvpair id='s' name='stonith-enabled' value='false'/></cluster_property_set>
             </crm_config><nodes><node id='1' uname='n1'/></nodes><resources>

@@ -66,10 +66,7 @@ class DrillCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             | server9 | NO_SUCH_OBJECT | There is no resource
             | server1_fs | INVALID | systole drill server1
             | strip | INVALID | systole fencing drill

@@ -31,9 +31,7 @@ class DrillOfPrimaryTest {
     }
 
     private static FakeCluster cluster(String agent, String replicaScore, String constraint) throws Xml.Malformed {
-        Element cib = Xml.parse(
-                "test",
-                """
+        Element cib = Xml.parse("test", """
                 <cib validate-with="pacemaker-3.9" epoch="1" have-quorum="1" dc-uuid="1"><configuration>
                 <crm_config><cluster_property_set id="o"><nvpair id="o1" name="stonith-enabled" value="false"/>
                 </cluster_property_set></crm_config>
@@ -41,13 +39,12 @@ class DrillOfPrimaryTest {
                 <resources><clone id="database"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/>
                 <nvpair id="m2" name="clone-max" value="2"/></meta_attributes>
                 <primitive id="db" class="ocf" provider="heartbeat" type="%s"/></clone></resources>
-                <constraints>%s</constraints></configuration><status>%s%s%s</status></cib>"""
-                        .formatted(
-                                agent,
-                                constraint,
-                                node(1, agent, "start", replicaScore),
-                                node(2, agent, "promote", "10"),
-                                node(3, agent, "stop", "")));
+                <constraints>%s</constraints></configuration><status>%s%s%s</status></cib>""".formatted(
+                        agent,
+                        constraint,
+                        node(1, agent, "start", replicaScore),
+                        node(2, agent, "promote", "10"),
+                        node(3, agent, "stop", "")));
         return FakeCluster.of(cib).planning();
     }
 

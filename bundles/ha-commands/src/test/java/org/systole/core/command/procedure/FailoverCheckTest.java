@@ -96,9 +96,7 @@ class FailoverCheckTest {
 
     @BeforeEach
     void seed() throws Xml.Malformed {
-        cib = Xml.parse(
-                "test",
-                """
+        cib = Xml.parse("test", """
                 <cib have-quorum="1"><configuration><crm_config><cluster_property_set id="options">
                 <nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
                 <nodes><node id="node1" uname="node1"/><node id="node2" uname="node2"/>
@@ -109,8 +107,7 @@ class FailoverCheckTest {
                 <rsc_location id="next" rsc="shop" node="node2" score="10"/>
                 <rsc_location id="db-home" rsc="db" node="node3" score="20"/></constraints>
                 </configuration><status>%s</status></cib>
-                """
-                        .formatted(status(COORDINATOR, "web") + status(TARGET, "") + status(THIRD, "db")));
+                """.formatted(status(COORDINATOR, "web") + status(TARGET, "") + status(THIRD, "db")));
         apply(new Entry.Barrier(1, COORDINATOR, 1));
         apply(new Entry.Seed("id", cib, NODES, 1));
         for (NodeId node : NODES) {
@@ -121,16 +118,13 @@ class FailoverCheckTest {
 
     private static String status(NodeId node, String running) {
         String resources = Stream.of("web", "db")
-                .map(id ->
-                        """
+                .map(id -> """
                         <lrm_resource id="%1$s" class="lsb" type="%1$s"><lrm_rsc_op id="%1$s_last_0" operation="%2$s"
-                        call-id="1" rc-code="0" op-status="0" interval="0"/></lrm_resource>"""
-                                .formatted(id, id.equals(running) ? "start" : "stop"))
+                        call-id="1" rc-code="0" op-status="0" interval="0"/></lrm_resource>""".formatted(id, id.equals(running) ? "start" : "stop"))
                 .collect(Collectors.joining());
         return """
                 <node_state id="%1$s" uname="%1$s" in_ccm="true" crmd="online" join="member" expected="member"
-                crm-debug-origin="systole"><lrm id="%1$s"><lrm_resources>%2$s</lrm_resources></lrm></node_state>"""
-                .formatted(node, resources);
+                crm-debug-origin="systole"><lrm id="%1$s"><lrm_resources>%2$s</lrm_resources></lrm></node_state>""".formatted(node, resources);
     }
 
     private void setLevel(NodeId node, int level) {

@@ -31,11 +31,9 @@ class RebalanceCommandTest {
 
     private void rule(String resource, String score, String attribute, String operation, String value) {
         constraints++;
-        String xml =
-                """
+        String xml = """
                 <rsc_location id="l%1$d" rsc="%2$s"><rule id="r%1$d" score="%3$s">
-                <expression id="e%1$d" attribute="%4$s" operation="%5$s" value="%6$s"/></rule></rsc_location>"""
-                        .formatted(constraints, resource, score, attribute, operation, value);
+                <expression id="e%1$d" attribute="%4$s" operation="%5$s" value="%6$s"/></rule></rsc_location>""".formatted(constraints, resource, score, attribute, operation, value);
         run("cibadmin", "-C", "-o", "constraints", "-X", xml);
     }
 

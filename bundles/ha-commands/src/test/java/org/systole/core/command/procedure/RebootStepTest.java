@@ -53,9 +53,7 @@ class RebootStepTest {
     private void use(int nodes, String workers, String constraints) throws Xml.Malformed {
         List<String> names =
                 Stream.iterate(1, n -> n + 1).limit(nodes).map(n -> "node" + n).toList();
-        cluster = FakeCluster.of(Xml.parse(
-                "test",
-                """
+        cluster = FakeCluster.of(Xml.parse("test", """
                 <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
                 <configuration><crm_config><cluster_property_set id="options">
                   <nvpair id="fencing" name="stonith-enabled" value="false"/>
@@ -63,15 +61,14 @@ class RebootStepTest {
                 <nodes>%s</nodes><resources><primitive id="web" class="lsb" type="web"/></resources>
                 <constraints>%s</constraints>
                 <rsc_defaults><meta_attributes id="m"><nvpair id="s" name="resource-stickiness" value="9"/>
-                </meta_attributes></rsc_defaults></configuration><status workers="%s">%s</status></cib>"""
-                        .formatted(
-                                each(names, "<node id='%1$s' uname='%1$s'/>"),
-                                constraints,
-                                workers,
-                                each(
-                                        names,
-                                        "<node_state id='%1$s' uname='%1$s' in_ccm='true' crmd='online' join='member'"
-                                                + " expected='member' crm-debug-origin='systole'/>"))));
+                </meta_attributes></rsc_defaults></configuration><status workers="%s">%s</status></cib>""".formatted(
+                        each(names, "<node id='%1$s' uname='%1$s'/>"),
+                        constraints,
+                        workers,
+                        each(
+                                names,
+                                "<node_state id='%1$s' uname='%1$s' in_ccm='true' crmd='online' join='member'"
+                                        + " expected='member' crm-debug-origin='systole'/>"))));
         runWebOn("node1");
     }
 

@@ -45,13 +45,12 @@ class HiddenTest {
     /** Every element gets a word of its own, where commands may print it. */
     private Element marked(Element element) {
         String mark = "zq" + marks++ + "zq";
-        Element own =
-                switch (element.name()) {
-                    case "lrm_rsc_op" -> element.with("exit-reason", mark);
-                    case "op", "nvpair", "instance_attributes", "meta_attributes" -> element.with("id", mark);
-                    case "primitive", "group", "clone", "node" -> element.with("description", mark);
-                    default -> element;
-                };
+        Element own = switch (element.name()) {
+            case "lrm_rsc_op" -> element.with("exit-reason", mark);
+            case "op", "nvpair", "instance_attributes", "meta_attributes" -> element.with("id", mark);
+            case "primitive", "group", "clone", "node" -> element.with("description", mark);
+            default -> element;
+        };
         return own.mapChildren(this::marked);
     }
 

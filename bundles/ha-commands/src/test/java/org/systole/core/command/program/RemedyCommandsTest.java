@@ -31,8 +31,7 @@ import org.systole.core.model.ProblemCode;
 /** Only {@code systole} is on the PATH, so every remedy, hint and how-to page uses it, in a form that it accepts. */
 class RemedyCommandsTest {
     /** Where a command of Pacemaker may appear: the end of the file's name, the text, and the reason. */
-    private static final String EXCEPTIONS =
-            """
+    private static final String EXCEPTIONS = """
     /(Crm\\w+|Cibadmin|Cibsecret|StonithAdmin|AttrdUpdater|Corosync\\w+|Simulate(Batch|Options)|Masking).java; .*; describe themselves
     /cli/migrate/\\w+.java; .*; runs while Pacemaker manages the cluster
     /(Cluster|Node)MXBean.java; .*crm_mon.*; names the format of a result
@@ -96,8 +95,9 @@ class RemedyCommandsTest {
         assertThat(needingPacemaker().filter(text -> EXCEPTIONS.lines().noneMatch(line -> excuses(line, text))))
                 .as("use a subcommand of systole, or add one")
                 .isEmpty();
-        assertThat(EXCEPTIONS.lines()).as("exceptions that are still needed").allMatch(line -> needingPacemaker()
-                .anyMatch(text -> excuses(line, text)));
+        assertThat(EXCEPTIONS.lines())
+                .as("exceptions that are still needed")
+                .allMatch(line -> needingPacemaker().anyMatch(text -> excuses(line, text)));
     }
 
     @ParameterizedTest
@@ -128,8 +128,9 @@ class RemedyCommandsTest {
     }
 
     private static Stream<String> mistakes(Text text) {
-        return commands(text).stream().flatMap(arguments -> mistake(arguments).stream()
-                .map(why -> text.file() + ": systole " + String.join(" ", arguments) + ": " + why + "\n"));
+        return commands(text).stream()
+                .flatMap(arguments -> mistake(arguments).stream()
+                        .map(why -> text.file() + ": systole " + String.join(" ", arguments) + ": " + why + "\n"));
     }
 
     private static List<List<String>> commands(Text text) {

@@ -67,8 +67,7 @@ import org.yaml.snakeyaml.Yaml;
 
 /** What holds for every declared subcommand. Each has a sample call, on a cluster whose node5 is down. */
 class SubcommandsTest {
-    private static final String SETUP =
-            """
+    private static final String SETUP = """
     resource create one lsb:one --force
     resource create two lsb:two clone --force
     resource create three lsb:three --group team --force
@@ -82,8 +81,7 @@ class SubcommandsTest {
     """;
 
     /** A pattern of names, and their operands. The first line that matches counts. */
-    private static final String SAMPLES =
-            """
+    private static final String SAMPLES = """
     fence (history|forget)|maintenance .*|attribute list = node2
     availability = --since 30d
     fence confirm = node5 --is-off

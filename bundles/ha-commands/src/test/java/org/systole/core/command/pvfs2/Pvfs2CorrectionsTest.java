@@ -13,8 +13,7 @@ import org.systole.core.command.pvfs2.Pvfs2Layout.Disk;
 import org.systole.core.status.StorageCreationProblems;
 
 class Pvfs2CorrectionsTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib><configuration><resources><group id="g">
               <primitive id="disk" class="ocf" provider="heartbeat" type="Filesystem"><instance_attributes id="d">
                 <nvpair id="d1" name="device" value="/dev/disk/by-label/one"/>

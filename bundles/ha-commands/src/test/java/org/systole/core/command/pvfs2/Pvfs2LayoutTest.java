@@ -15,8 +15,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.support.Pvfs2Parser;
 
 class Pvfs2LayoutTest {
-    private static final String CONF =
-            """
+    private static final String CONF = """
             <Defaults>
                 TCPBindSpecific yes
                 StorageSpace /san/a

@@ -12,8 +12,9 @@ class NodeInstrumentsTest {
 
     @Test
     void readsThemOffTheSnapshot() {
-        assertThat(instruments.devices()).isNotEmpty().allSatisfy(d -> assertThat(d.said())
-                .isEqualTo("not checked yet"));
+        assertThat(instruments.devices())
+                .isNotEmpty()
+                .allSatisfy(d -> assertThat(d.said()).isEqualTo("not checked yet"));
         assertThat(instruments.versions(1))
                 .singleElement()
                 .extracting(Version::user)

@@ -33,9 +33,7 @@ class PrintoutTest {
     @Test
     void wordsStandInTheDocumentAsOutput() {
         assertThat(run("crm_node -n --output-as=xml")).isZero();
-        assertThat(terminal.out())
-                .isEqualTo(
-                        """
+        assertThat(terminal.out()).isEqualTo("""
                         <pacemaker-result api-version="2.25" request="crm_node -n --output-as=xml">
                           <command code="0">
                             <output source="stdout">node1

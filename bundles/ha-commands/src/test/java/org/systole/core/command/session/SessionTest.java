@@ -56,16 +56,18 @@ class SessionTest {
 
         assertThat(cluster.asked()).isEmpty();
         assertThat(terminal.out()).isEqualTo("it would\n");
-        assertThat(audited).singleElement().satisfies(e -> assertThat(e.outcome())
-                .isEqualTo("dry run"));
+        assertThat(audited)
+                .singleElement()
+                .satisfies(e -> assertThat(e.outcome()).isEqualTo("dry run"));
     }
 
     @Test
     void aRefusalKeepsItsCodeAndIsAudited() {
         assertThatThrownBy(() -> session().change(Operation.MODIFY, Element.of("primitive", "id", "nobody")))
                 .isInstanceOfSatisfying(Refusal.class, e -> assertThat(e.code()).isEqualTo(ExitCode.NO_SUCH_OBJECT));
-        assertThat(audited).singleElement().satisfies(e -> assertThat(e.outcome())
-                .startsWith("refused: "));
+        assertThat(audited)
+                .singleElement()
+                .satisfies(e -> assertThat(e.outcome()).startsWith("refused: "));
     }
 
     @Test

@@ -12,8 +12,7 @@ import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 
 class LocalFindingsTest {
-    private static final String HEARTBEAT =
-            """
+    private static final String HEARTBEAT = """
             <cib admin_epoch="0" epoch="0" num_updates="0"><configuration><crm_config/><nodes/><resources>
             <primitive id="strip" class="stonith" type="external/site"/>
             <primitive id="s" class="ocf" provider="external" type="PVFS2"><instance_attributes id="i"><attributes>

@@ -134,10 +134,12 @@ public final class ClusterClock {
 
     /** Whose clock is wrong, and by how much. */
     public List<String> problems() {
-        long right = agreement.map(Agreement::ahead).orElseGet(() -> readings.values().stream()
-                .map(Reading::ahead)
-                .min(Comparator.naturalOrder())
-                .orElse(0L));
+        long right = agreement
+                .map(Agreement::ahead)
+                .orElseGet(() -> readings.values().stream()
+                        .map(Reading::ahead)
+                        .min(Comparator.naturalOrder())
+                        .orElse(0L));
         told.keySet().retainAll(readings.keySet());
         readings.forEach((node, reading) -> tell(node, reading.ahead() - right));
         return agreement.isPresent() ? wrong() : different();

@@ -137,8 +137,9 @@ public final class FencingMethods {
     /** Whether a worker's resources could start elsewhere while it runs: at another site, or after a fabric fencing. */
     public boolean canBeReplacedWhileRunning(NodeId worker) {
         return !state.tickets().children().isEmpty()
-                || levels(worker).levels().stream().anyMatch(level -> level.devices().stream()
-                        .noneMatch(device -> device.cutsPower(traits(device))));
+                || levels(worker).levels().stream()
+                        .anyMatch(level ->
+                                level.devices().stream().noneMatch(device -> device.cutsPower(traits(device))));
     }
 
     public boolean usesUnfencing() {

@@ -118,8 +118,9 @@ public final class RebootCompletion {
     }
 
     private boolean maySwitchOnWithoutQuorum() {
-        return unfinished.values().stream().anyMatch(attempt -> known.layout()
-                .maySwitchOnWithoutQuorum(attempt, known.view.members().keySet()));
+        return unfinished.values().stream()
+                .anyMatch(attempt -> known.layout()
+                        .maySwitchOnWithoutQuorum(attempt, known.view.members().keySet()));
     }
 
     private boolean isVoteNeeded() {

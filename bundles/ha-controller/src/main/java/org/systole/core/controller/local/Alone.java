@@ -459,15 +459,18 @@ public final class Alone {
     }
 
     private void begin(List<Intent> intents, long index) {
-        fork.node(known.self()).resources().values().forEach(r -> r.pending().ifPresent(p -> {
-            if (p.id().index() == forked(index) && intents.contains(p.intent())) {
-                acted = true;
-                participant.suspend(true);
-                participant.monitors().end(p.intent().resource());
-                running.put(p.id(), p.intent());
-                known.effect(new Effect.Operate(p.id(), p.intent(), p.definition()));
-            }
-        }));
+        fork.node(known.self())
+                .resources()
+                .values()
+                .forEach(r -> r.pending().ifPresent(p -> {
+                    if (p.id().index() == forked(index) && intents.contains(p.intent())) {
+                        acted = true;
+                        participant.suspend(true);
+                        participant.monitors().end(p.intent().resource());
+                        running.put(p.id(), p.intent());
+                        known.effect(new Effect.Operate(p.id(), p.intent(), p.definition()));
+                    }
+                }));
     }
 
     /** Positions of the fork lie far beyond any of the log, so that ids never meet. */

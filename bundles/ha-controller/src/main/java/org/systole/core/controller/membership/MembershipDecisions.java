@@ -153,9 +153,10 @@ public final class MembershipDecisions {
 
     /** Whether the recorded incarnation or a later one was in a view, so that the node is really gone. */
     private boolean wasInView(NodeRecord record) {
-        return record.incarnation().stream().allMatch(recorded -> views.lastSeen(record.node())
-                .filter(last -> isAtLeast(last, recorded))
-                .isPresent());
+        return record.incarnation().stream()
+                .allMatch(recorded -> views.lastSeen(record.node())
+                        .filter(last -> isAtLeast(last, recorded))
+                        .isPresent());
     }
 
     /** A view may be older than the record, and a boot that was declared dead never joins again. */

@@ -81,11 +81,12 @@ public final class NodeShutdowns {
         return !active.get(true).isEmpty()
                 && plan.runnable(action -> false).stream().noneMatch(step -> concerns(step.action(), id))
                 // The stop of the others waits for that of an unmanaged resource.
-                && active.get(false).stream().allMatch(resource -> plan.steps().stream()
-                        .anyMatch(step -> step.action() instanceof Action.ResourceAction stop
-                                && stop.operation() == Action.Operation.STOP
-                                && stop.resource().equals(resource)
-                                && stop.node().equals(id)));
+                && active.get(false).stream()
+                        .allMatch(resource -> plan.steps().stream()
+                                .anyMatch(step -> step.action() instanceof Action.ResourceAction stop
+                                        && stop.operation() == Action.Operation.STOP
+                                        && stop.resource().equals(resource)
+                                        && stop.node().equals(id)));
     }
 
     private static boolean concerns(Action action, NodeId node) {

@@ -193,10 +193,11 @@ record BannedService(
 
     /** Whether a resource that runs would have to leave its node. */
     boolean isInterruptedBy(SortedMap<ResourceId, SortedSet<NodeId>> forecast, ClusterState state) {
-        return nodes.entrySet().stream().anyMatch(entry -> entry.getValue().stream()
-                .filter(node ->
-                        !forecast.getOrDefault(entry.getKey(), new TreeSet<>()).contains(node))
-                .map(node -> state.node(node).resources().get(entry.getKey()))
-                .anyMatch((ResourceRecord record) -> record != null && !record.certainlyInactive()));
+        return nodes.entrySet().stream()
+                .anyMatch(entry -> entry.getValue().stream()
+                        .filter(node -> !forecast.getOrDefault(entry.getKey(), new TreeSet<>())
+                                .contains(node))
+                        .map(node -> state.node(node).resources().get(entry.getKey()))
+                        .anyMatch((ResourceRecord record) -> record != null && !record.certainlyInactive()));
     }
 }

@@ -118,13 +118,16 @@ public final class Cleanups {
             return;
         }
         long over = known.at() - limit.toSeconds();
-        known.state.nodes().values().forEach(node -> node.resources().forEach((resource, record) -> {
-            boolean expired = record.lockedSince() > 0 && record.lockedSince() <= over;
-            if (expired && record.pending().isEmpty() && cleanUp(resource, node.node())) {
-                known.info("SY-1016 " + resource + " no longer waits for " + node.node()
-                        + ": shutdown-lock-limit has expired");
-            }
-        }));
+        known.state
+                .nodes()
+                .values()
+                .forEach(node -> node.resources().forEach((resource, record) -> {
+                    boolean expired = record.lockedSince() > 0 && record.lockedSince() <= over;
+                    if (expired && record.pending().isEmpty() && cleanUp(resource, node.node())) {
+                        known.info("SY-1016 " + resource + " no longer waits for " + node.node()
+                                + ": shutdown-lock-limit has expired");
+                    }
+                }));
     }
 
     private boolean cleanUp(ResourceId resource, NodeId node) {

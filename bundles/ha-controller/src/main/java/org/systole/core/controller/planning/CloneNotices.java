@@ -121,8 +121,10 @@ final class CloneNotices {
 
     /** A new plan has come: rounds that are in it go on, those that are not any more are over. */
     void planned(Plan plan) {
-        rounds.values().forEach(round -> fenced(round).forEach(copy -> lists.get(round.key.whole())
-                .onBegin(round.key.about(), copy.resource(), copy.node())));
+        rounds.values()
+                .forEach(round -> fenced(round)
+                        .forEach(copy ->
+                                lists.get(round.key.whole()).onBegin(round.key.about(), copy.resource(), copy.node())));
         SortedMap<String, Round> byAct = new TreeMap<>();
         SortedSet<Key> present = new TreeSet<>();
         for (Plan.Step step : plan.steps()) {
@@ -282,7 +284,8 @@ final class CloneNotices {
 
     /** Whether the operation has to wait until all copies of its clone were told what happened before. */
     boolean holds(Intent intent) {
-        return owed.stream().flatMap(round -> round.after.keySet().stream()).anyMatch(copy -> copy.resource()
-                .equals(intent.resource()));
+        return owed.stream()
+                .flatMap(round -> round.after.keySet().stream())
+                .anyMatch(copy -> copy.resource().equals(intent.resource()));
     }
 }

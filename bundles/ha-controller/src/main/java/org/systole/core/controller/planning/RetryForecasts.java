@@ -75,9 +75,10 @@ final class RetryForecasts {
     void planned(Optional<Plan> forecast) {
         if (forecast.isPresent()) {
             SortedMap<ResourceId, SortedSet<NodeId>> nodes = BannedService.nodesOf(forecast.get(), state);
-            services.forEach((id, service) -> candidate(id).ifPresent(bans -> service.recoveredBy(nodes, state)
-                    .map(resource -> new Attempt(resource, bans, service.isInterruptedBy(nodes, state)))
-                    .ifPresent(attempts.get(id)::add)));
+            services.forEach((id, service) -> candidate(id)
+                    .ifPresent(bans -> service.recoveredBy(nodes, state)
+                            .map(resource -> new Attempt(resource, bans, service.isInterruptedBy(nodes, state)))
+                            .ifPresent(attempts.get(id)::add)));
         }
         round++;
     }

@@ -48,9 +48,12 @@ public record Returning(Element configuration, SortedMap<ResourceId, NodeId> pla
 
     private static SortedSet<ResourceId> stopping(ClusterState state) {
         SortedSet<ResourceId> found = new TreeSet<>();
-        state.nodes().values().forEach(node -> node.resources().forEach((resource, record) -> record.pending()
-                .filter(p -> p.intent().operation().equals("stop"))
-                .ifPresent(p -> found.add(resource))));
+        state.nodes()
+                .values()
+                .forEach(node -> node.resources()
+                        .forEach((resource, record) -> record.pending()
+                                .filter(p -> p.intent().operation().equals("stop"))
+                                .ifPresent(p -> found.add(resource))));
         return found;
     }
 

@@ -229,18 +229,12 @@ class FencingDecisionsTest {
         known.state = ClusterState.empty();
         index = 0;
         apply(new Entry.Barrier(1, SELF, 100));
-        apply(new Entry.Seed(
-                "11111111-2222-3333-4444-555555555555",
-                Xml.parse(
-                        "test",
-                        """
+        apply(new Entry.Seed("11111111-2222-3333-4444-555555555555", Xml.parse("test", """
                         <cib epoch="4"><configuration><crm_config/><nodes/><resources>
                         <primitive id="power" class="stonith" type="strip"/></resources><constraints>
                         <rsc_location id="l" rsc="power" node="node3" score="-INFINITY"/>
                         </constraints></configuration><status/></cib>
-                        """),
-                NODES,
-                100));
+                        """), NODES, 100));
         join();
         lost(NODES.get(0));
 

@@ -160,9 +160,11 @@ class TakeoverTest {
     void aHeuristicRunsBeforeThePowerDevice() {
         OneOfTwo node = new OneOfTwo(NODE1, true, ON).losePeer().after(10);
 
-        assertThat(node.steps).singleElement().isInstanceOfSatisfying(TakeoverStep.PowerOff.class, off -> assertThat(
-                        off.order().devices())
-                .containsExactly("ping", "power"));
+        assertThat(node.steps)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        TakeoverStep.PowerOff.class,
+                        off -> assertThat(off.order().devices()).containsExactly("ping", "power"));
     }
 
     @Test

@@ -82,16 +82,13 @@ class AloneTest {
         apply(new Entry.Barrier(1, SELF, 100));
         apply(new Entry.Seed(
                 "11111111-2222-3333-4444-555555555555",
-                Xml.parse(
-                        "test",
-                        """
+                Xml.parse("test", """
                 <cib epoch="4"><configuration><crm_config><cluster_property_set id="o">
                 <nvpair id="o-q" name="no-quorum-policy" value="%s"/>
                 </cluster_property_set></crm_config><nodes/><resources>
                 <primitive id="web" class="ocf" provider="x" type="Y">%s</primitive>
                 </resources><constraints/></configuration><status/></cib>
-                """
-                                .formatted(policy, webSettings)),
+                """.formatted(policy, webSettings)),
                 NODES,
                 100));
         for (NodeId node : NODES) {
@@ -183,8 +180,9 @@ class AloneTest {
         known.view = new View(3, new TreeMap<>(Map.of(SELF, life(SELF), NODES.get(1), life(NODES.get(1)))));
         decide();
 
-        assertThat(alone.problems()).singleElement().matches(problem -> problem.id()
-                .equals("unprobed-node:node1"));
+        assertThat(alone.problems())
+                .singleElement()
+                .matches(problem -> problem.id().equals("unprobed-node:node1"));
     }
 
     @Test

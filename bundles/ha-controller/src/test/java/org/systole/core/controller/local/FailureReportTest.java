@@ -17,8 +17,7 @@ import org.systole.core.state.operation.OperationRecord.Ended;
 
 /** What an operator says has failed is recovered as if a monitor had found it. */
 class FailureReportTest {
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             <crm_config/><nodes/><resources>
             <primitive id="web" class="ocf" provider="x" type="Y"><operations>
             <op id="m" name="monitor" interval="11s"/></operations></primitive>

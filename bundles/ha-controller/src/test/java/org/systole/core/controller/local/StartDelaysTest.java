@@ -11,14 +11,10 @@ import org.systole.core.controller.event.Effect;
 import org.systole.core.state.LogLevel;
 
 class StartDelaysTest {
-    private final Members members = new Members(
-            """
+    private final Members members = new Members("""
             <resources><primitive id='web' class='ocf' provider='x' type='Y'><operations>
               <op id='s' name='start' interval='0' start-delay='1m'/></operations></primitive></resources>
-            """,
-            "ocf:x:Y",
-            "systole:node",
-            LogLevel.WORD + LogLevel.NEWEST);
+            """, "ocf:x:Y", "systole:node", LogLevel.WORD + LogLevel.NEWEST);
     private final Participant participant = new Participant(members.known);
 
     @BeforeEach

@@ -23,8 +23,7 @@ class CloneNoticesTest {
     private static final NodeId NODE1 = Members.NODE1;
     private static final NodeId NODE2 = Members.NODE2;
     private static final NodeId NODE3 = Members.SELF;
-    private static final String CLONE =
-            """
+    private static final String CLONE = """
             <crm_config>
             <cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/></cluster_property_set>
             </crm_config><nodes/><resources>

@@ -22,15 +22,12 @@ import org.systole.policy.Plan;
 
 /** What the cluster does when nodes are told to leave, one soon after the other or alone. */
 class LeaveRequestsTest {
-    private final Members members = new Members(
-            """
+    private final Members members = new Members("""
                     <crm_config><cluster_property_set id="o">
                     <nvpair id="o-w" name="stonith-watchdog-timeout" value="30"/></cluster_property_set></crm_config>
                     <resources><primitive id="web" class="ocf" provider="x" type="Y"/>
                     <primitive id="power" class="stonith" type="z"/></resources>
-                    """,
-            "ocf:x:Y",
-            "systole:node");
+                    """, "ocf:x:Y", "systole:node");
     private final Planning planning = new Planning(members.known);
     private final Participant participant = new Participant(members.known);
 

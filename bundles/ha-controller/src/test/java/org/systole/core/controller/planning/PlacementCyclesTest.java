@@ -18,8 +18,7 @@ import org.systole.core.state.Entry;
 
 /** Plans that undo each other come to an end, and restarts with another cause pin nothing. */
 class PlacementCyclesTest {
-    private static final String BETWEEN_TWO =
-            """
+    private static final String BETWEEN_TWO = """
             <rsc_location id='home' rsc='db' node='node1' score='50'/>
             <rsc_order id='after-disk' first='disk' then='db'/>
             <rsc_colocation id='with-disk' rsc='app' with-rsc='disk' score='INFINITY'/>

@@ -54,11 +54,7 @@ class PlanMakerTest {
 
     private void cluster() throws Xml.Malformed {
         lead(NODES.get(0));
-        apply(new Entry.Seed(
-                "11111111-2222-3333-4444-555555555555",
-                Xml.parse(
-                        "test",
-                        """
+        apply(new Entry.Seed("11111111-2222-3333-4444-555555555555", Xml.parse("test", """
                 <cib epoch="4"><configuration><crm_config/><nodes/><resources>
                 <group id="g"><primitive id="disk" class="ocf" provider="x" type="Y"/>
                 <primitive id="web" class="ocf" provider="x" type="Y"><operations>
@@ -72,9 +68,7 @@ class PlanMakerTest {
                 <rsc_location id="l" rsc="g"><rule id="r" score="50">
                 <expression id="e" attribute="fast" operation="eq" value="yes"/></rule></rsc_location>
                 </constraints></configuration><status/></cib>
-                """),
-                NODES,
-                time));
+                """), NODES, time));
         NODES.forEach(n -> join(n, 1));
     }
 
@@ -129,28 +123,30 @@ class PlanMakerTest {
             case 1 -> apply(new Entry.ConfirmDown(node, "ana", time));
             case 2 -> join(node, (int) index);
             case 3 -> lead(node);
-            case 4 -> apply(new Entry.SetAttribute(
-                    node, "fast", random.nextBoolean() ? Optional.of("yes") : Optional.empty(), time));
+            case 4 ->
+                apply(new Entry.SetAttribute(
+                        node, "fast", random.nextBoolean() ? Optional.of("yes") : Optional.empty(), time));
             case 5 -> time += random.nextInt(100);
             case 6 -> stickiness(random.nextInt(200));
             case 7 -> apply(new Entry.CleanUp(new ResourceId("db"), Optional.empty(), time));
-            default -> apply(new Entry.Results(
-                    node,
-                    lives.get(node),
-                    List.of(new Entry.Result(
-                            new ResourceId("web"),
-                            "monitor",
-                            10_000,
-                            Optional.ofNullable(state.node(node).resources().get(new ResourceId("web")))
-                                    .map(ResourceRecord::last)
-                                    .orElse(IntentId.NONE),
-                            false,
-                            Ended.DONE,
-                            7,
-                            "gone",
-                            "",
-                            5)),
-                    time));
+            default ->
+                apply(new Entry.Results(
+                        node,
+                        lives.get(node),
+                        List.of(new Entry.Result(
+                                new ResourceId("web"),
+                                "monitor",
+                                10_000,
+                                Optional.ofNullable(state.node(node).resources().get(new ResourceId("web")))
+                                        .map(ResourceRecord::last)
+                                        .orElse(IntentId.NONE),
+                                false,
+                                Ended.DONE,
+                                7,
+                                "gone",
+                                "",
+                                5)),
+                        time));
         }
         return "node " + node + " of " + state.version();
     }

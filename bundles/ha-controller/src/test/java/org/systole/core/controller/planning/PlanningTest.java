@@ -14,8 +14,7 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 
 class PlanningTest {
-    private static final String TWO =
-            """
+    private static final String TWO = """
             <crm_config/><nodes/><resources>
             <primitive id="web" class="ocf" provider="x" type="Y"/>
             <primitive id="db" class="ocf" provider="x" type="Y"/>

@@ -156,21 +156,25 @@ public final class AlertForwarding implements RemoteNotifiers, TestMessages {
         Reader reader = new Reader(message);
         String verb = reader.text();
         return switch (verb) {
-            case HAS_NOTIFIER -> CompletableFuture.completedFuture(new Writer()
-                    .text(worker.notifiers().types().contains(reader.text()))
-                    .bytes());
+            case HAS_NOTIFIER ->
+                CompletableFuture.completedFuture(new Writer()
+                        .text(worker.notifiers().types().contains(reader.text()))
+                        .bytes());
             case DELIVER -> deliverHere(reader.text(), reader.text(), reader.request());
             case RUN_AGENT -> runAgentHere(reader.text(), Long.parseLong(reader.text()), reader.request());
-            case TEST -> onNewThread(
-                    () -> new Writer().results(test(reader.text(), true)).bytes());
+            case TEST ->
+                onNewThread(
+                        () -> new Writer().results(test(reader.text(), true)).bytes());
             default -> CompletableFuture.failedFuture(new IllegalArgumentException("unknown alert request " + verb));
         };
     }
 
     private CompletableFuture<byte[]> deliverHere(String destination, String type, Request request) {
-        return exclusively(destination, () -> worker.notifiers()
-                .deliver(destination, type, request)
-                .orElseGet(() -> new Delivery.TryAgain("the notifier '" + type + "' was just removed")));
+        return exclusively(
+                destination,
+                () -> worker.notifiers()
+                        .deliver(destination, type, request)
+                        .orElseGet(() -> new Delivery.TryAgain("the notifier '" + type + "' was just removed")));
     }
 
     private CompletableFuture<byte[]> runAgentHere(String destination, long number, Request request) {
@@ -188,7 +192,8 @@ public final class AlertForwarding implements RemoteNotifiers, TestMessages {
     }
 
     private static <T> CompletableFuture<T> onNewThread(Supplier<T> work) {
-        return CompletableFuture.supplyAsync(work, task -> DaemonThreads.create(task, "systole-alert-forwarded")
-                .start());
+        return CompletableFuture.supplyAsync(
+                work,
+                task -> DaemonThreads.create(task, "systole-alert-forwarded").start());
     }
 }

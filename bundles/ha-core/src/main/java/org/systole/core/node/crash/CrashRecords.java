@@ -89,8 +89,9 @@ final class CrashRecords {
 
     private static boolean isObsolete(PluginCrash crash, ClusterState state, SuspensionRules rules) {
         boolean old = rules.now() - crash.time() > MEMORY.toSeconds();
-        boolean deleted = state.configuration().descendants().noneMatch(element -> element.id()
-                .equals(crash.subject()));
+        boolean deleted = state.configuration()
+                .descendants()
+                .noneMatch(element -> element.id().equals(crash.subject()));
         return (old && (deleted || !rules.suspends(crash))) || isReplaced(crash, state);
     }
 

@@ -64,14 +64,15 @@ final class FirstCalls {
         ResourceId resource = new ResourceId(call.subject());
         return switch (call.operation()) {
             case "validate-all" -> true;
-            case "probe" -> !survived.contains(key(call))
-                    || now.state().newResources().contains(resource);
-            case "start" -> !survived.contains(key(call))
-                    && now.state()
-                            .view()
-                            .primitive(resource)
-                            .filter(primitive -> primitive.cloned())
-                            .isPresent();
+            case "probe" ->
+                !survived.contains(key(call)) || now.state().newResources().contains(resource);
+            case "start" ->
+                !survived.contains(key(call))
+                        && now.state()
+                                .view()
+                                .primitive(resource)
+                                .filter(primitive -> primitive.cloned())
+                                .isPresent();
             default -> false;
         };
     }

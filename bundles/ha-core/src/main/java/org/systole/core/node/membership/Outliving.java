@@ -274,12 +274,13 @@ public final class Outliving implements NodeServices.Service, LostMajority {
         String[] words = who.split(" ", 2);
         return Optional.of(
                 switch (record.life()) {
-                    case ONLINE -> new Entry.Lost(
-                            state.coordinatorTerm(),
-                            node,
-                            record.incarnation(),
-                            "was declared permanently lost by " + who,
-                            at);
+                    case ONLINE ->
+                        new Entry.Lost(
+                                state.coordinatorTerm(),
+                                node,
+                                record.incarnation(),
+                                "was declared permanently lost by " + who,
+                                at);
                     case UNSEEN, UNCLEAN -> new Entry.ConfirmDown(node, who, at);
                     case DOWN -> new Entry.RemoveNode(node, words[0], words[words.length - 1], at);
                 });

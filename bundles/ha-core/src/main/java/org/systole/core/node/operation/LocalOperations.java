@@ -254,13 +254,12 @@ public final class LocalOperations {
 
     private static Execution execution(OperationRunner.Outcome outcome, Restart restart, String reason) {
         ResourceAgent.Result result = outcome.result();
-        Ended ended =
-                switch (outcome.end()) {
-                    case DONE -> ended(result.status());
-                    case TIMED_OUT -> Ended.TIMEOUT;
-                    case AGENT_MISSING -> Ended.NOT_INSTALLED;
-                    case DEFERRED -> Ended.CANCELLED;
-                };
+        Ended ended = switch (outcome.end()) {
+            case DONE -> ended(result.status());
+            case TIMED_OUT -> Ended.TIMEOUT;
+            case AGENT_MISSING -> Ended.NOT_INSTALLED;
+            case DEFERRED -> Ended.CANCELLED;
+        };
         boolean notRun =
                 outcome.end() == OperationRunner.End.AGENT_MISSING || outcome.end() == OperationRunner.End.DEFERRED;
         return new Execution(

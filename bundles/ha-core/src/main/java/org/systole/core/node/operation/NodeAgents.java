@@ -122,13 +122,12 @@ public final class NodeAgents implements LocalAgents {
     }
 
     private static Outcome outcome(OperationRunner.Outcome o) {
-        End end =
-                switch (o.end()) {
-                    case DONE -> End.DONE;
-                    case TIMED_OUT -> End.TIMED_OUT;
-                    case AGENT_MISSING -> End.MISSING;
-                    case DEFERRED -> End.REFUSED;
-                };
+        End end = switch (o.end()) {
+            case DONE -> End.DONE;
+            case TIMED_OUT -> End.TIMED_OUT;
+            case AGENT_MISSING -> End.MISSING;
+            case DEFERRED -> End.REFUSED;
+        };
         return new Outcome(end, o.result().status().code(), o.result().reason(), "");
     }
 

@@ -171,10 +171,11 @@ public record UpdateTrial(
 
     /** Empty if no service offers the type. A failure is thrown, so that the launcher refuses the bundle. */
     static <S, T> Optional<T> metadata(Offers<S> registry, String type, Offers.Work<S, T> work) {
-        return registry.call(type, "metadata", METADATA_TIMEOUT, work).map(result -> result.value()
-                .orElseThrow(() -> new IllegalStateException(
-                        "the metadata of " + type + ": " + result.reason(),
-                        result.failure().orElse(null))));
+        return registry.call(type, "metadata", METADATA_TIMEOUT, work)
+                .map(result -> result.value()
+                        .orElseThrow(() -> new IllegalStateException(
+                                "the metadata of " + type + ": " + result.reason(),
+                                result.failure().orElse(null))));
     }
 
     private Stream<Usage> alerts(ClusterState state) {

@@ -207,70 +207,83 @@ public final class VerbCodec {
     private static Verb verb(Element e) {
         String origin = e.attribute("origin", "");
         return switch (e.name()) {
-            case "configure" -> new Verb.ChangeConfiguration(
-                    new CibRequest(
-                            CibRequest.Operation.valueOf(e.attribute("operation", "")),
-                            e.attribute("target", ""),
-                            e.children().stream().skip(secretCount(e)).findFirst(),
-                            e.attribute("user", ""),
-                            e.attribute("client", ""),
-                            e.attribute("reason", "")),
-                    origin,
-                    Boolean.parseBoolean(e.attribute("force", "false")),
-                    KeptSecrets.read(e.children().stream().limit(secretCount(e))));
-            case "attribute" -> new Verb.SetTransientAttribute(
-                    node(e),
-                    e.attribute("name", ""),
-                    e.attribute("value"),
-                    origin,
-                    Long.parseLong(e.attribute("delay", "0")),
-                    e.attribute("increment").flatMap(Increment::parse));
-            case "cleanup" -> new Verb.CleanUp(
-                    new ResourceId(e.attribute("resource", "")),
-                    e.attribute("node").map(NodeId::new),
-                    origin);
+            case "configure" ->
+                new Verb.ChangeConfiguration(
+                        new CibRequest(
+                                CibRequest.Operation.valueOf(e.attribute("operation", "")),
+                                e.attribute("target", ""),
+                                e.children().stream().skip(secretCount(e)).findFirst(),
+                                e.attribute("user", ""),
+                                e.attribute("client", ""),
+                                e.attribute("reason", "")),
+                        origin,
+                        Boolean.parseBoolean(e.attribute("force", "false")),
+                        KeptSecrets.read(e.children().stream().limit(secretCount(e))));
+            case "attribute" ->
+                new Verb.SetTransientAttribute(
+                        node(e),
+                        e.attribute("name", ""),
+                        e.attribute("value"),
+                        origin,
+                        Long.parseLong(e.attribute("delay", "0")),
+                        e.attribute("increment").flatMap(Increment::parse));
+            case "cleanup" ->
+                new Verb.CleanUp(
+                        new ResourceId(e.attribute("resource", "")),
+                        e.attribute("node").map(NodeId::new),
+                        origin);
             case "fail" -> new Verb.Fail(new ResourceId(e.attribute("resource", "")), node(e), origin);
-            case "fence" -> new Verb.Fence(
-                    node(e),
-                    e.attribute("how", ""),
-                    e.attribute("reason", ""),
-                    origin,
-                    Long.parseLong(e.attribute("delay", "0")),
-                    Boolean.parseBoolean(e.attribute("rebooted", "false")));
+            case "fence" ->
+                new Verb.Fence(
+                        node(e),
+                        e.attribute("how", ""),
+                        e.attribute("reason", ""),
+                        origin,
+                        Long.parseLong(e.attribute("delay", "0")),
+                        Boolean.parseBoolean(e.attribute("rebooted", "false")));
             case "confirm" -> new Verb.ConfirmDown(node(e), origin);
             case "release-brake" -> new Verb.ReleaseBrake(e.attribute("reason", ""), origin);
-            case "forget-fencings" -> new Verb.ForgetFencings(
-                    e.attribute("node").map(NodeId::new), origin);
+            case "forget-fencings" ->
+                new Verb.ForgetFencings(e.attribute("node").map(NodeId::new), origin);
             case "prove-devices" -> new Verb.ProveDevices(origin);
-            case "check-targets" -> new Verb.CheckTargets(
-                    e.children("resource")
-                            .map(resource -> new ResourceId(resource.id()))
-                            .toList(),
-                    origin);
+            case "check-targets" ->
+                new Verb.CheckTargets(
+                        e.children("resource")
+                                .map(resource -> new ResourceId(resource.id()))
+                                .toList(),
+                        origin);
             case "ticket" -> new Verb.ChangeTicket(TicketChange.of(e), origin);
-            case "secret" -> new Verb.KeepSecret(
-                    new ResourceId(e.attribute("resource", "")), e.attribute("name", ""), e.attribute("value"), origin);
+            case "secret" ->
+                new Verb.KeepSecret(
+                        new ResourceId(e.attribute("resource", "")),
+                        e.attribute("name", ""),
+                        e.attribute("value"),
+                        origin);
             case "login" -> new Verb.UpdateLogin(LoginUpdate.read(e), origin);
-            case "user" -> new Verb.KeepUser(
-                    e.attribute("name", ""), e.attribute("role").flatMap(Role::of), e.attribute("digest"), origin);
-            case "plugin" -> new Verb.ChangePlugin(
-                    e.id(),
-                    e.attribute("name", ""),
-                    PluginCodec.jar(e, "jar"),
-                    e.children("holder").map(VerbCodec::node).toList(),
-                    origin);
-            case "add-node" -> new Verb.AddNode(
-                    node(e),
-                    List.of(e.attribute("reached-at", "").split(" ")),
-                    e.attribute("witness").isPresent(),
-                    e.attribute("user", ""),
-                    e.attribute("client", ""));
+            case "user" ->
+                new Verb.KeepUser(
+                        e.attribute("name", ""), e.attribute("role").flatMap(Role::of), e.attribute("digest"), origin);
+            case "plugin" ->
+                new Verb.ChangePlugin(
+                        e.id(),
+                        e.attribute("name", ""),
+                        PluginCodec.jar(e, "jar"),
+                        e.children("holder").map(VerbCodec::node).toList(),
+                        origin);
+            case "add-node" ->
+                new Verb.AddNode(
+                        node(e),
+                        List.of(e.attribute("reached-at", "").split(" ")),
+                        e.attribute("witness").isPresent(),
+                        e.attribute("user", ""),
+                        e.attribute("client", ""));
             case "remove-node" -> new Verb.RemoveNode(node(e), e.attribute("user", ""), e.attribute("client", ""));
-            case "nodes" -> new Verb.ChangeNodes(
-                    NodesChange.of(e.children().get(0)), e.attribute("user", ""), e.attribute("client", ""));
+            case "nodes" ->
+                new Verb.ChangeNodes(
+                        NodesChange.of(e.children().get(0)), e.attribute("user", ""), e.attribute("client", ""));
             case "drain" -> new Verb.Drain(node(e), origin);
-            default -> throw new IllegalArgumentException(
-                    "<" + e.name() + "> is not a request that this version supports");
+            default ->
+                throw new IllegalArgumentException("<" + e.name() + "> is not a request that this version supports");
         };
     }
 
@@ -314,13 +327,14 @@ public final class VerbCodec {
     private static Answer answer(Element e) {
         String text = e.attribute("text", "");
         return switch (e.name()) {
-            case "done" -> new Answer.Done(
-                    text,
-                    e.children("warning").map(w -> w.attribute("text", "")).toList());
+            case "done" ->
+                new Answer.Done(
+                        text,
+                        e.children("warning").map(w -> w.attribute("text", "")).toList());
             case "refused" -> new Answer.Refused(Integer.parseInt(e.attribute("code", "1")), text);
             case "unknown" -> new Answer.Unknown(text);
-            default -> throw new IllegalArgumentException(
-                    "<" + e.name() + "> is not a response that this version supports");
+            default ->
+                throw new IllegalArgumentException("<" + e.name() + "> is not a response that this version supports");
         };
     }
 

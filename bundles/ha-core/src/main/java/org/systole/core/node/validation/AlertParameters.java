@@ -16,10 +16,11 @@ final class AlertParameters {
         for (Alert alert : alerts) {
             notifiers.apply(alert.notifierType()).stream()
                     .filter(parameter -> parameter.required()
-                            && alert.recipients().stream().anyMatch(recipient -> recipient
-                                    .parameters()
-                                    .getOrDefault(parameter.name(), parameter.defaultValue())
-                                    .isBlank()))
+                            && alert.recipients().stream()
+                                    .anyMatch(recipient -> recipient
+                                            .parameters()
+                                            .getOrDefault(parameter.name(), parameter.defaultValue())
+                                            .isBlank()))
                     .forEach(parameter -> missing.add("Alert " + alert.id() + " lacks the required parameter "
                             + parameter.name() + " (" + parameter.description() + ")"));
         }

@@ -242,8 +242,9 @@ public final class ChangeCheck implements NodeServices.Service {
     private Map<NodeId, List<Question>> sheets(
             NodeSnapshot now, CibRequest request, Element draft, KeptSecrets secrets) {
         if (secrets.all().isEmpty()
-                && CHECKED.stream().allMatch(s -> draft.child(s)
-                        .equals(now.state().configuration().child(s)))) {
+                && CHECKED.stream()
+                        .allMatch(s -> draft.child(s)
+                                .equals(now.state().configuration().child(s)))) {
             return Map.of();
         }
         Element cib = cib(now);

@@ -246,8 +246,9 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
 
     @Override
     public void register(NodeServices services) {
-        services.onRequest(Dispatch.CHECK, (from, body) -> check(ParameterCheck.sheet(body))
-                .thenApply(ParameterCheck::encode));
+        services.onRequest(
+                Dispatch.CHECK,
+                (from, body) -> check(ParameterCheck.sheet(body)).thenApply(ParameterCheck::encode));
         services.onClose(this::close);
     }
 }

@@ -159,8 +159,9 @@ final class MissingDependencies {
             return true;
         }
         Path target = resolved.computeIfAbsent(root, MissingDependencies::resolve);
-        return paths(text).anyMatch(path -> resolved.computeIfAbsent(path, MissingDependencies::resolve)
-                .startsWith(target));
+        return paths(text)
+                .anyMatch(path -> resolved.computeIfAbsent(path, MissingDependencies::resolve)
+                        .startsWith(target));
     }
 
     /** Without an existing top-level directory, the text may be part of a URL or a path on another machine. */

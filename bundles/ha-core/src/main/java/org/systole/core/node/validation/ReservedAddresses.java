@@ -22,8 +22,9 @@ public record ReservedAddresses(List<String> clusterAddresses) {
             if (network instanceof NodeSettings.Transport.Unicast unicast) {
                 addresses.addAll(unicast.peers());
                 if (settings.isWorker()) {
-                    unicast.peers().forEach(voter -> sourceAddress(voter, unicast.port())
-                            .ifPresent(addresses::add));
+                    unicast.peers()
+                            .forEach(voter ->
+                                    sourceAddress(voter, unicast.port()).ifPresent(addresses::add));
                 }
             } else if (network instanceof NodeSettings.Transport.Multicast multicast
                     && network.bindAddress().isBlank()) {

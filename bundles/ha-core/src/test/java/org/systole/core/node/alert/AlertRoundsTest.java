@@ -31,8 +31,7 @@ import org.systole.core.settings.NodeSettings.Transport;
 class AlertRoundsTest {
     private static final NodeId SELF = new NodeId("n1");
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9">
               <configuration>
                 <crm_config><cluster_property_set id="o">
@@ -110,12 +109,13 @@ class AlertRoundsTest {
             node.start();
 
             await().atMost(LIMIT).until(() -> Files.exists(seen));
-            await().atMost(LIMIT).untilAsserted(() -> assertThat(Files.readAllLines(seen))
-                    .containsOnlyOnce(
-                            "node 7 member",
-                            "resource start 6 not configured",
-                            "attribute 7 fail-count-web#start_0 INFINITY",
-                            "resource stop 0 ok"));
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(Files.readAllLines(seen))
+                            .containsOnlyOnce(
+                                    "node 7 member",
+                                    "resource start 6 not configured",
+                                    "attribute 7 fail-count-web#start_0 INFINITY",
+                                    "resource stop 0 ok"));
             await().atMost(LIMIT)
                     .untilAsserted(() -> assertThat(node.snapshot().agents().get(SELF))
                             .filteredOn(word -> word.startsWith("systole:alert:"))

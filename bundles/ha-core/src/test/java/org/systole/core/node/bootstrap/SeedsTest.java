@@ -9,8 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SeedsTest {
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0">\r
               <configuration>\r
                 <crm_config/>\r

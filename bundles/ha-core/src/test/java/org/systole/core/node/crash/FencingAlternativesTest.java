@@ -18,8 +18,7 @@ import org.systole.core.state.machine.Applier;
 class FencingAlternativesTest {
     private static final NodeId SELF = new NodeId("n1");
     private static final NodeId TARGET = new NodeId("n2");
-    private static final String DEVICE =
-            """
+    private static final String DEVICE = """
             <primitive id='%1$s' class='stonith' type='%2$s'><instance_attributes id='%1$s-a'>
             <nvpair id='%1$s-h' name='pcmk_host_list' value='n2'/></instance_attributes></primitive>""";
 

@@ -20,8 +20,7 @@ class MissingPvfs2ServersTest {
         return """
                 <primitive id='s%2$s' class='ocf' provider='external' type='PVFS2'><instance_attributes id='i%2$s'>
                 <nvpair id='f%2$s' name='fsconfig' value='%1$s'/><nvpair id='a%2$s' name='alias' value='%2$s'/>
-                </instance_attributes></primitive>"""
-                .formatted(file, alias);
+                </instance_attributes></primitive>""".formatted(file, alias);
     }
 
     private List<Problem> problems(String resources) throws Exception {

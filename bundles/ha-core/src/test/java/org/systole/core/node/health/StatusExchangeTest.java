@@ -346,10 +346,11 @@ class StatusExchangeTest {
         third.incarnation = new Incarnation("uuid", "boot", 2);
 
         for (int round = 0; round < 2; round++) {
-            assertThat(List.of(leader, second)).allSatisfy(node -> assertThat(node.shown())
-                    .singleElement()
-                    .asString()
-                    .contains("no recent status report of n3"));
+            assertThat(List.of(leader, second))
+                    .allSatisfy(node -> assertThat(node.shown())
+                            .singleElement()
+                            .asString()
+                            .contains("no recent status report of n3"));
             rounds(1);
         }
     }
@@ -421,10 +422,11 @@ class StatusExchangeTest {
         form();
         third.incarnation = new Incarnation("uuid", "next boot", 2);
         rounds(2);
-        assertThat(nodes).allSatisfy(node -> assertThat(node.shown())
-                .singleElement()
-                .asString()
-                .startsWith("n3 has not joined the cluster yet"));
+        assertThat(nodes)
+                .allSatisfy(node -> assertThat(node.shown())
+                        .singleElement()
+                        .asString()
+                        .startsWith("n3 has not joined the cluster yet"));
         state = Applier.apply(state, new Position(1, 1), new Entry.Joined(1, third.name, third.incarnation, 100))
                 .state();
         assertThat(nodes).allMatch(node -> node.shown().isEmpty());

@@ -96,8 +96,9 @@ class AuditRoundsTest {
     }
 
     private void awaitEverywhere(String... whats) {
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(nodes.values())
-                .allSatisfy(n -> assertThat(whats(n)).containsExactlyInAnyOrder(whats)));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(nodes.values())
+                        .allSatisfy(n -> assertThat(whats(n)).containsExactlyInAnyOrder(whats)));
     }
 
     private static List<String> whats(AuditRounds rounds) {

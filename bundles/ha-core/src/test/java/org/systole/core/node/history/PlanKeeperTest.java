@@ -43,13 +43,11 @@ class PlanKeeperTest {
     }
 
     private void start(String option, int limit) throws Xml.Malformed {
-        String cib =
-                """
+        String cib = """
                 <cib><configuration><crm_config><cluster_property_set id="s">
                   <nvpair id="n" name="%s" value="%d"/>
                 </cluster_property_set></crm_config>
-                <resources><primitive id="power" class="stonith" type="z"/></resources></configuration></cib>"""
-                        .formatted(option, limit);
+                <resources><primitive id="power" class="stonith" type="z"/></resources></configuration></cib>""".formatted(option, limit);
         apply(new Entry.Barrier(1, SELF, 100));
         apply(new Entry.Seed("11111111-2222-3333-4444-555555555555", Xml.parse("t", cib), List.of(SELF, OTHER), 100));
         for (NodeId node : List.of(SELF, OTHER)) {

@@ -17,10 +17,7 @@ class CallMetaTest {
     }
 
     private static Map<String, String> meta(String resource, Map<String, String> lists) throws Xml.Malformed {
-        Configuration configuration = Configuration.of(
-                Xml.parse(
-                        "cib.xml",
-                        """
+        Configuration configuration = Configuration.of(Xml.parse("cib.xml", """
                         <cib><configuration>
                           <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/><node id="3" uname="n3"/></nodes>
                           <resources>

@@ -111,9 +111,7 @@ class ClaimGuardTest {
     @BeforeEach
     void formCluster() throws Xml.Malformed {
         apply(new Entry.Barrier(1, SELF, 1));
-        Element cib = Xml.parse(
-                "test",
-                """
+        Element cib = Xml.parse("test", """
                 <cib><configuration><resources><primitive id='disk' class='ocf' provider='x' type='Y'/>
                 <primitive id='alias' class='ocf' provider='x' type='Y'/></resources></configuration></cib>""");
         apply(new Entry.Seed("id", cib, List.of(SELF, PEER), 1));

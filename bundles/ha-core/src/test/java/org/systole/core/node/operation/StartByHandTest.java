@@ -45,18 +45,12 @@ class StartByHandTest {
 
     StartByHandTest() throws Xml.Malformed {
         apply(new Entry.Barrier(1, HERE, 100));
-        apply(new Entry.Seed(
-                "id",
-                Xml.parse(
-                        "test",
-                        """
+        apply(new Entry.Seed("id", Xml.parse("test", """
                         <cib epoch="1"><configuration><crm_config/><nodes/><resources>
                         <primitive id="web" class="ocf" provider="x" type="Y"><meta_attributes id="m">
                         <nvpair id="n" name="target-role" value="Stopped"/></meta_attributes></primitive>
                         </resources><constraints/></configuration><status/></cib>
-                        """),
-                List.of(HERE, THERE),
-                100));
+                        """), List.of(HERE, THERE), 100));
         for (NodeId node : List.of(HERE, THERE)) {
             apply(new Entry.Joined(1, node, life(node), 100));
             apply(new Entry.Agents(

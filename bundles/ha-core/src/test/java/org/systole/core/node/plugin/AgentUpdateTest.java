@@ -45,8 +45,7 @@ class AgentUpdateTest {
     private static final String TYPE = "ocf:acme:Web";
     private static final NodeId SELF = new NodeId("n2");
     private static final Optional<Definition> DEFINITION = Optional.of(new Definition(TYPE, new TreeMap<>()));
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib><configuration><resources>
               <primitive id="web" class="ocf" provider="acme" type="Web"/>
               <primitive id="cache" class="ocf" provider="acme" type="Web">

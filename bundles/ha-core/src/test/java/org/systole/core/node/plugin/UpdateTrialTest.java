@@ -26,8 +26,7 @@ import org.systole.core.state.machine.Applier;
 class UpdateTrialTest {
     private static final Service DRIVER = new Service("fencing", "strip");
     private static final Service NOTIFIER = new Service("notifier", "pager");
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib><configuration><resources><primitive id="power" class="stonith" type="strip">
               <instance_attributes id="p"><nvpair id="p1" name="host" value="a"/></instance_attributes>
             </primitive></resources><alerts><alert id="night" path="pager"><recipient id="r" value="1"/>

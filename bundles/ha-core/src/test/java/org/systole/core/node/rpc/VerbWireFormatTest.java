@@ -47,8 +47,7 @@ class VerbWireFormatTest {
                         .map(verb -> new String(VerbCodec.encode(verb), UTF_8).strip() + "\n")
                         .sorted()
                         .collect(Collectors.joining()))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         <add-node node="node9" reached-at="192.0.2.9 198.51.100.9" user="ana" client="test" origin="test for ana"/>
                         <attribute node="node2" name="load" delay="5000" value="2" increment="value+=1" origin="ana test"/>
                         <check-targets origin="ana test"><resource id="web"/></check-targets>

@@ -50,15 +50,12 @@ class ObservedStatusTest {
 
     private void form(boolean maintenance) throws Xml.Malformed {
         state = ClusterState.empty();
-        Element cib = Xml.parse(
-                "test",
-                """
+        Element cib = Xml.parse("test", """
                 <cib><configuration><crm_config><cluster_property_set id='o'>
                 <nvpair id='m' name='maintenance-mode' value='%s'/>
                 <nvpair id='f' name='stonith-enabled' value='false'/></cluster_property_set></crm_config><nodes/>
                 <resources><primitive id='web' class='ocf' provider='x' type='Y'/></resources></configuration></cib>
-                """
-                        .formatted(maintenance));
+                """.formatted(maintenance));
         ResourceId web = new ResourceId("web");
         apply(new Entry.Barrier(1, HOST, 100));
         apply(new Entry.Seed("id", cib, List.of(HOST, OTHER), 100));

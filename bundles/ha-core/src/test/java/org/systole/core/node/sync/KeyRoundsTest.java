@@ -79,10 +79,12 @@ class KeyRoundsTest {
     void goesOnWithTheOldKeysWhileTheFileIsBadAndSaysWhere() throws IOException {
         write("auth 1\n1 sha1 another-" + SECRET + "\n");
         look(3);
-        assertThat(rounds.problems()).singleElement().satisfies(text -> assertThat(text)
-                .startsWith(file + ":2: key 1 differs from the key 1 in use")
-                .endsWith("Until that is fixed, n1 continues to use keys [1], sending with 1")
-                .doesNotContain(SECRET));
+        assertThat(rounds.problems())
+                .singleElement()
+                .satisfies(text -> assertThat(text)
+                        .startsWith(file + ":2: key 1 differs from the key 1 in use")
+                        .endsWith("Until that is fixed, n1 continues to use keys [1], sending with 1")
+                        .doesNotContain(SECRET));
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         look(3);
@@ -126,10 +128,11 @@ class KeyRoundsTest {
     @ValueSource(ints = {0, 11})
     void inALargeViewEveryNodeTellsOfOneThatDiffers(int odd) throws IOException, BadSettings {
         AskingNodes nodes = new AskingNodes(12);
-        assertThat(large(nodes, odd)).allSatisfy(node -> assertThat(node.problems())
-                .singleElement()
-                .asString()
-                .contains(nodes.names().get(odd) + ": auth 1 with keys 1, 2"));
+        assertThat(large(nodes, odd))
+                .allSatisfy(node -> assertThat(node.problems())
+                        .singleElement()
+                        .asString()
+                        .contains(nodes.names().get(odd) + ": auth 1 with keys 1, 2"));
     }
 
     @Test

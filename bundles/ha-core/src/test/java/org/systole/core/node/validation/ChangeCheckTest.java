@@ -112,11 +112,13 @@ class ChangeCheckTest {
                             List.of(ResourceAgent.Parameter.required("server", "the mail server"))));
                 }
                 return switch (node.value()) {
-                    case "n2" -> local(node)
-                            .check(ParameterCheck.sheet(Arrays.copyOfRange(question, 1, question.length)))
-                            .thenApply(ParameterCheck::encode);
-                    case "n3" -> CompletableFuture.failedFuture(
-                            new IOException("a question of an unknown kind " + question[0] + " from n1"));
+                    case "n2" ->
+                        local(node)
+                                .check(ParameterCheck.sheet(Arrays.copyOfRange(question, 1, question.length)))
+                                .thenApply(ParameterCheck::encode);
+                    case "n3" ->
+                        CompletableFuture.failedFuture(
+                                new IOException("a question of an unknown kind " + question[0] + " from n1"));
                     default -> new CompletableFuture<>(); // never
                 };
             }
@@ -152,11 +154,7 @@ class ChangeCheckTest {
         TreeMap<NodeId, Incarnation> members = new TreeMap<>();
         List<Entry> entries = new java.util.ArrayList<>(List.of(
                 new Entry.Barrier(1, SELF, 100),
-                new Entry.Seed(
-                        "11111111-2222-3333-4444-555555555555",
-                        Xml.parse(
-                                "test",
-                                """
+                new Entry.Seed("11111111-2222-3333-4444-555555555555", Xml.parse("test", """
                                 <cib epoch="4"><configuration><crm_config/><nodes><node id="1" uname="n1"/></nodes><resources>
                                   <primitive id="web" class="ocf" provider="test" type="Native">
                                     <instance_attributes id="web-p"><nvpair id="web-m" name="mode" value="on"/>
@@ -176,9 +174,7 @@ class ChangeCheckTest {
                                   <rsc_location id="l1" rsc="web" node="n5" score="-INFINITY"/>
                                   <rsc_location id="l2" rsc="g" node="n2" score="-INFINITY"/>
                                 </constraints></configuration><status/></cib>
-                                """),
-                        NODES,
-                        100)));
+                                """), NODES, 100)));
         for (NodeId node : NODES) {
             Incarnation life = new Incarnation("uuid-" + node, "boot", 1);
             members.put(node, life);
@@ -220,28 +216,27 @@ class ChangeCheckTest {
         return """
                <primitive id="%1$s"><instance_attributes id="%1$s-p">
                  <nvpair id="%1$s-%2$s" name="%2$s" value="%3$s"/></instance_attributes></primitive>
-               """
-                .formatted(resource, name, value);
+               """.formatted(resource, name, value);
     }
 
-    private static final String MISTYPED =
-            """
+    private static final String MISTYPED = """
             <primitive id="web"><instance_attributes id="web-p">
               <nvpair id="web-m" name="mode" value="maybe"/></instance_attributes></primitive>
             """;
 
     @Test
     void aCoordinatorWithoutTheNotifierChecksAnAlertWithThatOfAnotherNode() throws Exception {
-        String alerts =
-                """
+        String alerts = """
                 <cib><configuration><alerts><alert id="mail" path="email"><instance_attributes id="mail-p">
                   <nvpair id="mail-s" name="%s" value="mx"/></instance_attributes>
                   <recipient id="mail-r" value="ops"/></alert></alerts></configuration></cib>
                 """;
 
         assertThat(change(Operation.MODIFY_OR_CREATE, alerts.formatted("sever"), false))
-                .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.sentence())
-                        .contains("Alert mail lacks the required parameter server (the mail server)"));
+                .isInstanceOfSatisfying(
+                        Answer.Refused.class,
+                        refused -> assertThat(refused.sentence())
+                                .contains("Alert mail lacks the required parameter server (the mail server)"));
         assertThat(change(Operation.MODIFY_OR_CREATE, alerts.formatted("server"), false))
                 .isInstanceOf(Answer.Done.class);
     }
@@ -261,19 +256,23 @@ class ChangeCheckTest {
     @Test
     void theReferenceToAMissingSecretIsNotJudged() throws Exception {
         assertThat(change(Operation.MODIFY, MISTYPED.replace("maybe", "lrm://"), false))
-                .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.warnings())
-                        .singleElement()
-                        .asString()
-                        .contains("systole secret set web mode"));
+                .isInstanceOfSatisfying(
+                        Answer.Done.class,
+                        done -> assertThat(done.warnings())
+                                .singleElement()
+                                .asString()
+                                .contains("systole secret set web mode"));
     }
 
     @Test
     void forceChangesItAllTheSameAndSaysSo() throws Exception {
         assertThat(change(Operation.MODIFY, MISTYPED, true))
-                .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.warnings())
-                        .singleElement()
-                        .asString()
-                        .contains("because of --force", "mode=maybe"));
+                .isInstanceOfSatisfying(
+                        Answer.Done.class,
+                        done -> assertThat(done.warnings())
+                                .singleElement()
+                                .asString()
+                                .contains("because of --force", "mode=maybe"));
         assertThat(commits).hasValue(1);
     }
 
@@ -286,19 +285,23 @@ class ChangeCheckTest {
     @Test
     void aScriptOnlyWarns() throws Exception {
         assertThat(change(Operation.MODIFY_OR_CREATE, set("old", "mode", "maybe"), false))
-                .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.warnings())
-                        .singleElement()
-                        .asString()
-                        .contains("mode=maybe of old"));
+                .isInstanceOfSatisfying(
+                        Answer.Done.class,
+                        done -> assertThat(done.warnings())
+                                .singleElement()
+                                .asString()
+                                .contains("mode=maybe of old"));
     }
 
     @Test
     void whatWasWrongBeforeDoesNotStandInTheWayOfAnotherChange() throws Exception {
         assertThat(change(Operation.MODIFY, set("bad", "file", ""), false))
-                .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.warnings())
-                        .singleElement()
-                        .asString()
-                        .startsWith("n1: mode=odd of bad"));
+                .isInstanceOfSatisfying(
+                        Answer.Done.class,
+                        done -> assertThat(done.warnings())
+                                .singleElement()
+                                .asString()
+                                .startsWith("n1: mode=odd of bad"));
     }
 
     @Test
@@ -309,25 +312,27 @@ class ChangeCheckTest {
 
     @Test
     void aParameterThatAFencingDriverDoesNotKnowIsRefused() throws Exception {
-        String device =
-                """
+        String device = """
                 <primitive id="power" class="stonith" type="strip"><instance_attributes id="power-p">
                   <nvpair id="power-%1$s" name="%1$s" value="2"/></instance_attributes></primitive>
                 """;
         assertThat(change(Operation.CREATE, device.formatted("swich"), false))
-                .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.sentence())
-                        .contains("n1, n2", "power", "swich=2", "did you mean 'switch'?"));
+                .isInstanceOfSatisfying(
+                        Answer.Refused.class,
+                        refused -> assertThat(refused.sentence())
+                                .contains("n1, n2", "power", "swich=2", "did you mean 'switch'?"));
         assertThat(change(Operation.CREATE, device.formatted("switch"), false))
-                .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.warnings())
-                        .singleElement()
-                        .asString()
-                        .contains("ipaddr is required"));
+                .isInstanceOfSatisfying(
+                        Answer.Done.class,
+                        done -> assertThat(done.warnings())
+                                .singleElement()
+                                .asString()
+                                .contains("ipaddr is required"));
     }
 
     @Test
     void aNodesAttributeThatBringsABadValueIsRefused() throws Exception {
-        String attribute =
-                """
+        String attribute = """
                 <node id="1" uname="n1"><instance_attributes id="n1-a">
                   <nvpair id="n1-s" name="site" value="%s"/></instance_attributes></node>
                 """;
@@ -336,8 +341,9 @@ class ChangeCheckTest {
                 .isEqualTo(new Answer.Done("changed"));
         assertThat(asked).isEmpty();
         assertThat(change(Operation.MODIFY_OR_CREATE, attribute.formatted("b"), false))
-                .isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.sentence())
-                        .contains("n1: mode=maybe of by"));
+                .isInstanceOfSatisfying(
+                        Answer.Refused.class,
+                        refused -> assertThat(refused.sentence()).contains("n1: mode=maybe of by"));
         assertThat(asked).noneMatch(a -> a.startsWith("n2"));
     }
 
@@ -345,13 +351,10 @@ class ChangeCheckTest {
     void deletingAndWhatDidNotChangeIsNotAskedAbout() throws Exception {
         change(Operation.DELETE, "<nvpair id=\"web-m\"/>", false);
         change(Operation.DELETE, "<primitive id=\"bad\"/>", false);
-        change(
-                Operation.MODIFY,
-                """
+        change(Operation.MODIFY, """
                 <primitive id="bad"><meta_attributes id="bad-meta">
                   <nvpair id="bad-t" name="target-role" value="Stopped"/></meta_attributes></primitive>
-                """,
-                false);
+                """, false);
 
         assertThat(commits).hasValue(3);
         assertThat(asked).isEmpty();
@@ -366,16 +369,17 @@ class ChangeCheckTest {
     @Test
     void aSkippedValidationIsReportedAndRefusesNothing() throws Exception {
         assertThat(change(Operation.MODIFY, set("old", "skipped", "1"), false))
-                .isInstanceOfSatisfying(Answer.Done.class, done -> assertThat(done.warnings())
-                        .singleElement()
-                        .asString()
-                        .endsWith("old: unchecked: no view"));
+                .isInstanceOfSatisfying(
+                        Answer.Done.class,
+                        done -> assertThat(done.warnings())
+                                .singleElement()
+                                .asString()
+                                .endsWith("old: unchecked: no view"));
     }
 
     @Test
     void aScriptLearnsOfItsClone() throws Exception {
-        String clone =
-                """
+        String clone = """
                 <clone id="c"><meta_attributes id="c-m"><nvpair id="c-p" name="promotable" value="true"/>
                 </meta_attributes><primitive id="db" class="ocf" provider="test" type="Script">
                 <instance_attributes id="db-p"><nvpair id="db-r" name="replicated" value="1"/></instance_attributes>
@@ -414,7 +418,9 @@ class ChangeCheckTest {
                         () -> CompletableFuture.completedFuture(new Answer.Done("changed")))
                 .get(60, TimeUnit.SECONDS);
 
-        assertThat(answer).isInstanceOfSatisfying(Answer.Refused.class, refused -> assertThat(refused.sentence())
-                .contains("of vault is neither on nor off"));
+        assertThat(answer)
+                .isInstanceOfSatisfying(
+                        Answer.Refused.class,
+                        refused -> assertThat(refused.sentence()).contains("of vault is neither on nor off"));
     }
 }

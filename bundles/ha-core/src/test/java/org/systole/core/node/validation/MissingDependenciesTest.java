@@ -51,9 +51,10 @@ class MissingDependenciesTest {
         String xml = "<cib><configuration><resources>" + resources + "</resources><constraints>" + constraints
                 + "</constraints></configuration></cib>";
         Configuration configuration = Configuration.of(CheckedCluster.xml(xml.replace("@", root.toString())));
-        return new MissingDependencies(configuration, Primitive::parameters, other -> other.id()
-                        .value()
-                        .equals(active))
+        return new MissingDependencies(
+                        configuration,
+                        Primitive::parameters,
+                        other -> other.id().value().equals(active))
                 .explanation(
                         configuration.primitive(new ResourceId("web")).orElseThrow(),
                         status,
@@ -77,10 +78,7 @@ class MissingDependenciesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             disk       | ''            | 5 | file @/etc/web.conf not found.     | ''
             ip disk    | ''            | 1 | cannot read "@/etc/app/web.conf"   | ''
             drbd disk  | @/san/data    | 5 | @/etc/web.conf: no such file       | ''
@@ -116,10 +114,7 @@ class MissingDependenciesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             ip        | Filesystem | device | LABEL=a     | ''
             ip disk   | Filesystem | device | /dev/sdz9   | ''
             ip disk   | Filesystem | device | @/san/image | disk

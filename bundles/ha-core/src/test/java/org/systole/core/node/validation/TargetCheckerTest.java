@@ -148,10 +148,7 @@ class TargetCheckerTest {
 
     /** The failover target of web is n2, and the other server runs on n3 unless its version is empty. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = ';',
-            textBlock =
-                    """
+    @CsvSource(delimiter = ';', textBlock = """
                     true|b;       a;  at risk: web would start on n2 with another version of /fs.conf
                     true|missing; a;  at risk: web needs /fs.conf, which is missing or unreadable on n2
                     true|missing; ''; at risk: web needs /fs.conf, which is missing or unreadable on n2

@@ -83,7 +83,8 @@ public final class PossiblyActive {
     }
 
     private static boolean runs(RuntimeResource copy, NodeStatus node) {
-        return copy.instances().flatMap(i -> i.active().stream()).anyMatch(t -> t.node()
-                .equals(node.id()));
+        return copy.instances()
+                .flatMap(i -> i.active().stream())
+                .anyMatch(t -> t.node().equals(node.id()));
     }
 }

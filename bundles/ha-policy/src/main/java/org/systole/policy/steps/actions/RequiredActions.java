@@ -262,10 +262,12 @@ public final class RequiredActions {
 
     /** Whether it was started with another definition. */
     private static boolean changed(ResourceActions work, ClusterSnapshot snapshot) {
-        return work.places.stream().filter(NodeStatus::canRun).anyMatch(p -> work.instance
-                .on(p.id())
-                .filter(t -> change(work, t, p, snapshot) == Definitions.CHANGED)
-                .isPresent());
+        return work.places.stream()
+                .filter(NodeStatus::canRun)
+                .anyMatch(p -> work.instance
+                        .on(p.id())
+                        .filter(t -> change(work, t, p, snapshot) == Definitions.CHANGED)
+                        .isPresent());
     }
 
     /** Whether it runs with other parameters than those configured now. */

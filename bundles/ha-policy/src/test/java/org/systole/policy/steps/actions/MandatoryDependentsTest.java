@@ -49,8 +49,7 @@ class MandatoryDependentsTest {
         return work;
     }
 
-    private static final String PAIR =
-            """
+    private static final String PAIR = """
             primitive db
             primitive web
             colocation web with db INFINITY
@@ -130,8 +129,7 @@ class MandatoryDependentsTest {
 
     @Test
     void ofACloneTheLastCopyCounts() {
-        String clone =
-                """
+        String clone = """
                 primitive db
                 clone dbs = db
                 primitive web
@@ -146,8 +144,7 @@ class MandatoryDependentsTest {
 
     @Test
     void whatMustBeNearOnlyWhilePromotedIsHeldBack() {
-        String pair =
-                """
+        String pair = """
                 primitive db
                 primitive sql
                 clone sqls = sql promotable=true

@@ -95,8 +95,9 @@ public final class FencingParameters {
     public static List<Problem> problems(String type, Metadata said, Map<String, String> given) {
         List<Problem> problems = new ArrayList<>();
         SortedSet<String> known = names(said);
-        new TreeMap<>(given).forEach((name, value) -> unknown(type, said, known, name, value)
-                .ifPresent(problems::add));
+        new TreeMap<>(given)
+                .forEach(
+                        (name, value) -> unknown(type, said, known, name, value).ifPresent(problems::add));
         SortedMap<String, String> told = told(said, given);
         String byRequest = given.getOrDefault("pcmk_host_argument", "");
         for (Parameter p : said.parameters()) {
@@ -172,8 +173,9 @@ public final class FencingParameters {
         }
         Optional<String> near = Nearest.to(name, known);
         boolean secret = SOUNDS_SECRET.matcher(name).matches()
-                || said.parameters().stream().filter(Parameter::secret).anyMatch(p -> p.name()
-                        .equals(near.orElse("")));
+                || said.parameters().stream()
+                        .filter(Parameter::secret)
+                        .anyMatch(p -> p.name().equals(near.orElse("")));
         return Optional.of(new Problem(
                 name,
                 true,

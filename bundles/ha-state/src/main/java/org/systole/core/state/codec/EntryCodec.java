@@ -361,57 +361,64 @@ public final class EntryCodec {
     private static Entry read(Element e) {
         long at = number(e, "at");
         return switch (e.name()) {
-            case "seed" -> new Entry.Seed(
-                    need(e, "id"), withoutLocations(only(e)), nodes(need(e, "voters")), at, Seeding.level(e));
+            case "seed" ->
+                new Entry.Seed(
+                        need(e, "id"), withoutLocations(only(e)), nodes(need(e, "voters")), at, Seeding.level(e));
             case "barrier" -> readBarrier(e, at);
             case "joined" -> new Entry.Joined(number(e, "term"), node(e, "node"), life(e), at);
             case "lost" -> readLost(e, at);
             case "claim" -> ClaimCodec.read(e, at);
             case "drained" -> new Entry.Drained(number(e, "term"), node(e, "node"), life(e), at);
             case "agents" -> new Entry.Agents(node(e, "node"), life(e), new TreeSet<>(words(need(e, "offered"))), at);
-            case "intents" -> new Entry.Intents(
-                    number(e, "term"),
-                    e.children().stream().map(EntryCodec::intent).toList(),
-                    at,
-                    Long.parseLong(e.attribute("seen", "0")));
-            case "results" -> new Entry.Results(
-                    node(e, "node"),
-                    life(e),
-                    e.children().stream().map(EntryCodec::result).toList(),
-                    at);
+            case "intents" ->
+                new Entry.Intents(
+                        number(e, "term"),
+                        e.children().stream().map(EntryCodec::intent).toList(),
+                        at,
+                        Long.parseLong(e.attribute("seen", "0")));
+            case "results" ->
+                new Entry.Results(
+                        node(e, "node"),
+                        life(e),
+                        e.children().stream().map(EntryCodec::result).toList(),
+                        at);
             case "fence" -> new Entry.FenceIntent(number(e, "term"), FencingCodec.order(e));
-            case "fenced" -> new Entry.FenceResult(
-                    node(e, "target"),
-                    IntentId.parse(need(e, "attempt")),
-                    node(e, "executor"),
-                    Fencing.Outcome.valueOf(need(e, "outcome")),
-                    need(e, "said"),
-                    at);
+            case "fenced" ->
+                new Entry.FenceResult(
+                        node(e, "target"),
+                        IntentId.parse(need(e, "attempt")),
+                        node(e, "executor"),
+                        Fencing.Outcome.valueOf(need(e, "outcome")),
+                        need(e, "said"),
+                        at);
             case "configure" -> readConfigure(e, at);
             case "attribute" -> attribute(e, at);
-            case "attributes" -> new Entry.SetAttributes(
-                    e.children().stream()
-                            .map(EntryCodec::read)
-                            .map(Entry.SetAttribute.class::cast)
-                            .toList(),
-                    at);
-            case "cleanup" -> new Entry.CleanUp(
-                    new ResourceId(need(e, "resource")),
-                    maybeNode(e, "node"),
-                    at,
-                    e.attribute("retry").isPresent());
+            case "attributes" ->
+                new Entry.SetAttributes(
+                        e.children().stream()
+                                .map(EntryCodec::read)
+                                .map(Entry.SetAttribute.class::cast)
+                                .toList(),
+                        at);
+            case "cleanup" ->
+                new Entry.CleanUp(
+                        new ResourceId(need(e, "resource")),
+                        maybeNode(e, "node"),
+                        at,
+                        e.attribute("retry").isPresent());
             case "fence-request" -> FencingCodec.request(e, at);
             case "confirm-down" -> new Entry.ConfirmDown(node(e, "node"), need(e, "who"), at);
             case "release-brake" -> new Entry.ReleaseBrake(need(e, "who"), need(e, "reason"), at);
-            case "devices-proved" -> new Entry.DevicesProved(
-                    node(e, "node"),
-                    life(e),
-                    e.children().stream().map(FencingCodec::report).toList(),
-                    at);
+            case "devices-proved" ->
+                new Entry.DevicesProved(
+                        node(e, "node"),
+                        life(e),
+                        e.children().stream().map(FencingCodec::report).toList(),
+                        at);
             case "prove-devices" -> new Entry.ProveDevices(at);
             case "ticket" -> new Entry.Ticket(TicketChange.of(e), at);
-            case "secret" -> new Entry.Secret(
-                    new ResourceId(need(e, "resource")), need(e, "name"), e.attribute("value"), at);
+            case "secret" ->
+                new Entry.Secret(new ResourceId(need(e, "resource")), need(e, "name"), e.attribute("value"), at);
             case "login" -> new Entry.Login(LoginUpdate.read(e), at);
             case "user" -> new Entry.User(need(e, "name"), ClusterUsers.user(e), at);
             case "plugins" -> new Entry.Plugins(PluginCodec.change(only(e)), at);
@@ -420,8 +427,9 @@ public final class EntryCodec {
             case "nodes" -> new Entry.ChangeNodes(NodesChange.of(only(e)), need(e, "user"), need(e, "client"), at);
             case VOTERS -> new Entry.Voters(number(e, "term"), new TreeSet<>(nodes(need(e, "nodes"))), at);
             case "forget-fencings" -> new Entry.ForgetFencings(maybeNode(e, "node"), at);
-            default -> throw new IllegalArgumentException(
-                    "<" + e.name() + "> is not an entry type that this version supports");
+            default ->
+                throw new IllegalArgumentException(
+                        "<" + e.name() + "> is not an entry type that this version supports");
         };
     }
 

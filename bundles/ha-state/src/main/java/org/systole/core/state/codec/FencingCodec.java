@@ -50,7 +50,7 @@ final class FencingCodec {
         return switch (effect) {
             case UNKNOWN -> element;
             case POWER_CUT, ACCESS_CUT -> element.with("effect", effect.name());
-                // Version 0.2.0 cannot read another value of "effect", but ignores another attribute.
+            // Version 0.2.0 cannot read another value of "effect", but ignores another attribute.
             case UNDECLARED -> element.with("undeclared-effect", "true");
         };
     }

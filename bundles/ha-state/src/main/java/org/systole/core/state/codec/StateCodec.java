@@ -139,17 +139,18 @@ public final class StateCodec {
         Stream<Element> pace = roll.pace().stream().map(NodesChange::element);
         Stream<Element> workers = roll.workers().stream().map(worker -> of("worker", "name", worker));
         Stream<Element> unreported = roll.unreported().stream().map(worker -> of("unreported", "name", worker));
-        Stream<Element> duplicates = roll.duplicates().entrySet().stream().flatMap(name -> name.getValue().stream()
-                .map(d -> of(
-                        "duplicate",
-                        "name",
-                        name.getKey(),
-                        "machine",
-                        d.machine(),
-                        "address",
-                        d.address(),
-                        "rejected",
-                        d.rejected())));
+        Stream<Element> duplicates = roll.duplicates().entrySet().stream()
+                .flatMap(name -> name.getValue().stream()
+                        .map(d -> of(
+                                "duplicate",
+                                "name",
+                                name.getKey(),
+                                "machine",
+                                d.machine(),
+                                "address",
+                                d.address(),
+                                "rejected",
+                                d.rejected())));
         return Stream.of(voters, addresses, witnesses, pace, workers, unreported, duplicates)
                 .flatMap(x -> x);
     }
@@ -162,10 +163,11 @@ public final class StateCodec {
         TreeSet<NodeId> witnesses = new TreeSet<>();
         e.children("witnesses").forEach(w -> witnesses.addAll(StoredXml.nodes(need(w, "nodes"))));
         TreeMap<NodeId, List<DuplicateMachines.Duplicate>> duplicates = new TreeMap<>();
-        e.children("duplicate").forEach(d -> duplicates
-                .computeIfAbsent(node(d, "name"), name -> new ArrayList<>())
-                .add(new DuplicateMachines.Duplicate(
-                        need(d, "machine"), need(d, "address"), Boolean.parseBoolean(need(d, "rejected")))));
+        e.children("duplicate")
+                .forEach(d -> duplicates
+                        .computeIfAbsent(node(d, "name"), name -> new ArrayList<>())
+                        .add(new DuplicateMachines.Duplicate(
+                                need(d, "machine"), need(d, "address"), Boolean.parseBoolean(need(d, "rejected")))));
         return new Roll(
                 voters,
                 addresses,

@@ -162,10 +162,11 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
 
     @Override
     public Applied joined(Entry.Joined entry) {
-        return stale(entry.term()).orElseGet(() -> membership()
-                .joined(state, entry)
-                .map(next -> changed(next, entry.at()))
-                .orElseGet(() -> refused(membership().refusal(state, entry))));
+        return stale(entry.term())
+                .orElseGet(() -> membership()
+                        .joined(state, entry)
+                        .map(next -> changed(next, entry.at()))
+                        .orElseGet(() -> refused(membership().refusal(state, entry))));
     }
 
     @Override
@@ -445,10 +446,11 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
 
     @Override
     public Applied user(Entry.User entry) {
-        Optional<ClusterUsers.User> account = entry.user().map(next -> state.users()
-                .user(entry.name())
-                .map(before -> new ClusterUsers.User(next.role(), next.digest(), before.logouts()))
-                .orElse(next));
+        Optional<ClusterUsers.User> account = entry.user()
+                .map(next -> state.users()
+                        .user(entry.name())
+                        .map(before -> new ClusterUsers.User(next.role(), next.digest(), before.logouts()))
+                        .orElse(next));
         return changed(state.withUsers(state.users().with(entry.name(), account)), entry.at());
     }
 

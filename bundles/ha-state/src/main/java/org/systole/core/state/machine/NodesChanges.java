@@ -62,11 +62,13 @@ public final class NodesChanges {
 
     /** A node that may run and has not taken up the cluster's times yet: only one change is reckoned with. */
     private static Optional<NodeId> underWay(ClusterState state) {
-        return state.roll().pace().flatMap(pace -> state.nodes().values().stream()
-                .filter(n -> n.life() == Life.ONLINE || n.life() == Life.UNCLEAN)
-                .filter(n -> !n.capabilities().pace().equals(Optional.of(pace)))
-                .map(NodeRecord::node)
-                .findFirst());
+        return state.roll()
+                .pace()
+                .flatMap(pace -> state.nodes().values().stream()
+                        .filter(n -> n.life() == Life.ONLINE || n.life() == Life.UNCLEAN)
+                        .filter(n -> !n.capabilities().pace().equals(Optional.of(pace)))
+                        .map(NodeRecord::node)
+                        .findFirst());
     }
 
     /** What counts of what a node says it offers. */

@@ -43,10 +43,11 @@ final class Promotions {
             return false;
         }
         return switch (node.life()) {
-            case DOWN -> node.resources().entrySet().stream()
-                    .anyMatch(e -> state.facts().sameResource(e.getKey(), resource)
-                            && !node.certainlyInactive(e.getKey())
-                            && mayBePromoted(e.getValue()));
+            case DOWN ->
+                node.resources().entrySet().stream()
+                        .anyMatch(e -> state.facts().sameResource(e.getKey(), resource)
+                                && !node.certainlyInactive(e.getKey())
+                                && mayBePromoted(e.getValue()));
             case UNSEEN, UNCLEAN -> true;
             case ONLINE -> {
                 List<ResourceRecord> copies = node.resources().entrySet().stream()

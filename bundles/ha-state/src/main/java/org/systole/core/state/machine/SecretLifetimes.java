@@ -230,8 +230,9 @@ public final class SecretLifetimes {
                                 .findAny()
                                 .isPresent())
                         .isPresent();
-        return state.nodes().values().stream().anyMatch(node -> activeDefinitions(node, key.owner())
-                .anyMatch(definition -> byOperation || uses(node.node(), definition.parameters(), key)));
+        return state.nodes().values().stream()
+                .anyMatch(node -> activeDefinitions(node, key.owner())
+                        .anyMatch(definition -> byOperation || uses(node.node(), definition.parameters(), key)));
     }
 
     private static boolean uses(NodeId node, SortedMap<String, String> parameters, KeptSecrets.Key key) {

@@ -70,8 +70,9 @@ public final class SetAsideChanges {
     private static Map<String, ?> secrets(ClusterState state) {
         Map<String, String> all = new TreeMap<>();
         KeptSecrets secrets = state.secrets();
-        secrets.keys().forEach(key -> secrets.value(key.owner(), key.name())
-                .ifPresent(value -> all.put(key.name() + " of " + key.owner(), value)));
+        secrets.keys()
+                .forEach(key -> secrets.value(key.owner(), key.name())
+                        .ifPresent(value -> all.put(key.name() + " of " + key.owner(), value)));
         return all;
     }
 

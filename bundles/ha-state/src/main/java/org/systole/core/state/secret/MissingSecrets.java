@@ -78,10 +78,15 @@ public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> k
             Element configuration, Supplier<Configuration> view, Predicate<KeptSecrets.Key> isStored) {
         SortedSet<KeptSecrets.Key> keys = new TreeSet<>();
         if (IN_CONFIGURATION.of(configuration)) {
-            view.get().resources().stream().flatMap(Resource::primitives).forEach(primitive -> needed(primitive)
-                    .forEach(name -> keys.add(new KeptSecrets.Key(primitive.id(), name))));
-            configuration.childOrEmpty("alerts").children("alert").forEach(alert -> names(alert)
-                    .forEach(name -> keys.add(new KeptSecrets.Key(new ResourceId(alert.id()), name))));
+            view.get().resources().stream()
+                    .flatMap(Resource::primitives)
+                    .forEach(primitive ->
+                            needed(primitive).forEach(name -> keys.add(new KeptSecrets.Key(primitive.id(), name))));
+            configuration
+                    .childOrEmpty("alerts")
+                    .children("alert")
+                    .forEach(alert -> names(alert)
+                            .forEach(name -> keys.add(new KeptSecrets.Key(new ResourceId(alert.id()), name))));
             keys.removeIf(isStored);
         }
         return new MissingSecrets(configuration, Collections.unmodifiableSortedSet(keys));
@@ -127,8 +132,10 @@ public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> k
 
     private Problem problem(KeptSecrets.Key key) {
         String owner = key.owner().value();
-        boolean isAlert = configuration.childOrEmpty("alerts").children("alert").anyMatch(alert -> alert.id()
-                .equals(owner));
+        boolean isAlert = configuration
+                .childOrEmpty("alerts")
+                .children("alert")
+                .anyMatch(alert -> alert.id().equals(owner));
         boolean isDevice = configuration
                 .childOrEmpty("resources")
                 .descendants()
@@ -166,12 +173,14 @@ public record MissingSecrets(Element configuration, SortedSet<KeptSecrets.Key> k
     /** What active instances lack. The configuration may no longer have the parameter, or the resource. */
     private static SortedSet<KeptSecrets.Key> ofActiveInstances(ClusterState state) {
         NavigableSet<KeptSecrets.Key> keys = new TreeSet<>();
-        state.nodes().forEach((node, known) -> known.resources(Unusual.USES_SECRET, state.facts())
-                .forEach((id, record) -> references(
-                                record.definition().orElseThrow().parameters())
-                        .map(name -> new KeptSecrets.Key(KeptSecrets.owner(id), name))
-                        .filter(key -> state.secrets().stored(key).isEmpty() && isActiveWithoutSecret(state, node, id))
-                        .forEach(keys::add)));
+        state.nodes()
+                .forEach((node, known) -> known.resources(Unusual.USES_SECRET, state.facts())
+                        .forEach((id, record) -> references(
+                                        record.definition().orElseThrow().parameters())
+                                .map(name -> new KeptSecrets.Key(KeptSecrets.owner(id), name))
+                                .filter(key ->
+                                        state.secrets().stored(key).isEmpty() && isActiveWithoutSecret(state, node, id))
+                                .forEach(keys::add)));
         return keys;
     }
 

@@ -104,9 +104,12 @@ public final class SecretReferences {
             String name = parameter.getKey();
             if (parameter.getValue().equals(KeptSecrets.REFERENCE)
                     && secrets.value(owner, name).isEmpty()) {
-                all = all.with(owner, name, state.view().primitive(owner).map(primitive -> primitive
-                        .parameters()
-                        .get(name)));
+                all = all.with(
+                        owner,
+                        name,
+                        state.view()
+                                .primitive(owner)
+                                .map(primitive -> primitive.parameters().get(name)));
             }
         }
         return all;

@@ -118,8 +118,9 @@ public final class WorkerView {
                 result = state.configuration().mapChildren(section -> switch (section.name()) {
                     case "alerts" -> section.withChildren(List.of());
                     case "nodes" -> section;
-                    default -> section.mapChildren(
-                            object -> maskedObject(object, section.name().endsWith("_defaults"), referenced));
+                    default ->
+                        section.mapChildren(
+                                object -> maskedObject(object, section.name().endsWith("_defaults"), referenced));
                 });
             } while (referenced.size() > known);
             configuration = result;
@@ -147,11 +148,10 @@ public final class WorkerView {
 
     /** Adds the ids of the templates and shared sets that revealed elements refer to. */
     private Element masked(Element element, boolean inherited, Set<String> referenced) {
-        boolean revealed =
-                switch (element.name()) {
-                    case "primitive", "group", "clone", "master" -> element.anyMatch(this::isRevealedPrimitive);
-                    default -> inherited || referenced.contains(element.id());
-                };
+        boolean revealed = switch (element.name()) {
+            case "primitive", "group", "clone", "master" -> element.anyMatch(this::isRevealedPrimitive);
+            default -> inherited || referenced.contains(element.id());
+        };
         if (revealed) {
             element.attribute("template").ifPresent(referenced::add);
             element.attribute("id-ref").ifPresent(referenced::add);

@@ -42,9 +42,11 @@ class FencingParametersTest {
     @ParameterizedTest
     @ValueSource(strings = {"pasword", "passwd", "community", "pwd", "api_key", "passphrase"})
     void theValueOfWhatMayBeASecretIsNotShown(String name) {
-        assertThat(problems(name, "s3cr3t")).singleElement().satisfies(p -> assertThat(p.toString())
-                .contains("parameter " + name + " is unknown")
-                .doesNotContain("s3cr3t"));
+        assertThat(problems(name, "s3cr3t"))
+                .singleElement()
+                .satisfies(p -> assertThat(p.toString())
+                        .contains("parameter " + name + " is unknown")
+                        .doesNotContain("s3cr3t"));
     }
 
     @ParameterizedTest

@@ -14,8 +14,7 @@ import org.systole.core.fencing.config.FencingTopology.Levels;
 import org.systole.core.state.DeviceReports;
 
 class FencingTopologyTest {
-    private static final String DEVICES =
-            """
+    private static final String DEVICES = """
             <primitive id="ipmi2" class="stonith" type="ipmi"><instance_attributes id="i"><nvpair id="n1"
               name="pcmk_host_list" value="node2"/></instance_attributes></primitive>
             <primitive id="pdu-a" class="stonith" type="apc"><instance_attributes id="a"><nvpair id="n2"
@@ -27,14 +26,11 @@ class FencingTopologyTest {
 
     private static Levels levels(String node, String topology, String devices, Map<String, String> attributes)
             throws Xml.Malformed {
-        Element configuration = Xml.parse(
-                "test",
-                """
+        Element configuration = Xml.parse("test", """
                 <configuration><nodes><node id="1" uname="node1"><instance_attributes id="x">
                 <nvpair id="r" name="rack" value="left"/></instance_attributes></node></nodes>
                 <resources>%s</resources><fencing-topology>%s</fencing-topology></configuration>
-                """
-                        .formatted(devices, topology));
+                """.formatted(devices, topology));
         Element set = Element.of("instance_attributes")
                 .withChildren(attributes.entrySet().stream()
                         .map(a -> Element.of("nvpair", "name", a.getKey(), "value", a.getValue()))

@@ -84,13 +84,12 @@ final class RandomSettings {
     private String rule() {
         int hour = random.nextInt(20);
         String date = "2030-03-%d %02d:00:00".formatted(29 + random.nextInt(3), hour);
-        String expression =
-                switch (random.nextInt(3)) {
-                    case 0 -> "operation='lt' end='" + date + "'/>";
-                    case 1 -> "operation='gt' start='" + date + "'/>";
-                    default -> "operation='date_spec'><date_spec id='%s' hours='%d-23'/></date_expression>"
-                            .formatted(id(), hour);
-                };
+        String expression = switch (random.nextInt(3)) {
+            case 0 -> "operation='lt' end='" + date + "'/>";
+            case 1 -> "operation='gt' start='" + date + "'/>";
+            default ->
+                "operation='date_spec'><date_spec id='%s' hours='%d-23'/></date_expression>".formatted(id(), hour);
+        };
         return "<rule id='%s' score='0'><date_expression id='%s' %s</rule>".formatted(id(), id(), expression);
     }
 

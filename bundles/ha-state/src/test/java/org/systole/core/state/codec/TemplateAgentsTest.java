@@ -20,8 +20,7 @@ import org.systole.core.state.operation.OperationRecord;
 class TemplateAgentsTest {
     private static final NodeId NODE = new NodeId("n1");
     private static final ResourceId DB = new ResourceId("db");
-    private static final String CIB =
-            """
+    private static final String CIB = """
             <cib epoch="1"><configuration><crm_config/><nodes/><resources>
             <primitive id="db" class="systemd" type="db@main"/>
             </resources><constraints/></configuration><status/></cib>

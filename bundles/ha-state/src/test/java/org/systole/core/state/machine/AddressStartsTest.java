@@ -34,8 +34,7 @@ class AddressStartsTest {
     private static String address(String id, String ip) {
         return """
                 <primitive id='%1$s' class='ocf' provider='heartbeat' type='IPaddr2'><instance_attributes id='%1$s-a'>
-                <nvpair id='%1$s-ip' name='ip' value='%2$s'/></instance_attributes></primitive>"""
-                .formatted(id, ip);
+                <nvpair id='%1$s-ip' name='ip' value='%2$s'/></instance_attributes></primitive>""".formatted(id, ip);
     }
 
     private void startAndStop(int startResult) {

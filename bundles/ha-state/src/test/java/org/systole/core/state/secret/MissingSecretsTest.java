@@ -11,8 +11,7 @@ import org.systole.core.model.Problem;
 import org.systole.core.state.KeptSecrets;
 
 class MissingSecretsTest {
-    private static final String CONFIGURATION =
-            """
+    private static final String CONFIGURATION = """
             <configuration><resources>
               <template id="base" class="ocf" provider="x" type="Y">
                 <instance_attributes id="t"><nvpair id="t1" name="password" value="lrm://"/></instance_attributes>

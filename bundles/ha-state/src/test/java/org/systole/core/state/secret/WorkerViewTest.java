@@ -187,7 +187,9 @@ class WorkerViewTest {
     @Test
     void truncatedChangesAreRejected() {
         byte[] all = WorkerViewCodec.encode(new WorkerView(cluster.state(), WORKER, sent), sent);
-        new Random(1).ints(100, 0, all.length - 1).forEach(length -> assertThatIllegalArgumentException()
-                .isThrownBy(() -> WorkerViewCodec.apply(followed, Arrays.copyOf(all, length))));
+        new Random(1)
+                .ints(100, 0, all.length - 1)
+                .forEach(length -> assertThatIllegalArgumentException()
+                        .isThrownBy(() -> WorkerViewCodec.apply(followed, Arrays.copyOf(all, length))));
     }
 }

@@ -17,8 +17,7 @@ public final class LocalSubcommands {
                     NAME,
                     Option.flag(' ', "witness", "vote, but never run a resource"),
                     Option.flag(' ', "minimal", "with --witness: load no plug-ins, console, JMX or metrics"))
-            .withDetails(
-                    """
+            .withDetails("""
     SIGTERM or Ctrl-C shuts the node down cleanly: its resources are stopped or moved first. SIGKILL counts as a
     crash: the other nodes will fence this node.
 
@@ -49,8 +48,7 @@ public final class LocalSubcommands {
                             ' ', "physical", "no node is virtual: with two networks, a power cut is detected at once"),
                     Option.flag(' ', "force", "replace existing files"))
             .withOptions(Syntax.OUTPUT)
-            .withDetails(
-                    """
+            .withDetails("""
     Writes ha.cf and authkeys. Run the same command on every node, or copy both files (mode 600).
 
       MCAST-ADDRESS   a multicast group that all nodes can reach, such as 239.192.0.1 or ff15::77
@@ -81,8 +79,7 @@ public final class LocalSubcommands {
                             "THEIRS=OURS",
                             "a network device has another name here than on the other nodes"))
             .withOptions(Syntax.OUTPUT)
-            .withDetails(
-                    """
+            .withDetails("""
     'systole invite' on a cluster node prints the TOKEN, which is valid for one machine and one hour. @FILE reads it
     from a file, and - from standard input. If the check of clock, name, version or ports fails, nothing is changed.
 
@@ -108,8 +105,7 @@ public final class LocalSubcommands {
                     Option.flag(' ', "strict", "replay: also exit with 1 for an intentional difference"),
                     BASE)
             .withOptions(Syntax.OUTPUT)
-            .withDetails(
-                    """
+            .withDetails("""
     As root on one node:
       systole migrate check      report what a takeover would change; changes nothing
       systole migrate takeover   replace Pacemaker and Corosync with Systole on all nodes
@@ -165,8 +161,7 @@ public final class LocalSubcommands {
                     Option.flag(' ', "probe", "run monitor as a probe: 'not running' is a normal result"),
                     Option.flag(' ', "force", "start it although the cluster has it active"),
                     Option.value(' ', "output-as", "text|json", "output format"))
-            .withDetails(
-                    """
+            .withDetails("""
     The ACTION check starts twice, stops twice, and monitors in each state. The ACTION time measures them.
 
     Examples:
@@ -187,8 +182,7 @@ public final class LocalSubcommands {
                             't', "timeout", "SECONDS", "timeout of each call (default: at least 60); reboot makes two"),
                     Option.value(' ', "kind", "power|fabric", "reboot as a device with this fencing-kind"),
                     Option.value(' ', "output-as", "text|json", "json includes the state, each step and the reason"))
-            .withDetails(
-                    """
+            .withDetails("""
     TYPE is apc, baytech, another driver of this distribution, a program fence_*, or a plug-in external/*.
     PLUG is an outlet; it is optional if the parameter plug is set.
 

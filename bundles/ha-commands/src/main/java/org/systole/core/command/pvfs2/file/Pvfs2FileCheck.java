@@ -54,9 +54,10 @@ public final class Pvfs2FileCheck {
     public static List<String> unsafeSettings(Pvfs2File file) {
         Pvfs2Configuration settings = file.settings();
         List<String> problems = new ArrayList<>();
-        if (settings.aliases().stream().anyMatch(alias -> !settings.option(alias.value(), "TCPBindSpecific")
-                .orElse("")
-                .equalsIgnoreCase("yes"))) {
+        if (settings.aliases().stream()
+                .anyMatch(alias -> !settings.option(alias.value(), "TCPBindSpecific")
+                        .orElse("")
+                        .equalsIgnoreCase("yes"))) {
             problems.add(file.path() + ": two servers could not share a node; set TCPBindSpecific yes in <Defaults>");
         }
         for (String name : List.of("TroveSyncMeta", "TroveSyncData")) {

@@ -54,9 +54,10 @@ final class Pvfs2Options {
     private static final SortedMap<String, List<String>> SECTIONS = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     static {
-        new TreeMap<>(BY_SECTIONS).forEach((sections, names) -> List.of(names.split(" "))
-                .forEach(name -> SECTIONS.computeIfAbsent(name, any -> new ArrayList<>())
-                        .addAll(List.of(sections.split(" ", -1)))));
+        new TreeMap<>(BY_SECTIONS)
+                .forEach((sections, names) -> List.of(names.split(" "))
+                        .forEach(name -> SECTIONS.computeIfAbsent(name, any -> new ArrayList<>())
+                                .addAll(List.of(sections.split(" ", -1)))));
     }
 
     private Pvfs2Options() {}

@@ -90,18 +90,20 @@ public final class Pvfs2StartCheck {
 
     /** A group without a file system may rely on one that the cluster does not manage. */
     private Optional<Finding> unmanagedStorage(Pvfs2Resource server, List<String> storage) {
-        return server.members("Filesystem").findFirst().flatMap(disk -> storage.stream()
-                .filter(path ->
-                        !isManaged(path) && server.value("storage_mount").isEmpty())
+        return server.members("Filesystem")
                 .findFirst()
-                .map(path -> server.finding(
-                        Severity.WARNING,
-                        "pvfs2-storage",
-                        "the storage space " + path + " of " + server.id()
-                                + " is on no file system that the cluster mounts, and the server does not start on a"
-                                + " system disk",
-                        "put it below " + directory(disk) + " in " + server.file() + ", or change the directory of "
-                                + disk.id())));
+                .flatMap(disk -> storage.stream()
+                        .filter(path -> !isManaged(path)
+                                && server.value("storage_mount").isEmpty())
+                        .findFirst()
+                        .map(path -> server.finding(
+                                Severity.WARNING,
+                                "pvfs2-storage",
+                                "the storage space " + path + " of " + server.id()
+                                        + " is on no file system that the cluster mounts, and the server does not start on a"
+                                        + " system disk",
+                                "put it below " + directory(disk) + " in " + server.file()
+                                        + ", or change the directory of " + disk.id())));
     }
 
     private boolean isManaged(String path) {

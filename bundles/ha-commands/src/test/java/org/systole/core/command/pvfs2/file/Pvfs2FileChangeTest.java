@@ -24,10 +24,7 @@ class Pvfs2FileChangeTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     ID 77               | ID 78                                   | Name work, ID 77 and RootHandle 1048576
                     9223372036854775807 | 4611686018427387903                     | keep Range io1 2147483648-9223372036854775807
                     io1                 | io2                                     | the server io1 is missing

@@ -15,8 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 public class Pvfs2FileCheckTest {
-    public static final String VALID =
-            """
+    public static final String VALID = """
             <Defaults>
                 BMIModules bmi_tcp
                 TCPBindSpecific yes
@@ -79,10 +78,7 @@ public class Pvfs2FileCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     </FileSystem>       | </FileSystem>~Include /x          | :30: the server refuses Include
                     </Defaults>         | ''                                | :9: the server refuses <Aliases> here; add the end
                     </Aliases>          | </Defaults>                       | :11: the server refuses </Defaults>

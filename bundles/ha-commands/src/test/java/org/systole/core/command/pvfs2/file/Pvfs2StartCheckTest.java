@@ -16,15 +16,13 @@ import org.systole.core.command.pvfs2.file.Pvfs2Installation.Generation;
 import org.systole.core.command.session.FakeTerminal;
 
 class Pvfs2StartCheckTest {
-    private static final String ALIASES =
-            """
+    private static final String ALIASES = """
             <Aliases>
             Alias first tcp://host1:3334
             Alias second tcp://host2:3334
             </Aliases>
             """;
-    private static final String STORAGE =
-            """
+    private static final String STORAGE = """
             <ServerOptions>
             Server second
             DataStorageSpace /san/data
@@ -48,10 +46,10 @@ class Pvfs2StartCheckTest {
                 + "\n"
                 + primitive("s", "external", "PVFS2", ("fsconfig=/fs.conf " + String.join(" ", parameters)).strip())
                 + "</group></resources></configuration></cib>";
-        Pvfs2Installation installation =
-                new Pvfs2Installation(programs::contains, () -> generation, host -> Optional.ofNullable(HOSTS.get(host))
-                        .map(Set::of)
-                        .or(() -> Optional.of(Set.of())));
+        Pvfs2Installation installation = new Pvfs2Installation(
+                programs::contains,
+                () -> generation,
+                host -> Optional.ofNullable(HOSTS.get(host)).map(Set::of).or(() -> Optional.of(Set.of())));
         return new Pvfs2StartCheck(Xml.parse("cib.xml", cib), files, installation).findings(false);
     }
 

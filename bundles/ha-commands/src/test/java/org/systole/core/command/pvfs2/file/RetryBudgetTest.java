@@ -16,10 +16,7 @@ class RetryBudgetTest {
     }
 
     private List<Finding> findings(String startTimeout, String code) throws Xml.Malformed {
-        return Pvfs2FileFindings.of(
-                        Xml.parse(
-                                "cib.xml",
-                                """
+        return Pvfs2FileFindings.of(Xml.parse("cib.xml", """
                         <cib><configuration>
                           <crm_config><cluster_property_set id="o">
                             <nvpair id="o-t" name="stonith-timeout" value="30s"/></cluster_property_set></crm_config>
@@ -34,10 +31,7 @@ class RetryBudgetTest {
                             </primitive>
                           </group></resources>
                         </configuration></cib>
-                        """
-                                        .formatted(startTimeout)),
-                        files)
-                .stream()
+                        """.formatted(startTimeout)), files).stream()
                 .filter(finding -> finding.code().equals(code))
                 .toList();
     }

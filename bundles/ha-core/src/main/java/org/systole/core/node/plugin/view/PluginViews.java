@@ -112,10 +112,12 @@ public final class PluginViews {
     private static SortedMap<String, SortedMap<NodeId, List<PluginFile>>> filesByName(ClusterPlugins plugins) {
         SortedMap<String, SortedMap<NodeId, List<PluginFile>>> byName = new TreeMap<>();
         plugins.installed().keySet().forEach(name -> byName.put(name, new TreeMap<>()));
-        plugins.inventories().forEach((node, inventory) -> inventory.files().forEach(file -> byName.computeIfAbsent(
-                        file.name(), key -> new TreeMap<>())
-                .computeIfAbsent(node, key -> new ArrayList<>())
-                .add(file)));
+        plugins.inventories()
+                .forEach((node, inventory) -> inventory
+                        .files()
+                        .forEach(file -> byName.computeIfAbsent(file.name(), key -> new TreeMap<>())
+                                .computeIfAbsent(node, key -> new ArrayList<>())
+                                .add(file)));
         return byName;
     }
 

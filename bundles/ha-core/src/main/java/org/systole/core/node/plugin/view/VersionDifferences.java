@@ -26,8 +26,9 @@ final class VersionDifferences {
 
     /** Whether the nodes run only the copies that came with Systole, which differ during a rolling upgrade. */
     static boolean isOnlyShipped(SortedMap<NodeId, List<PluginFile>> files) {
-        return files.values().stream().flatMap(own -> active(own).stream()).allMatch(file -> file.origin()
-                .equals(PluginFile.SHIPPED));
+        return files.values().stream()
+                .flatMap(own -> active(own).stream())
+                .allMatch(file -> file.origin().equals(PluginFile.SHIPPED));
     }
 
     /** Summarizes the shipped plug-ins that differ, however many they are. */
@@ -86,9 +87,10 @@ final class VersionDifferences {
         // Two builds of one release, such as the packages for two distributions, have different checksums.
         boolean allShipped = isOnlyShipped(files);
         Map<String, List<String>> nodesByBuild = new LinkedHashMap<>();
-        files.forEach((node, own) -> active(own).ifPresent(file -> nodesByBuild
-                .computeIfAbsent(allShipped ? file.version() : build(file), key -> new ArrayList<>())
-                .add(node.value())));
+        files.forEach((node, own) -> active(own)
+                .ifPresent(file -> nodesByBuild
+                        .computeIfAbsent(allShipped ? file.version() : build(file), key -> new ArrayList<>())
+                        .add(node.value())));
         if (nodesByBuild.size() < 2) {
             return List.of();
         }
