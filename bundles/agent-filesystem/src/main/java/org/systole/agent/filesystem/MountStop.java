@@ -62,14 +62,16 @@ final class MountStop {
                 && resource.all(table).stream().anyMatch(mount -> call.records().hasOtherOwner(mount, settings));
     }
 
-    /** The private view of a validation holds every disk. The node cannot interrupt one of {@code systole agent}. */
-    private void endValidations() {
+    /** The private view of a validation can hold the disk, and the node cannot interrupt {@code systole agent}. */
+    private void endValidations(Source source) {
         ProcessTable processes = call.machine().processes();
+        OtherNamespaces namespaces = new OtherNamespaces(processes);
         for (long pid : processes.pids()) {
             processes
                     .stat(pid)
                     .filter(stat -> stat.name().equals("unshare")
-                            && processes.commandLine(pid).contains("private-view"))
+                            && processes.commandLine(pid).contains("private-view")
+                            && namespaces.hasMounted(pid, source))
                     .ifPresent(stat -> processes.kill(stat.id()));
         }
     }
@@ -134,7 +136,7 @@ final class MountStop {
         endBy.within(NAMESPACE_GRACE).await(POLL, () -> {
             boolean isFree = call.machine().others().apply(source).isEmpty();
             if (!isFree) {
-                endValidations();
+                endValidations(source);
             }
             return isFree;
         });

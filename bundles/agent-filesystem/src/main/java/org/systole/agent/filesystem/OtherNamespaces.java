@@ -23,10 +23,14 @@ final class OtherNamespaces {
         processes.link(ProcessHandle.current().pid(), "ns/mnt").ifPresent(seen::add);
         return processes.pids().stream()
                 .filter(pid -> processes.link(pid, "ns/mnt").filter(seen::add).isPresent())
-                .filter(pid -> processes.text(pid, "mountinfo").map(MountTable::parse).stream()
-                        .anyMatch(table -> !source.mounts(table).isEmpty()))
+                .filter(pid -> hasMounted(pid, source))
                 .findFirst()
                 .map(pid -> "process " + pid + " ("
                         + processes.stat(pid).map(ProcessTable.Stat::name).orElse("gone") + ")");
+    }
+
+    boolean hasMounted(long pid, Source source) {
+        return processes.text(pid, "mountinfo").map(MountTable::parse).stream()
+                .anyMatch(table -> !source.mounts(table).isEmpty());
     }
 }

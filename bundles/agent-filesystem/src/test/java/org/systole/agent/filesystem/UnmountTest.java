@@ -201,20 +201,18 @@ class UnmountTest {
     @Test
     void endsTheValidationOfAScriptThatStillUsesTheDisk() throws Exception {
         AgentCalls real = new AgentCalls(new FilesystemAgent(), calls.parameters(), Duration.ofSeconds(20));
-        Process validation = disk.hold(
-                "unshare",
-                "-m",
-                "--pid",
-                "--fork",
-                "--kill-child",
-                "sh",
-                "-c",
-                "echo ready; sleep 300",
-                "private-view");
+        Process validation = validation("true");
+        Process unrelated = validation("umount '" + disk.point + "'");
 
         assertThat(real.stop().reason()).isEmpty();
 
         assertThat(validation.waitFor(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(unrelated.isAlive()).as("a validation without the disk").isTrue();
+    }
+
+    private Process validation(String preparation) throws Exception {
+        String script = preparation + " && echo ready; sleep 300";
+        return disk.hold("unshare", "-m", "--pid", "--fork", "--kill-child", "sh", "-c", script, "private-view");
     }
 
     @Test
