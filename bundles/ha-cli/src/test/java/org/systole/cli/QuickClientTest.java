@@ -145,8 +145,10 @@ class QuickClientTest {
 
     private static Ended run(ProcessBuilder builder, byte[] input) throws Exception {
         Process process = builder.start();
-        CompletableFuture<byte[]> err = CompletableFuture.supplyAsync(() -> all(process.getErrorStream()));
-        CompletableFuture<byte[]> out = CompletableFuture.supplyAsync(() -> all(process.getInputStream()));
+        CompletableFuture<byte[]> err = CompletableFuture.supplyAsync(
+                () -> all(process.getErrorStream()), Thread.ofPlatform().daemon()::start);
+        CompletableFuture<byte[]> out = CompletableFuture.supplyAsync(
+                () -> all(process.getInputStream()), Thread.ofPlatform().daemon()::start);
         try (OutputStream to = process.getOutputStream()) {
             to.write(input);
         } catch (IOException e) {
@@ -261,15 +263,17 @@ class QuickClientTest {
         Path socket = Conversation.socketIn(base);
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             server.bind(UnixDomainSocketAddress.of(socket));
-            CompletableFuture<Void> served = CompletableFuture.runAsync(() -> {
-                for (int caller = 0; caller < 2; caller++) {
-                    try (SocketChannel channel = server.accept()) {
-                        manner.serve(channel, new Conversation(channel));
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                }
-            });
+            CompletableFuture<Void> served = CompletableFuture.runAsync(
+                    () -> {
+                        for (int caller = 0; caller < 2; caller++) {
+                            try (SocketChannel channel = server.accept()) {
+                                manner.serve(channel, new Conversation(channel));
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        }
+                    },
+                    Thread.ofPlatform().daemon()::start);
             Ended ended = both(input, "crm_mon", "-1");
             served.get(LIMIT, TimeUnit.SECONDS);
             return ended;

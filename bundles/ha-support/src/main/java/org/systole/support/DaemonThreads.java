@@ -1,5 +1,6 @@
 package org.systole.support;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -21,6 +22,14 @@ public final class DaemonThreads {
     /** Runs the task in a new thread. */
     public static void start(Runnable task, String name) {
         create(task, name).start();
+    }
+
+    /**
+     * Returns an executor that runs each task in a new thread. Use it instead of the default of {@code
+     * CompletableFuture}: on two cores that has a single thread, so a task that blocks would stall all others.
+     */
+    public static Executor perTask(String name) {
+        return task -> start(task, name);
     }
 
     /** Returns a factory whose threads all have this name. */

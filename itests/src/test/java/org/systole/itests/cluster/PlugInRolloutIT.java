@@ -80,8 +80,9 @@ class PlugInRolloutIT {
     private CompletableFuture<Programs.Ended> installUntil(String holder, String from, String version)
             throws Exception {
         Files.createFile(bed.inside(holder, "/var/tmp/hold-" + version));
-        CompletableFuture<Programs.Ended> install =
-                CompletableFuture.supplyAsync(() -> run(from, "systole plugin install /var/tmp/" + version + ".jar"));
+        CompletableFuture<Programs.Ended> install = CompletableFuture.supplyAsync(
+                () -> run(from, "systole plugin install /var/tmp/" + version + ".jar"),
+                Thread.ofPlatform().daemon()::start);
         await().atMost(SOON).until(() -> install.isDone() || hasActivated(holder, version));
         assertThat(install).as(() -> install.join().text()).isNotDone();
         return install;

@@ -85,8 +85,8 @@ class ProblemCodesIT {
                 + " systole resource create slow ocf:heartbeat:Delay startdelay=0 stopdelay=25 mondelay=0"
                 + " op stop timeout=60s --disabled; for r in kept slow; do systole constraint location $r prefers node3;"
                 + " systole resource enable $r --wait; done; systole resource update kept meta is-managed=false");
-        CompletableFuture<Void> stopped =
-                CompletableFuture.runAsync(() -> cluster.stack().stop("node3"));
+        CompletableFuture<Void> stopped = CompletableFuture.runAsync(
+                () -> cluster.stack().stop("node3"), Thread.ofPlatform().daemon()::start);
         expect("node-stopping");
         stopped.join();
         expect("left-running");

@@ -2,6 +2,9 @@ package org.systole.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.util.TreeScanner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,6 +181,24 @@ class TidyTest {
                 main().filter(s -> s.in("bundles/")).filter(outside("bundles/ha-cli/")),
                 Pattern.compile("System\\.(out|err)\\.print|printStackTrace\\(\\)"),
                 "log it, or return it"));
+    }
+
+    /** On two cores the default executor has one thread, which a task that blocks takes from all others. */
+    @Test
+    void asynchronousTasksNameTheirExecutor() {
+        List<String> found = new ArrayList<>();
+        main().forEach(source -> new TreeScanner<Void, Void>() {
+            @Override
+            public Void visitMethodInvocation(MethodInvocationTree call, Void nothing) {
+                if (call.getArguments().size() == 1
+                        && call.getMethodSelect() instanceof MemberSelectTree method
+                        && method.getIdentifier().toString().matches("(supply|run|handle|then.*|when.*)Async")) {
+                    found.add(source.at(source.line(call), "pass an executor, such as DaemonThreads.perTask"));
+                }
+                return super.visitMethodInvocation(call, nothing);
+            }
+        }.scan(source.unit(), null));
+        holds(found.stream());
     }
 
     @Test

@@ -40,20 +40,22 @@ class ProgramTest {
         Path state = folder.resolve("state");
         try (PipedOutputStream orders = new PipedOutputStream();
                 InputStream in = new PipedInputStream(orders)) {
-            CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(() -> program(in)
-                    .run(List.of(
-                            "--listen",
-                            "127.0.0.1:0",
-                            "--outlets",
-                            "2",
-                            "--name",
-                            "2=node2",
-                            "--hook",
-                            cutter.toString(),
-                            "--control",
-                            control.toString(),
-                            "--state",
-                            state.toString())));
+            CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(
+                    () -> program(in)
+                            .run(List.of(
+                                    "--listen",
+                                    "127.0.0.1:0",
+                                    "--outlets",
+                                    "2",
+                                    "--name",
+                                    "2=node2",
+                                    "--hook",
+                                    cutter.toString(),
+                                    "--control",
+                                    control.toString(),
+                                    "--state",
+                                    state.toString())),
+                    Thread.ofPlatform().daemon()::start);
             await().atMost(Duration.ofSeconds(20)).until(() -> text(out).contains("powerstrip ready on"));
             assertThat(state).hasContent("1 on Outlet 1\n2 on node2");
 

@@ -54,7 +54,11 @@ final class CommandSocket {
         int exit;
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             CompletableFuture<Void> end = CompletableFuture.runAsync(
-                    () -> close(channel), CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS));
+                    () -> close(channel),
+                    CompletableFuture.delayedExecutor(
+                            limit.toMillis(),
+                            TimeUnit.MILLISECONDS,
+                            Thread.ofPlatform().daemon()::start));
             channel.connect(UnixDomainSocketAddress.of(base.resolve("run").resolve("control.sock")));
             exit = said.converse(channel, words);
             end.cancel(false);

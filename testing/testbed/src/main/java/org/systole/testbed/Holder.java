@@ -58,13 +58,15 @@ final class Holder implements AutoCloseable {
     private static void awaitReady(Process process, List<String> words, Path log) throws IOException {
         BufferedReader reader =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-        CompletableFuture<String> line = CompletableFuture.supplyAsync(() -> {
-            try {
-                return String.valueOf(reader.readLine());
-            } catch (IOException e) {
-                return e.getMessage();
-            }
-        });
+        CompletableFuture<String> line = CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return String.valueOf(reader.readLine());
+                    } catch (IOException e) {
+                        return e.getMessage();
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
         String said;
         try {
             said = line.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);

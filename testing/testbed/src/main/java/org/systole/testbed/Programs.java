@@ -89,12 +89,14 @@ public final class Programs {
     }
 
     private static CompletableFuture<String> read(InputStream from) {
-        return CompletableFuture.supplyAsync(() -> {
-            try (from) {
-                return new String(from.readAllBytes(), StandardCharsets.UTF_8);
-            } catch (IOException e) {
-                return "(output lost: " + e.getMessage() + ")";
-            }
-        });
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try (from) {
+                        return new String(from.readAllBytes(), StandardCharsets.UTF_8);
+                    } catch (IOException e) {
+                        return "(output lost: " + e.getMessage() + ")";
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
     }
 }

@@ -28,7 +28,8 @@ class CommandSocketTest {
         Files.createDirectory(base.resolve("run"));
         try (ServerSocketChannel node = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             node.bind(UnixDomainSocketAddress.of(base.resolve("run/control.sock")));
-            CompletableFuture<String> call = CompletableFuture.supplyAsync(() -> answer(node));
+            CompletableFuture<String> call = CompletableFuture.supplyAsync(
+                    () -> answer(node), Thread.ofPlatform().daemon()::start);
 
             Programs.Ended ended = CommandSocket.ask(base, Duration.ofSeconds(20), List.of("crm_mon", "-1"));
 

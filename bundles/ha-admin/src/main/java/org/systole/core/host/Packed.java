@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
+import org.systole.support.DaemonThreads;
 import org.systole.support.InputLimit;
 
 /** Files as Pacemaker and its clients pack them: by the program {@code bzip2}. */
@@ -50,7 +51,8 @@ public final class Packed {
         Process process = new ProcessBuilder(program)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        CompletableFuture<Void> fed = CompletableFuture.runAsync(() -> feed(process, content));
+        CompletableFuture<Void> fed =
+                CompletableFuture.runAsync(() -> feed(process, content), DaemonThreads.perTask("systole-unpack"));
         try (InputStream out = process.getInputStream()) {
             byte[] result = limit.read("its content", out);
             fed.join();

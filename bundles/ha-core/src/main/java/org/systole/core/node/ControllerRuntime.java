@@ -45,6 +45,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.codec.EntryCodec;
 import org.systole.core.thread.EssentialThread;
+import org.systole.support.DaemonThreads;
 import org.systole.support.PeriodicExecutor;
 
 /** Runs the controller on its thread, feeds it with events, and executes its effects. */
@@ -221,12 +222,11 @@ final class ControllerRuntime {
 
     /** Runs a task that never blocks, until the node closes. */
     void repeat(Duration interval, Runnable task) {
-        var unused =
-                timer.scheduleWithFixedDelay(task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static void inBackground(Runnable task) {
-        var unused = CompletableFuture.runAsync(task);
+        var _ = CompletableFuture.runAsync(task, DaemonThreads.perTask("systole-background"));
     }
 
     private void execute(Effect effect) {

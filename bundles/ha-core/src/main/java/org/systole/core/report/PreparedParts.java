@@ -127,7 +127,10 @@ public final class PreparedParts {
                 ready.remove(ready.keySet().iterator().next());
             }
         }
-        CompletableFuture.delayedExecutor(FORGOTTEN.toSeconds(), java.util.concurrent.TimeUnit.SECONDS)
+        CompletableFuture.delayedExecutor(
+                        FORGOTTEN.toSeconds(),
+                        java.util.concurrent.TimeUnit.SECONDS,
+                        DaemonThreads.perTask("systole-report-expiry"))
                 .execute(() -> forget(number));
         return ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
                 .putLong(number)

@@ -416,8 +416,9 @@ class FencingWorkerTest {
     @Test
     void fencingDoesNotWaitForALookAtTheDevice() throws Exception {
         strip.monitorsHang = true;
-        CompletableFuture<Optional<String>> look =
-                CompletableFuture.supplyAsync(() -> worker.reach(PDU, LIMIT.multipliedBy(10)));
+        CompletableFuture<Optional<String>> look = CompletableFuture.supplyAsync(
+                () -> worker.reach(PDU, LIMIT.multipliedBy(10)),
+                Thread.ofPlatform().daemon()::start);
         assertThat(strip.monitored.await(60, TimeUnit.SECONDS)).isTrue();
 
         assertThat(outcome(fence("node2", "off", PDU))).startsWith("CONFIRMED");

@@ -83,13 +83,15 @@ class WatchdogTest {
         assertThat(new ProcessBuilder("mkfifo", device.toString()).start().waitFor())
                 .isZero();
         Watchdog watchdog = watchdog(device);
-        CompletableFuture<Integer> first = CompletableFuture.supplyAsync(() -> {
-            try (InputStream in = Files.newInputStream(device)) {
-                return in.read();
-            } catch (IOException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        CompletableFuture<Integer> first = CompletableFuture.supplyAsync(
+                () -> {
+                    try (InputStream in = Files.newInputStream(device)) {
+                        return in.read();
+                    } catch (IOException e) {
+                        throw new IllegalStateException(e);
+                    }
+                },
+                Thread.ofPlatform().daemon()::start);
         watchdog.feed();
         assertThat(watchdog.guards()).isTrue();
         assertThat(first.get(60, TimeUnit.SECONDS)).isEqualTo('F');

@@ -297,7 +297,8 @@ class JoinTest implements Reception.Household {
     void aWayThatLosesLargeMessagesIsNamed() throws Exception {
         try (ServerSocket narrow = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             Token token = Token.at("127.0.0.1", narrow.getLocalPort());
-            CompletableFuture<Integer> code = CompletableFuture.supplyAsync(() -> join(token.text()));
+            CompletableFuture<Integer> code = CompletableFuture.supplyAsync(
+                    () -> join(token.text()), Thread.ofPlatform().daemon()::start);
             try (SealedTalk talk = new SealedTalk(narrow.accept(), token, false)) {
                 assertThat(talk.hear().attribute("text", "")).hasSizeGreaterThan(9000); // and the answer is lost
                 assertThat(code.get()).isEqualTo(77);

@@ -108,8 +108,10 @@ class PluginGuardTest {
     @Test
     void aCallOnTheCallersThreadIsInterruptedToo() {
         try (Offers.Lease<Object> lease = offers.lease("pager", LONG).orElseThrow()) {
-            CompletableFuture<CallResult<Object>> result = CompletableFuture.supplyAsync(() ->
-                    lease.<Object>prepareCallback("liveness", "a", release::get).runWithin(Duration.ofMillis(1)));
+            CompletableFuture<CallResult<Object>> result = CompletableFuture.supplyAsync(
+                    () -> lease.<Object>prepareCallback("liveness", "a", release::get)
+                            .runWithin(Duration.ofMillis(1)),
+                    Thread.ofPlatform().daemon()::start);
             await().atMost(LONG).until(() -> {
                 offers.guard().interruptOverdue();
                 return result.isDone();

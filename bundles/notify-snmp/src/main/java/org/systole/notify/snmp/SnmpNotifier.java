@@ -24,6 +24,7 @@ import org.snmp4j.smi.OID;
 import org.snmp4j.smi.UdpAddress;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.Notifier;
+import org.systole.support.DaemonThreads;
 
 /** Sends each event to the station that is the recipient, as an inform request that it acknowledges, or as a trap. */
 @Component(service = Notifier.class, property = Notifier.TYPE + "=snmp")
@@ -47,7 +48,10 @@ public final class SnmpNotifier implements Notifier {
         long end = System.nanoTime() + request.timeout().toNanos();
         try {
             Station station = Station.of(request);
-            InetAddress address = within(end, CompletableFuture.supplyAsync(() -> look(station.host())));
+            InetAddress address = within(
+                    end,
+                    CompletableFuture.supplyAsync(
+                            () -> look(station.host()), DaemonThreads.perTask("systole-snmp-lookup")));
             try (Snmp snmp = Sessions.open(station)) {
                 Target<UdpAddress> target = Sessions.target(station, new UdpAddress(address, station.port()));
                 PDU pdu = station.user().isPresent() ? new ScopedPDU() : new PDU();

@@ -106,8 +106,9 @@ class ResourceRepairTest {
 
         assertThat(run("crm_resource", "--wait", "--timeout", "1")).isEqualTo(ExitCode.TIMEOUT);
 
-        CompletableFuture<ExitCode> waiting =
-                CompletableFuture.supplyAsync(() -> run("crm_resource", "--wait", "--timeout", "60"));
+        CompletableFuture<ExitCode> waiting = CompletableFuture.supplyAsync(
+                () -> run("crm_resource", "--wait", "--timeout", "60"),
+                Thread.ofPlatform().daemon()::start);
         elsewhere(healthy);
         assertThat(waiting.get()).isEqualTo(ExitCode.OK);
     }

@@ -31,6 +31,7 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.machine.BackupState;
+import org.systole.support.DaemonThreads;
 import org.systole.support.InputLimit;
 
 /** Looks for the configuration a new cluster begins with: among the files that were placed by hand on its nodes. */
@@ -101,28 +102,34 @@ public final class SeedSearch implements NodeServices.Service {
         List<CompletableFuture<Optional<byte[]>>> asked = askAll(new byte[0]);
         List<CompletableFuture<Optional<byte[]>>> backups = askAll(new byte[] {1});
         CompletableFuture.allOf(Stream.concat(asked.stream(), backups.stream()).toArray(CompletableFuture[]::new))
-                .thenRunAsync(() -> {
-                    if (Stream.concat(asked.stream(), backups.stream())
-                            .anyMatch(one -> one.join().isEmpty())) {
-                        CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(this::retry);
-                        return;
-                    }
-                    // Most often every node has the same file, and looking one through is not cheap.
-                    Set<ByteBuffer> different = new LinkedHashSet<>();
-                    asked.forEach(
-                            one -> different.add(ByteBuffer.wrap(one.join().orElseThrow())));
-                    Element best = Element.of("cib");
-                    for (ByteBuffer one : different) {
-                        best = Seeds.better(best, one.array());
-                    }
-                    // A restored cluster keeps its options, and does not get the defaults of a new one.
-                    Element cib = backups.stream()
-                            .flatMap(one -> backupState(one.join().orElseThrow()).stream())
-                            .findFirst()
-                            .map(best::and)
-                            .orElse(InitialOptions.apply(best, settings.nodes().size()));
-                    tell.accept(new Event.SeedFound(cib, UUID.randomUUID().toString()));
-                });
+                .thenRunAsync(
+                        () -> {
+                            if (Stream.concat(asked.stream(), backups.stream())
+                                    .anyMatch(one -> one.join().isEmpty())) {
+                                CompletableFuture.delayedExecutor(
+                                                1, TimeUnit.SECONDS, DaemonThreads.perTask("systole-seed-search"))
+                                        .execute(this::retry);
+                                return;
+                            }
+                            // Most often every node has the same file, and looking one through is not cheap.
+                            Set<ByteBuffer> different = new LinkedHashSet<>();
+                            asked.forEach(one ->
+                                    different.add(ByteBuffer.wrap(one.join().orElseThrow())));
+                            Element best = Element.of("cib");
+                            for (ByteBuffer one : different) {
+                                best = Seeds.better(best, one.array());
+                            }
+                            // A restored cluster keeps its options, and does not get the defaults of a new one.
+                            Element cib = backups.stream()
+                                    .flatMap(one -> backupState(one.join().orElseThrow()).stream())
+                                    .findFirst()
+                                    .map(best::and)
+                                    .orElse(InitialOptions.apply(
+                                            best, settings.nodes().size()));
+                            tell.accept(
+                                    new Event.SeedFound(cib, UUID.randomUUID().toString()));
+                        },
+                        DaemonThreads.perTask("systole-seed-search"));
     }
 
     private void retry() {

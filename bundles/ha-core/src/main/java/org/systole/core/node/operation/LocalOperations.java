@@ -32,6 +32,7 @@ import org.systole.core.state.operation.Notice;
 import org.systole.core.state.operation.OperationRecord.Ended;
 import org.systole.core.state.operation.Restart;
 import org.systole.core.state.secret.SecretReferences;
+import org.systole.support.DaemonThreads;
 
 /**
  * Operations on this node's resources: services through their agents, with what they were started with, fencing devices
@@ -155,7 +156,7 @@ public final class LocalOperations {
                     0));
         }
         return definition.get().fencing()
-                ? CompletableFuture.supplyAsync(() -> device(call))
+                ? CompletableFuture.supplyAsync(() -> device(call), DaemonThreads.perTask("systole-device-call"))
                 : service(
                         definition.get(),
                         request(definition.get(), read, call),
