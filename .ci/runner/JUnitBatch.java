@@ -28,7 +28,7 @@ final class JUnitBatch {
     public static void main(String[] arguments) {
         // Otherwise a killed runner would leave clusters behind, which the shutdown hooks remove.
         ProcessHandle.current().parent().ifPresent(runner -> {
-            var unused = runner.onExit().thenRun(() -> exit(1));
+            var _ = runner.onExit().thenRun(() -> exit(1));
         });
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
             failure.printStackTrace();

@@ -92,7 +92,9 @@ def _javac_options(module: Path) -> list[str]:
     if dependencies.is_file() and dependencies.stat().st_size:
         class_path.append(dependencies.read_text(encoding="utf-8"))
     return [
-        *("-XDcompilePolicy=simple", "--should-stop=ifError=FLOW", "-Xplugin:ErrorProne"),
+        *("-XDcompilePolicy=simple", "--should-stop=ifError=FLOW"),
+        # Templates of whole files are easier to read as constants.
+        "-Xplugin:ErrorProne -Xep:InlineFormatString:OFF",
         # No -Werror: with it, Error Prone reports only the first file that has a finding.
         *("-proc:none", "-implicit:none", "-parameters", "-encoding", "UTF-8"),
         *("-classpath", os.pathsep.join(class_path)),

@@ -51,18 +51,13 @@ public enum Json {
     }
 
     private void append(Object value, StringBuilder out) {
-        if (value instanceof Map<?, ?> map) {
-            appendObject(map.entrySet(), out);
-        } else if (value instanceof Members members) {
-            appendObject(members.entries(), out);
-        } else if (value instanceof Iterable<?> items && !(value instanceof Path)) {
-            appendArray(items, out);
-        } else if (value instanceof Raw raw) {
-            out.append(raw.json());
-        } else if (value instanceof Number || value instanceof Boolean) {
-            out.append(value);
-        } else {
-            appendString(value.toString(), out);
+        switch (value) {
+            case Map<?, ?> map -> appendObject(map.entrySet(), out);
+            case Members members -> appendObject(members.entries(), out);
+            case Iterable<?> items when !(value instanceof Path) -> appendArray(items, out);
+            case Raw raw -> out.append(raw.json());
+            case Number _, Boolean _ -> out.append(value);
+            default -> appendString(value.toString(), out);
         }
     }
 

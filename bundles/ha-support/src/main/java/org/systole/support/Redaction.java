@@ -22,8 +22,8 @@ public final class Redaction {
 
     /** Of these values, in any of the forms in which they may be written. */
     public static Redaction of(Stream<String> secrets) {
-        TreeSet<String> forms =
-                new TreeSet<>(Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+        TreeSet<String> forms = new TreeSet<>(
+                Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
         secrets.flatMap(String::lines)
                 .map(String::strip)
                 .filter(line -> line.length() >= SHORTEST)

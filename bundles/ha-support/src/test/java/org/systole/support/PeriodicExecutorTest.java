@@ -40,7 +40,7 @@ class PeriodicExecutorTest {
     private void execute(boolean fixedRate, Runnable... runs) throws InterruptedException {
         Iterator<Runnable> remaining = List.of(runs).iterator();
         Runnable task = () -> remaining.next().run();
-        var unused = fixedRate
+        var _ = fixedRate
                 ? executor.scheduleAtFixedRate(task, 0, 1, TimeUnit.MILLISECONDS)
                 : executor.scheduleWithFixedDelay(task, 0, 1, TimeUnit.MILLISECONDS);
         assertThat(executor.awaitTermination(30, TimeUnit.SECONDS)).isTrue();

@@ -37,7 +37,7 @@ final class PluginSampler implements AutoCloseable {
     }
 
     void start() {
-        var unused = thread.scheduleWithFixedDelay(this::sample, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::sample, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @SuppressWarnings("ReferenceEquality") // a plug-in's equals is not called
@@ -72,7 +72,7 @@ final class PluginSampler implements AutoCloseable {
                 .toList();
         for (Sheet.Format format : Sheet.Format.values()) {
             // Whatever the writer rejects must fail here, and not in a scrape.
-            var unused = new Sheet(List::of).plain(format, families);
+            var _ = new Sheet(List::of).plain(format, families);
         }
         return families;
     }

@@ -46,7 +46,7 @@ final class LiveCluster implements AutoCloseable {
                 directory,
                 workspace.logs("conformance-" + product.name())));
         bed.nodes().forEach(bed::powerCut);
-        var unused = powerSwitch.scheduleWithFixedDelay(this::servePowerRequests, 0, 50, TimeUnit.MILLISECONDS);
+        var _ = powerSwitch.scheduleWithFixedDelay(this::servePowerRequests, 0, 50, TimeUnit.MILLISECONDS);
     }
 
     Bed bed() {

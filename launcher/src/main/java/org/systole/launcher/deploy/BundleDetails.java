@@ -2,7 +2,6 @@ package org.systole.launcher.deploy;
 
 import static org.osgi.framework.namespace.PackageNamespace.PACKAGE_NAMESPACE;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -77,7 +76,7 @@ final class BundleDetails {
                 .flatMap(List::stream)
                 .map(BundleDetails::wired)
                 .forEach(wired -> imports.put(wired.name(), wired));
-        return new ArrayList<>(imports.values());
+        return List.copyOf(imports.values());
     }
 
     private static Import wired(BundleWire wire) {

@@ -68,7 +68,7 @@ final class ConfigurationFiles {
         long now = nanos.getAsLong();
         Map<String, Path> byPid = new TreeMap<>();
         files.keySet().forEach(file -> byPid.merge(SettingsJar.pid(file), file, (a, b) -> isLocal(a) ? a : b));
-        byPid.forEach((pid, file) -> known.computeIfAbsent(pid, unused -> new Known()).file = file);
+        byPid.forEach((pid, file) -> known.computeIfAbsent(pid, _ -> new Known()).file = file);
         boolean changed = false;
         for (String pid : List.copyOf(known.keySet())) {
             Known state = known.get(pid);

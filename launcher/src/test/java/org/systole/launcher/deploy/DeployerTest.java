@@ -213,7 +213,7 @@ class DeployerTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '%', textBlock = """
             Import-Package: org.systole.api;version="[2,3)" # it needs the package org.systole.api in version 2.0.0 or later, below 3.0.0, but this node has version 1.2.0 (build
             Import-Package: lib,other;resolution:=optional # it needs the package lib, which no active bundle provides (embed the library, or deploy it as a bundle)
             Require-Bundle: lib;bundle-version="[1,2]" # it needs the bundle lib in version 1.0.0 or later, up to 2.0.0, which no

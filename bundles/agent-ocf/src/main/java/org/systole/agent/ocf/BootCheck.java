@@ -60,7 +60,7 @@ final class BootCheck {
                     List<String> longer = new ArrayList<>(chain);
                     longer.add(starter);
                     if (starter.equals(target)) {
-                        return longer;
+                        return List.copyOf(longer);
                     }
                     if (visited.add(starter)) {
                         chains.add(longer);

@@ -78,7 +78,7 @@ final class ExpressionRule implements Rule {
 
     private static boolean isPattern(String text) {
         try {
-            var unused = Pattern.compile(text);
+            var _ = Pattern.compile(text);
             return true;
         } catch (PatternSyntaxException e) {
             return false;

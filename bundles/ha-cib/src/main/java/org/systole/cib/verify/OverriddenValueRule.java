@@ -13,7 +13,7 @@ final class OverriddenValueRule implements Rule {
             List.of("node", "primitive", "template", "group", "clone", "master", "bundle");
     private static final Comparator<Occurrence> PRECEDENCE = Comparator.comparing(
                     (Occurrence set) -> !set.id().equals("cib-bootstrap-options"))
-            .thenComparing(set -> -Score.of(set.element().attribute("score", "0"), 0));
+            .thenComparingInt(set -> -Score.of(set.element().attribute("score", "0"), 0));
 
     @Override
     public void check(Document document, Report report) {

@@ -37,7 +37,7 @@ record SavedInput(Position position, Element cib) {
     record Position(String name, Instant time, List<Long> version) implements Comparable<Position> {
         private static final Comparator<Position> ORDER = Comparator.comparing(Position::time)
                 .thenComparing(position -> position.version.toArray(Long[]::new), Arrays::compare)
-                .thenComparing(position -> position.name.length())
+                .thenComparingInt(position -> position.name.length())
                 .thenComparing(Position::name);
 
         @Override

@@ -194,7 +194,7 @@ final class LogFeed implements AutoCloseable {
         Optional<CompletableFuture<byte[]>> changes =
                 views.changes(poll.worker(), Optional.of(poll.after()).filter(position -> poll.hasView()));
         changes.ifPresent(future -> {
-            var unused = future.handle((bytes, failure) -> failure == null
+            var _ = future.handle((bytes, failure) -> failure == null
                     ? poll.response().complete(bytes)
                     : poll.response().completeExceptionally(failure));
         });
@@ -253,7 +253,7 @@ final class LogFeed implements AutoCloseable {
                             () -> WorkerProtocol.compress(StateCodec.encode(current)), snapshotThread));
         }
         Position position = snapshot.position();
-        var unused = snapshot.compressed()
+        var _ = snapshot.compressed()
                 .handle((bytes, failure) -> failure != null
                         ? response.completeExceptionally(failure)
                         : response.complete(WorkerProtocol.bytes(out -> {

@@ -139,7 +139,7 @@ final class LogFollower implements AutoCloseable {
                 ? voter.ask(kind, request, LogFeed.POLL_TIMEOUT.multipliedBy(2)).copy()
                 : CompletableFuture.failedFuture(new IOException("another voter is the source now"));
         pending = response;
-        var unused = response.whenComplete((bytes, failure) -> thread.scheduleEssential(0, () -> {
+        var _ = response.whenComplete((bytes, failure) -> thread.scheduleEssential(0, () -> {
             try {
                 then.accept(response.join());
             } catch (IOException | CompletionException e) {

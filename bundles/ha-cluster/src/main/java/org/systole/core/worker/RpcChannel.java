@@ -196,7 +196,7 @@ final class RpcChannel implements WorkerChannel {
             response = CompletableFuture.failedFuture(e);
         }
         trackIfLarge(kind, request, response);
-        var unused = response.whenComplete((body, failure) -> send(
+        var _ = response.whenComplete((body, failure) -> send(
                 failure == null ? RESPONSE : FAILURE,
                 number,
                 failure == null ? body : messageOf(failure).getBytes(StandardCharsets.UTF_8)));

@@ -42,12 +42,12 @@ final class SystemPlatform implements WorkerPlatform {
 
         @Override
         public void repeat(long firstMillis, long pauseMillis, Runnable task) {
-            var unused = thread.scheduleWithFixedDelay(task, firstMillis, pauseMillis, TimeUnit.MILLISECONDS);
+            var _ = thread.scheduleWithFixedDelay(task, firstMillis, pauseMillis, TimeUnit.MILLISECONDS);
         }
 
         @Override
         public void scheduleEssential(long millis, Runnable task) {
-            var unused = thread.schedule(() -> EssentialThread.runEssential(task), millis, TimeUnit.MILLISECONDS);
+            var _ = thread.schedule(() -> EssentialThread.runEssential(task), millis, TimeUnit.MILLISECONDS);
         }
 
         /** Does not interrupt, because a task may be closing its own queue. */

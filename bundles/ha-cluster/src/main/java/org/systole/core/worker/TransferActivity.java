@@ -40,7 +40,7 @@ final class TransferActivity {
     void track(CompletableFuture<?> response) {
         progressNanos = nanoTime.getAsLong();
         exchanges.incrementAndGet();
-        var unused = response.whenComplete((result, failure) -> {
+        var _ = response.whenComplete((result, failure) -> {
             progressNanos = nanoTime.getAsLong();
             exchanges.decrementAndGet();
         });

@@ -139,7 +139,7 @@ final class VoterConnection implements AutoCloseable {
                     grant().isPresent() && owner.hasJoined() ? List.of() : owner.activeResources(),
                     owner.condition(),
                     owner.token());
-            var unused = current.ask(WorkerProtocol.HEARTBEAT, heartbeat.encode())
+            var _ = current.ask(WorkerProtocol.HEARTBEAT, heartbeat.encode())
                     .thenAccept(response -> granted(current, response, requested))
                     .exceptionally(error -> {
                         failure = RpcChannel.messageOf(error);

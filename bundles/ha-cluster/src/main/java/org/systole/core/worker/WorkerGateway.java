@@ -213,7 +213,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                             (one, other) -> WorkerLeases.preferred(current.node(holder.node()), one, other)));
             heard = workers;
             membership.heardBy(self, workers);
-            var unused = exchangePresence();
+            var _ = exchangePresence();
         }
         lease = currentLease().encode();
         if (refresh) {

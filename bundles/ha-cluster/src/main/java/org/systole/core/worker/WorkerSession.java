@@ -310,7 +310,7 @@ public final class WorkerSession implements Membership, Messenger, ReplicatedLog
                             : "copy the file")
                     + ", also in the boot image");
         }
-        return problems;
+        return List.copyOf(problems);
     }
 
     /** Voters that do not know this worker are told these resources, so that they do not start them. */

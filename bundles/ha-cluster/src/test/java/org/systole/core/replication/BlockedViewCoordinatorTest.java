@@ -62,7 +62,7 @@ class BlockedViewCoordinatorTest {
     void anotherNodeLeavesAndReturnsWhileTheDiskHangs(int faulty, int leaving) {
         start(faulty);
         disk.freeze();
-        var unused = propose(cluster.leader(), "blocks the faulty node");
+        var _ = propose(cluster.leader(), "blocks the faulty node");
         await().atMost(LIMIT)
                 .until(() -> cluster.member(3).node.stalledMembers().contains("n" + faulty));
 

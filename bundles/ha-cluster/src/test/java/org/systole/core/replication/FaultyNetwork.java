@@ -100,7 +100,7 @@ final class FaultyNetwork implements AutoCloseable {
                 return true;
             }
             Message copy = message.copy(true, true);
-            var unused = later.schedule(
+            var _ = later.schedule(
                     () -> unplugged ? null : up_prot.up(copy), random.nextInt(MAX_DELAY_MILLIS), TimeUnit.MILLISECONDS);
             return random.nextBoolean();
         }

@@ -98,14 +98,14 @@ final class FaultyNode {
 
     /** Sends a request beside the log, without waiting. */
     void send(NodeId to, byte[] request) {
-        var unused = node.messenger().ask(to, request, Duration.ofSeconds(1));
+        var _ = node.messenger().ask(to, request, Duration.ofSeconds(1));
     }
 
     /** Proposes without waiting; the outcome goes to the invariants. */
     void propose(String entry) {
         ClusterNode running = node;
         if (running != null) {
-            var unused = running.log()
+            var _ = running.log()
                     .propose(entry.getBytes(StandardCharsets.UTF_8))
                     .whenComplete((done, failure) -> {
                         if (failure == null) {

@@ -109,7 +109,7 @@ class ProtocolFaultsTest {
                         number, addresses.settings(new NodeId("n" + number)), random.nextLong(), network, invariants));
             }
         }
-        var unused = client.scheduleWithFixedDelay(this::write, 0, 20, TimeUnit.MILLISECONDS);
+        var _ = client.scheduleWithFixedDelay(this::write, 0, 20, TimeUnit.MILLISECONDS);
         recover();
     }
 

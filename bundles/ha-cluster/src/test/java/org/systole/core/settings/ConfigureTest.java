@@ -139,6 +139,7 @@ class ConfigureTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '"',
             value = {
                 "|DIR is missing",
                 "BASE|MCAST-ADDRESS is missing",

@@ -140,6 +140,7 @@ class HaCfTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '"',
             value = {
                 "deadtme 10|unknown directive 'deadtme'; did you mean 'deadtime'?",
                 "frobnicate yes|unknown directive 'frobnicate'; remove the line",

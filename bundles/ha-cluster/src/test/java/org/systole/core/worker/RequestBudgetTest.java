@@ -17,7 +17,7 @@ class RequestBudgetTest {
     private int accepted(int bytes) {
         for (int count = 0; count < 10_000; count++) {
             try {
-                var unused = budget.handle(WorkerProtocol.ROUTED, new byte[bytes], (kind, body) -> response);
+                var _ = budget.handle(WorkerProtocol.ROUTED, new byte[bytes], (kind, body) -> response);
             } catch (IOException e) {
                 return count;
             }

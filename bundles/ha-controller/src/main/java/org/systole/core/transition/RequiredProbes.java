@@ -53,7 +53,7 @@ final class RequiredProbes {
                         .ifPresent(primitive -> probes.add(probe(action, primitive, node.node())));
             }
         }
-        return probes;
+        return List.copyOf(probes);
     }
 
     /** A cleanup or a restart can leave a resource unknown on a node that its scope no longer includes. */
@@ -80,7 +80,7 @@ final class RequiredProbes {
                         }
                     }
                 }));
-        return probes;
+        return List.copyOf(probes);
     }
 
     private static boolean isUnprobed(NodeRecord node, Action.ResourceAction action) {

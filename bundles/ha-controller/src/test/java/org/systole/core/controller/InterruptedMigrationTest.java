@@ -42,7 +42,7 @@ class InterruptedMigrationTest {
     }
 
     /** An event, and where the resource must run afterwards. */
-    private record Change(String name, Consumer<CoordinatedCluster> action, List<String> nodes) {
+    record Change(String name, Consumer<CoordinatedCluster> action, List<String> nodes) {
         @Override
         public String toString() {
             return name;

@@ -17,7 +17,7 @@ import org.systole.support.DaemonThreads;
 
 /**
  * Hears from the kernel that a process has ended (pidfd), or that a device, an address (netlink) or a mount has
- * changed. Java has no API to wait for any of these, so a small program in perl does, which ends with this process. Without
+ * changed. Java can wait for none of these, so a small program in perl does, which ends with this process. Without
  * it, or on a kernel that does not tell, nothing is vouched for, and whoever asks has to look. Thread-safe.
  */
 final class KernelEvents implements AutoCloseable {

@@ -57,7 +57,7 @@ final class DiskSpaceCheck implements NodeServices.Service {
     /** The probe writes, so a hanging disk would block it. */
     private void start() {
         thread.execute(this::checkFileSystemType);
-        Future<?> unused = thread.scheduleWithFixedDelay(
+        Future<?> _ = thread.scheduleWithFixedDelay(
                 () -> lacksInodes = DiskSpace.lacksInodes(var), 0, PROBE_SECONDS, TimeUnit.SECONDS);
     }
 

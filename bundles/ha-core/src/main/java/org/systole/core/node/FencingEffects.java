@@ -109,7 +109,7 @@ public final class FencingEffects {
                         && attempt.targetsBootOf(now.state().node(attempt.target()));
             }
 
-            /** Until {@code deadtime} has passed, the view may show a majority that this fencing has ended. */
+            // Until deadtime has passed, the view may show a majority that this fencing has ended.
             @Override
             public boolean maySwitchOn() {
                 NodeSnapshot now = snapshot.get();

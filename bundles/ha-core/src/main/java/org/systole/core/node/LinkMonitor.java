@@ -206,7 +206,7 @@ final class LinkMonitor {
 
     private void clearFailures(AgentAttributes.Cluster cluster, ResourceId resource) {
         LOG.info("SY-1431 The link of {} works again; clearing its failures on this node.", resource);
-        var unused = cluster.submit(new Verb.CleanUp(resource, Optional.of(self), ORIGIN), SUBMIT_LIMIT)
+        var _ = cluster.submit(new Verb.CleanUp(resource, Optional.of(self), ORIGIN), SUBMIT_LIMIT)
                 .whenComplete((answer, failure) -> {
                     if (!(answer instanceof Answer.Done)) {
                         LOG.warn(

@@ -35,15 +35,16 @@ final class TakeoverExecutor {
     void execute(TakeoverStep step, Consumer<Submission> then) {
         Consumer<Optional<String>> ended = failure -> then.accept(new Submission(
                 failure.isEmpty() ? How.ACCEPTED : How.REFUSED, DiagnosticText.sanitize(failure.orElse(""))));
-        if (step instanceof TakeoverStep.PowerOff off) {
-            powerOff(off.order(), ended);
-        } else if (step instanceof TakeoverStep.CheckDevices check) {
-            fencing.execute(() -> ended.accept(failureOf(() -> check(check.order()))));
-        } else if (step instanceof TakeoverStep.BecomeSoleVoter sole) {
-            fencing.execute(() -> ended.accept(failureOf(() -> link.becomeSoleVoter(sole))));
-        } else {
-            wanted.set(false);
-            ended.accept(Optional.empty());
+        switch (step) {
+            case TakeoverStep.PowerOff off -> powerOff(off.order(), ended);
+            case TakeoverStep.CheckDevices check ->
+                fencing.execute(() -> ended.accept(failureOf(() -> check(check.order()))));
+            case TakeoverStep.BecomeSoleVoter sole ->
+                fencing.execute(() -> ended.accept(failureOf(() -> link.becomeSoleVoter(sole))));
+            default -> {
+                wanted.set(false);
+                ended.accept(Optional.empty());
+            }
         }
     }
 

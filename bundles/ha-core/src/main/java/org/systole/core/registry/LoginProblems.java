@@ -30,7 +30,7 @@ public final class LoginProblems {
         if (provider.isEnabled()) {
             enabled.add(provider);
             if (started.compareAndSet(false, true)) {
-                var unused = thread.scheduleWithFixedDelay(this::check, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
+                var _ = thread.scheduleWithFixedDelay(this::check, 0, INTERVAL_SECONDS, TimeUnit.SECONDS);
             }
         }
     }

@@ -72,7 +72,7 @@ public final class DeclaredSecrets implements AutoCloseable {
 
     private void scheduleScan() {
         if (!scanDue.getAndSet(true)) {
-            var unused = thread.schedule(this::scan, SCAN_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = thread.schedule(this::scan, SCAN_DELAY_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -123,7 +123,7 @@ public final class DeclaredSecrets implements AutoCloseable {
             stored.write(names);
         } catch (IOException e) {
             if (stored.lacksSpace(e)) {
-                var unused = thread.schedule(() -> store(stored), 1, TimeUnit.MINUTES);
+                var _ = thread.schedule(() -> store(stored), 1, TimeUnit.MINUTES);
             }
             log.warn(
                     "SY-2034 Cannot write var/secret-names ({}). While the node is stopped, a report may contain"

@@ -80,7 +80,7 @@ class StopPrecedenceTest {
 
     @Test
     void aStartLeavesAValidationAlone() {
-        var unused = submit(Operation.VALIDATE, "web");
+        var _ = submit(Operation.VALIDATE, "web");
         await().until(() -> events.contains("begin web"));
 
         submit(Operation.START, "disk").join();

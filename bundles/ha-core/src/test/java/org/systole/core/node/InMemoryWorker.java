@@ -135,7 +135,7 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
         session.answerWith(services::answer);
         setDeadtime(settings.deadtime());
         offerAgents();
-        var unused = LOOP.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+        var _ = LOOP.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
         services.start(session);
         session.start(this, this);
     }
@@ -153,7 +153,7 @@ final class InMemoryWorker implements StateMachine, ReplicatedLog.Listener {
 
     private void execute(Effect effect) {
         if (effect instanceof Effect.Submit submit) {
-            var unused = dispatch.submit(submit.entry())
+            var _ = dispatch.submit(submit.entry())
                     .thenAccept(result -> tell(new Event.Submitted(submit.ticket(), result)));
         } else if (effect instanceof Effect.Operate operate) {
             ResourceId resource = operate.intent().resource();

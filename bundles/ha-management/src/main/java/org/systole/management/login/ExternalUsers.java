@@ -227,7 +227,7 @@ final class ExternalUsers implements AutoCloseable {
     }
 
     Optional<Role> roleWithoutWaiting(String identity) {
-        var unused = recheckIfDue(identity);
+        var _ = recheckIfDue(identity);
         return validRole(identity);
     }
 

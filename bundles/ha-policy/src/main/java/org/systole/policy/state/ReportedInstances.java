@@ -63,7 +63,7 @@ public final class ReportedInstances {
         return active.stream()
                 .sorted(Comparator.comparing((ResourceState state) -> isLostGuest(nodes.node(state.node())))
                         .thenComparing(state -> active.stream().anyMatch(other -> wasSent(state, other.node())))
-                        .thenComparing(state -> order.indexOf(state.node())))
+                        .thenComparingInt(state -> order.indexOf(state.node())))
                 .toList();
     }
 
@@ -167,7 +167,7 @@ public final class ReportedInstances {
             return "";
         }
         List<NodeId> order = snapshot.statusOrder();
-        return probeError(Collections.min(rejected, Comparator.comparing(state -> order.indexOf(state.node()))));
+        return probeError(Collections.min(rejected, Comparator.comparingInt(state -> order.indexOf(state.node()))));
     }
 
     /** The result of a probe that keeps the resource off the node, in words; empty if there is none. */

@@ -126,7 +126,7 @@ class PretendedChangesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             QUORUM    | perhaps                  | 'perhaps' is neither true nor false
             NODE_UP   | eve                      | there is no node 'eve'; nodes are ann, bob
             INJECT    | mail                     | 'mail' is not RESOURCE_TASK_MILLISECONDS@NODE=RC, such as

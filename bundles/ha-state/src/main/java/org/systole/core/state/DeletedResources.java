@@ -1,6 +1,6 @@
 package org.systole.core.state;
 
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.ResourceId;
@@ -15,7 +15,7 @@ public final class DeletedResources {
         if (before.level() < LogLevel.REMOVED_RESOURCES) {
             return RemovedResources.NONE;
         }
-        SortedSet<String> deleted = before.facts().services().stream()
+        NavigableSet<String> deleted = before.facts().services().stream()
                 .filter(id -> next.of(id).isEmpty())
                 .map(ResourceId::value)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -26,7 +26,7 @@ public final class DeletedResources {
     }
 
     /** The primitives that the facts lack, and that some node may run. */
-    public static SortedSet<String> possiblyActive(ClusterState state, ResourceFacts facts) {
+    public static NavigableSet<String> possiblyActive(ClusterState state, ResourceFacts facts) {
         return state.nodes().values().stream()
                 .flatMap(node -> node.resources(Unusual.UNCONFIGURED, facts).entrySet().stream())
                 .filter(entry -> !entry.getValue().certainlyInactive())

@@ -132,7 +132,8 @@ final class RandomLog {
 
     private Entry aboutResources() {
         NodeRecord node = node(NodeRecord::online);
-        ResourceId id = new ResourceId(RESOURCES.get(Math.min(random.nextInt(7), random.nextInt(7))));
+        int first = random.nextInt(7);
+        ResourceId id = new ResourceId(RESOURCES.get(Math.min(first, random.nextInt(7))));
         ResourceRecord record = node.resources().get(id);
         Incarnation life = life(node);
         if (record != null && chance(8)) {

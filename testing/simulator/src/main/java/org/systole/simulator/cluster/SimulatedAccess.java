@@ -151,7 +151,7 @@ public final class SimulatedAccess implements ClusterAccess {
         process.run(() -> {
             if (!value.equals(Optional.ofNullable(
                     attributes().getOrDefault(process.node(), new TreeMap<>()).get(name)))) {
-                var unused = requests.submit(
+                var _ = requests.submit(
                         new Verb.TakeAttribute(process.node(), name, value, "agent", Optional.empty()),
                         Session.PATIENCE);
             }

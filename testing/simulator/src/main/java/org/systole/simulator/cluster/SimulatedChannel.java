@@ -81,7 +81,7 @@ final class SimulatedChannel implements WorkerChannel {
 
     private void respond(byte kind, byte[] body, CompletableFuture<byte[]> response) {
         try {
-            var unused = handler.handle(kind, body)
+            var _ = handler.handle(kind, body)
                     .whenComplete((bytes, failure) -> send(() -> SimulatedPlatform.complete(response, bytes, failure)));
         } catch (IOException e) {
             send(() -> response.completeExceptionally(e));

@@ -80,9 +80,9 @@ final class SimulatedMessenger implements Messenger {
             if (response == null) {
                 response =
                         other.get().voter().orElseThrow().amongVoters.answerer.apply(process.node(), question);
-                var unused = response.whenComplete((bytes, failure) -> process.after(1, this::transmit));
+                var _ = response.whenComplete((bytes, failure) -> process.after(1, this::transmit));
             } else if (response.isDone()) {
-                var unused = response.handle((bytes, failure) -> failure == null
+                var _ = response.handle((bytes, failure) -> failure == null
                         ? answer.complete(bytes)
                         : answer.completeExceptionally(new IOException(failure.getMessage())));
             }

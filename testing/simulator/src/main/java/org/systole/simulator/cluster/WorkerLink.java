@@ -86,7 +86,7 @@ final class WorkerLink extends NodeLink {
 
     @Override
     void submit(Entry entry, Consumer<Event.Submission> then) {
-        var unused = dispatch.submit(entry).thenAccept(result -> process.after(1, () -> then.accept(result)));
+        var _ = dispatch.submit(entry).thenAccept(result -> process.after(1, () -> then.accept(result)));
     }
 
     @Override

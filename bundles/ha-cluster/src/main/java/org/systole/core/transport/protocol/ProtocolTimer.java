@@ -46,8 +46,7 @@ public final class ProtocolTimer extends TimeScheduler3 {
         try {
             super.submitToPool(task);
         } catch (OutOfMemoryError noThread) {
-            var unused =
-                    add(new TimeScheduler3.Task(() -> submitToPool(task), RETRY_MILLIS, TimeUnit.MILLISECONDS, false));
+            var _ = add(new TimeScheduler3.Task(() -> submitToPool(task), RETRY_MILLIS, TimeUnit.MILLISECONDS, false));
         }
     }
 
@@ -74,7 +73,7 @@ public final class ProtocolTimer extends TimeScheduler3 {
                 creation_time = System.nanoTime();
                 delay = alignedDelay(creation_time - origin, periodNanos);
                 done = false;
-                var unused = add(this);
+                var _ = add(this);
             }
         }
     }

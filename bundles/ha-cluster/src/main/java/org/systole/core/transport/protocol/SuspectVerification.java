@@ -75,7 +75,7 @@ public final class SuspectVerification extends VERIFY_SUSPECT2 {
     private synchronized void scheduleRun() {
         if (running && !scheduled && !deadlines.isEmpty()) {
             scheduled = true;
-            var unused = timer.schedule(this, requestIntervalNanos(), TimeUnit.NANOSECONDS);
+            var _ = timer.schedule(this, requestIntervalNanos(), TimeUnit.NANOSECONDS);
         }
     }
 

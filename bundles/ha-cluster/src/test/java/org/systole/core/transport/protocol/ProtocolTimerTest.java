@@ -39,7 +39,7 @@ class ProtocolTimerTest {
     @Test
     void aPeriodicTaskContinuesAfterNoThreadCouldBeStarted() {
         missingThreads.set(3);
-        var unused = timer.scheduleWithFixedDelay(runs::incrementAndGet, 1, 1, TimeUnit.MILLISECONDS, true);
+        var _ = timer.scheduleWithFixedDelay(runs::incrementAndGet, 1, 1, TimeUnit.MILLISECONDS, true);
 
         await().atMost(LIMIT).until(() -> runs.get() >= 3);
     }

@@ -127,7 +127,7 @@ class RejoinAfterMergeTest {
                 views.up(message);
                 request.complete(null);
             } else {
-                var unused = request.thenRun(() -> views.up(message));
+                var _ = request.thenRun(() -> views.up(message));
             }
             return true;
         });

@@ -35,7 +35,7 @@ record Pvfs2Corrections(Configuration configuration, Pvfs2Server server, boolean
         if (correctable && createStorage && !server.mayInitializeByAttribute()) {
             commands.add("resource meta " + server.id() + " " + Pvfs2Server.INITIALIZE + "=true");
         }
-        return commands;
+        return List.copyOf(commands);
     }
 
     private Optional<Primitive> resourceOf(Disk disk) {
@@ -75,7 +75,7 @@ record Pvfs2Corrections(Configuration configuration, Pvfs2Server server, boolean
             commands.add("resource update " + server.id() + " "
                     + CommandLines.join(List.of(disk.mountParameter() + "=" + directory)));
         }
-        return commands;
+        return List.copyOf(commands);
     }
 
     private static String canonical(String device) {

@@ -103,7 +103,7 @@ final class YamlText {
     /** The text in the encoding that the parser finds: UTF-8, or UTF-16 after a byte order mark. */
     static String text(byte[] file) {
         try (UnicodeReader reader = new UnicodeReader(new ByteArrayInputStream(file))) {
-            var unused = reader.read(new char[0], 0, 0); // examines the mark
+            var _ = reader.read(new char[0], 0, 0); // examines the mark
             return FileText.decode(file, Charset.forName(reader.getEncoding()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -128,7 +128,7 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
             }
         });
         registries.forEach(registry -> registry.guard().superviseWith(this));
-        var unused = reporter.publish(); // allocates the journal, and starts the threads while that is possible
+        var _ = reporter.publish(); // allocates the journal, and starts the threads while that is possible
     }
 
     /** Cluster time is unknown until the Raft log has been read. */
@@ -183,7 +183,7 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
     public void ended(CallTarget target) {
         firstCalls.ended(target);
         if (reporter.hasReported(target)) {
-            var unused = reporter.publish();
+            var _ = reporter.publish();
         }
     }
 
@@ -257,7 +257,7 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
     private void tick() {
         monitors.set(0);
         if (!reporter.isIdle() || !report().equals(CallReport.EMPTY)) {
-            var unused = reporter.publish();
+            var _ = reporter.publish();
         }
         if (!records.all().isEmpty() && storing.isDone()) {
             records.expire(time());

@@ -192,7 +192,7 @@ final class JarTransfer implements AutoCloseable {
         Set<NodeId> asked = members.get();
         byte[] request = request(FETCH, sha256, 0);
         for (NodeId node : asked) {
-            CompletableFuture<?> unused = (node.equals(self)
+            CompletableFuture<?> _ = (node.equals(self)
                             ? answer(self, request)
                             : peers.ask(node, request, FETCH_TIMEOUT))
                     .handle((done, failure) -> replies.add(

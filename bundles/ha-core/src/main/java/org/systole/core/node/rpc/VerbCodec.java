@@ -207,18 +207,7 @@ public final class VerbCodec {
     private static Verb verb(Element e) {
         String origin = e.attribute("origin", "");
         return switch (e.name()) {
-            case "configure" ->
-                new Verb.ChangeConfiguration(
-                        new CibRequest(
-                                CibRequest.Operation.valueOf(e.attribute("operation", "")),
-                                e.attribute("target", ""),
-                                e.children().stream().skip(secretCount(e)).findFirst(),
-                                e.attribute("user", ""),
-                                e.attribute("client", ""),
-                                e.attribute("reason", "")),
-                        origin,
-                        Boolean.parseBoolean(e.attribute("force", "false")),
-                        KeptSecrets.read(e.children().stream().limit(secretCount(e))));
+            case "configure" -> configure(e, origin);
             case "attribute" ->
                 new Verb.SetTransientAttribute(
                         node(e),
@@ -233,14 +222,7 @@ public final class VerbCodec {
                         e.attribute("node").map(NodeId::new),
                         origin);
             case "fail" -> new Verb.Fail(new ResourceId(e.attribute("resource", "")), node(e), origin);
-            case "fence" ->
-                new Verb.Fence(
-                        node(e),
-                        e.attribute("how", ""),
-                        e.attribute("reason", ""),
-                        origin,
-                        Long.parseLong(e.attribute("delay", "0")),
-                        Boolean.parseBoolean(e.attribute("rebooted", "false")));
+            case "fence" -> fence(e, origin);
             case "confirm" -> new Verb.ConfirmDown(node(e), origin);
             case "release-brake" -> new Verb.ReleaseBrake(e.attribute("reason", ""), origin);
             case "forget-fencings" ->
@@ -285,6 +267,30 @@ public final class VerbCodec {
             default ->
                 throw new IllegalArgumentException("<" + e.name() + "> is not a request that this version supports");
         };
+    }
+
+    private static Verb configure(Element e, String origin) {
+        return new Verb.ChangeConfiguration(
+                new CibRequest(
+                        CibRequest.Operation.valueOf(e.attribute("operation", "")),
+                        e.attribute("target", ""),
+                        e.children().stream().skip(secretCount(e)).findFirst(),
+                        e.attribute("user", ""),
+                        e.attribute("client", ""),
+                        e.attribute("reason", "")),
+                origin,
+                Boolean.parseBoolean(e.attribute("force", "false")),
+                KeptSecrets.read(e.children().stream().limit(secretCount(e))));
+    }
+
+    private static Verb fence(Element e, String origin) {
+        return new Verb.Fence(
+                node(e),
+                e.attribute("how", ""),
+                e.attribute("reason", ""),
+                origin,
+                Long.parseLong(e.attribute("delay", "0")),
+                Boolean.parseBoolean(e.attribute("rebooted", "false")));
     }
 
     private static NodeId node(Element e) {

@@ -25,7 +25,7 @@ public interface NodeTimer {
         @Override
         public Runnable repeat(String threadName, Duration interval, Runnable task) {
             ScheduledExecutorService thread = new PeriodicExecutor(DaemonThreads.factory(threadName));
-            var unused = thread.scheduleWithFixedDelay(
+            var _ = thread.scheduleWithFixedDelay(
                     task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
             return thread::shutdownNow;
         }
@@ -42,7 +42,7 @@ public interface NodeTimer {
     /** Blocks the caller while this timer's time passes. */
     default void awaitDone(CompletableFuture<?> answer) throws InterruptedException {
         CountDownLatch done = new CountDownLatch(1);
-        var unused = answer.whenComplete((value, failure) -> done.countDown());
+        var _ = answer.whenComplete((value, failure) -> done.countDown());
         done.await();
     }
 

@@ -52,7 +52,7 @@ final class NotifierParameters {
                     .thenApply(NotifierParameters::decode)
                     .thenApply(parameters -> !parameters.isEmpty() && first.complete(parameters)));
         }
-        var unused = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+        var _ = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .whenComplete((done, failure) -> first.complete(List.of()));
         return timer.completeAfter(first, limit, List.of());
     }

@@ -71,7 +71,7 @@ class StatusExchangeTest {
                     ? nodes.get(NAMES.indexOf(to))
                             .exchange
                             .answer(name, report)
-                            .thenCombine(delivery, (answer, unused) -> answer)
+                            .thenCombine(delivery, (answer, _) -> answer)
                     : new CompletableFuture<>();
         }
 

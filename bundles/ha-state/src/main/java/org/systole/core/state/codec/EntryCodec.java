@@ -383,14 +383,7 @@ public final class EntryCodec {
                         e.children().stream().map(EntryCodec::result).toList(),
                         at);
             case "fence" -> new Entry.FenceIntent(number(e, "term"), FencingCodec.order(e));
-            case "fenced" ->
-                new Entry.FenceResult(
-                        node(e, "target"),
-                        IntentId.parse(need(e, "attempt")),
-                        node(e, "executor"),
-                        Fencing.Outcome.valueOf(need(e, "outcome")),
-                        need(e, "said"),
-                        at);
+            case "fenced" -> readFenceResult(e, at);
             case "configure" -> readConfigure(e, at);
             case "attribute" -> attribute(e, at);
             case "attributes" ->
@@ -431,6 +424,16 @@ public final class EntryCodec {
                 throw new IllegalArgumentException(
                         "<" + e.name() + "> is not an entry type that this version supports");
         };
+    }
+
+    private static Entry readFenceResult(Element e, long at) {
+        return new Entry.FenceResult(
+                node(e, "target"),
+                IntentId.parse(need(e, "attempt")),
+                node(e, "executor"),
+                Fencing.Outcome.valueOf(need(e, "outcome")),
+                need(e, "said"),
+                at);
     }
 
     private static Entry readConfigure(Element e, long at) {

@@ -33,7 +33,7 @@ record Pvfs2AddressCheck(Pvfs2Resource server, List<Resource> resources, Pvfs2In
         }
         String host = endpoint.get().host();
         installation.resolver().apply(host).ifPresent(bound -> findings.addAll(checkHost(alias, host, bound)));
-        return findings;
+        return List.copyOf(findings);
     }
 
     private List<Finding> checkHost(Pvfs2Setting alias, String host, Set<String> bound) {
@@ -62,7 +62,7 @@ record Pvfs2AddressCheck(Pvfs2Resource server, List<Resource> resources, Pvfs2In
                     "correct that line, or "
                             + Pvfs2Resource.update(own.get().id().value(), "ip=" + address)));
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     private boolean isProvided(Set<String> bound) {

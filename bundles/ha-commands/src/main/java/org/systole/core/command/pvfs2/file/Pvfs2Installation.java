@@ -86,7 +86,7 @@ public record Pvfs2Installation(
                     .map(InetAddress::getHostAddress)
                     .collect(Collectors.toCollection(() -> new TreeSet<>(IPV4_FIRST)));
         } catch (UnknownHostException e) {
-            return Set.of();
+            return new TreeSet<>();
         }
     }
 }

@@ -47,7 +47,7 @@ public final class Pvfs2StartCheck {
                     .forEach(server -> findings.addAll(check(server, isNode)));
         }
         findings.addAll(0, shared.values());
-        return findings;
+        return List.copyOf(findings);
     }
 
     private List<Finding> check(Pvfs2Resource server, boolean isNode) {
@@ -70,7 +70,7 @@ public final class Pvfs2StartCheck {
             findings.addAll(new Pvfs2AddressCheck(server, resources, installation).findings(alias));
             unmanagedStorage(server, result.storage()).ifPresent(findings::add);
         });
-        return findings;
+        return List.copyOf(findings);
     }
 
     private static String program(Pvfs2Resource server, String parameter, String name) {
