@@ -171,9 +171,9 @@ class FenceDeviceTest {
     @ParameterizedTest
     @CsvSource({
         "demo --param ip=x offf 2,64,Did you mean 'off'",
-        "demo --param ip=x off 2 3,64,'3' is an unexpected argument",
+        "demo --param ip=x off 2 3,64,'''3'' is an unexpected argument'",
         "demo --param ip=x monitor 2,64,monitor takes no PLUG",
-        "demo --param ip off 2,64,'ip' has no '='",
+        "demo --param ip off 2,64,'''ip'' has no ''='''",
         "demo --parm ip=x off 2,64,Did you mean --param",
         "demo --output-as yaml --param ip=x off 2,64,use text or json",
         "demo --timeout 0 --param ip=x off 2,64,1 to 99999",

@@ -60,7 +60,7 @@ final class RequiredProbes {
     List<Action.ResourceAction> outsideScopes() {
         List<Action.ResourceAction> probes = new ArrayList<>();
         if (state.view().scopes().isEmpty()) {
-            return probes;
+            return List.of();
         }
         state.nodes()
                 .values()
