@@ -170,10 +170,16 @@ public final class OrderCheck implements Check {
                     return !places.isEmpty()
                             && !order.isInterleaved()
                             && facts.places(resource.id(), demotion).size() == 1
-                            && !(order.primary().isCloned() && isDoubtful(order.primary()));
+                            && !(order.primary().isCloned()
+                                    && (isDoubtful(order.primary()) || wasDisturbed(order.primary())));
                 })
                 .findFirst()
                 .map(order -> "breaks the order '" + order + "'");
+    }
+
+    /** A required stop cannot wait until the loss of another instance is known. */
+    private boolean wasDisturbed(Resource resource) {
+        return resource.primitives().stream().anyMatch(primitive -> disturbed.containsKey(primitive.id()));
     }
 
     private boolean isBeingProbed(Resource resource, NodeId node) {

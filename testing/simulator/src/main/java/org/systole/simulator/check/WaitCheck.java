@@ -91,7 +91,10 @@ public final class WaitCheck implements Check {
                     patience);
         }
         boolean idle = !cluster.isBusy() && cluster.agenda.now() - cluster.lastActivity() > SLACK_MILLIS;
-        boolean listed = waits.stream().anyMatch(wait -> wait.kind().action() == Wait.Action.START);
+        // Nothing starts on a member that is to be fenced, or in place of what it may run.
+        boolean listed = waits.stream()
+                .map(wait -> wait.kind().action())
+                .anyMatch(action -> action == Wait.Action.START || action == Wait.Action.EXPULSION);
         expect("start", "a service that could run is not started", idle && !listed && hasStartableService(), patience);
     }
 
