@@ -49,7 +49,7 @@ final class CloneAssigner {
                     && left > 0
                     && places.fair(home)
                     && places.room()[home.index()]
-                    && placed(copy).allMatch(i -> assigner.bearable(i, home));
+                    && placed(copy).allMatch(i -> assigner.bearable(i, home) || cannotStartAnywhere(i));
             if (room && stays(copy, home, places, contested ? places.room() : places.only(home), left, last)) {
                 places.take(home);
                 left--;
@@ -75,6 +75,14 @@ final class CloneAssigner {
         if (clones.config().promotable() && !bundle) {
             promotion.assign(clones, copies, assigner);
         }
+    }
+
+    /** Such a member is no reason for its group to leave: the instances would only swap their nodes. */
+    private boolean cannotStartAnywhere(Instance member) {
+        return member.active().isEmpty()
+                && health.nodes().stream()
+                        .filter(NodeStatus::canRun)
+                        .noneMatch(node -> assigner.bearable(member, node));
     }
 
     /**

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.policy.Action;
@@ -86,12 +87,13 @@ final class NodeSteps {
         List<Integer> come = new ArrayList<>();
         byWork.forEach((work, steps) -> {
             if (needs(work)) {
+                // A migration that this plan abandons uses room on its target too, until it is stopped.
+                boolean abandoned =
+                        snapshot.origin().stopsAfterProbes() && !isAssignedTo(work, node) && isMigratingTo(work, node);
                 steps.stops.stream()
-                        .filter(s -> node(draft.action(s)).equals(node.id()))
+                        .filter(s -> abandoned || node(draft.action(s)).equals(node.id()))
                         .forEach(leave::add);
-                boolean home =
-                        work.assignment.assigned() && work.assignment.node().index() == node.index();
-                if (home) {
+                if (isAssignedTo(work, node)) {
                     come.addAll(steps.starts);
                     steps.moves.stream().filter(this::sends).forEach(come::add);
                 }
@@ -109,6 +111,16 @@ final class NodeSteps {
                     .filter(probe -> node(draft.action(probe)).equals(node.id()))
                     .forEach(probe -> draft.orderOptional(probe, freed));
         }
+    }
+
+    private static boolean isAssignedTo(ResourceActions work, NodeStatus node) {
+        return work.assignment.assigned() && work.assignment.node().index() == node.index();
+    }
+
+    private static boolean isMigratingTo(ResourceActions work, NodeStatus node) {
+        return work.instance.active().stream()
+                .anyMatch(state ->
+                        state.migrationTarget().equals(Optional.of(node.id().value())));
     }
 
     private boolean sends(int step) {

@@ -59,12 +59,9 @@ public final class MandatoryDependents {
             return primary.stream().noneMatch(ResourceActions::willRun);
         }
 
-        /** Whether that instance has lost its place on this one's node, and no other instance will be there. */
-        boolean desertedBy(ResourceActions unseated) {
-            return local
-                    && unseated.unseated
-                    && isBeside(unseated)
-                    && primary.stream().noneMatch(other -> other.willRun() && isBeside(other));
+        /** Whether that instance, which cannot start, is on this one's node, and no other instance will be there. */
+        boolean desertedBy(ResourceActions stuck) {
+            return local && isBeside(stuck) && primary.stream().noneMatch(other -> other.willRun() && isBeside(other));
         }
 
         private boolean isBeside(ResourceActions other) {

@@ -128,7 +128,7 @@ class MandatoryDependentsTest {
     }
 
     @Test
-    void ofACloneTheLastCopyCounts() {
+    void ofACloneTheInstanceOnTheSameNodeCounts() {
         String clone = """
                 primitive db
                 clone dbs = db
@@ -138,8 +138,10 @@ class MandatoryDependentsTest {
                 running web n1
                 """;
         MandatoryDependents followers = followers(clone);
-        assertThat(followers.parts(lost("db:0", LOST))).isEmpty();
-        assertThat(followers.parts(lost("db:1", LOST))).isEqualTo(List.of(work("web")));
+        assertThat(followers.parts(lost("db:1", LOST))).isEmpty();
+
+        followers = followers(clone);
+        assertThat(followers.parts(lost("db:0", LOST))).isEqualTo(List.of(work("web")));
     }
 
     @Test
