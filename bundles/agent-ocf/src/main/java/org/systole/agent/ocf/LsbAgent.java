@@ -35,6 +35,7 @@ final class LsbAgent implements ResourceAgent {
     private final Script script;
     private final Surroundings surroundings;
     private final ScriptProgram program;
+    private final UnexecutedStarts unexecuted = new UnexecutedStarts();
     private final String systemctl;
 
     /** @param systemctl the program; empty where systemd is not used */
@@ -59,7 +60,7 @@ final class LsbAgent implements ResourceAgent {
         Call call = new Call(
                 request, Deadline.in(request.timeout(), surroundings.ticker()), new Steps(surroundings.ticker()));
         return switch (request.operation()) {
-            case START -> ExitCodes.result(ask("start", call), call.steps()); // codes 1 to 7 are those of OCF
+            case START -> start(call);
             case STOP -> stop(call);
             case MONITOR -> monitor(call);
             case VALIDATE -> Result.ok();
@@ -102,6 +103,12 @@ final class LsbAgent implements ResourceAgent {
         return state.isRefused() ? state.asRefusal() : Checked.of(state.value().isChanging());
     }
 
+    private Result start(Call call) throws InterruptedException {
+        Completed completed = ask("start", call);
+        unexecuted.record(call.request(), completed);
+        return ExitCodes.result(completed, call.steps()); // codes 1 to 7 are those of OCF
+    }
+
     private Result stop(Call call) throws InterruptedException {
         Checked<Boolean> changing = unitIsChanging(call);
         if (changing.isRefused()) {
@@ -114,6 +121,9 @@ final class LsbAgent implements ResourceAgent {
             }
         }
         Completed completed = ask("stop", call);
+        if (unexecuted.record(call.request(), completed)) {
+            return call.steps().ok();
+        }
         return completed.ok() ? confirmStop(call) : ExitCodes.result(completed, call.steps());
     }
 
@@ -167,6 +177,7 @@ final class LsbAgent implements ResourceAgent {
         Request request = call.request();
         Steps steps = call.steps();
         Completed completed = ask("status", call);
+        unexecuted.record(request, completed);
         if (completed.notStarted() || completed.timedOut()) {
             return ExitCodes.result(completed, steps);
         }

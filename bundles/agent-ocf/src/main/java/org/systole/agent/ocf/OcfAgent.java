@@ -33,6 +33,7 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
     private final Path root;
     private final Surroundings surroundings;
     private final ScriptProgram program;
+    private final UnexecutedStarts unexecuted = new UnexecutedStarts();
     private Described described;
 
     OcfAgent(Script script, Path root, Surroundings surroundings) {
@@ -172,7 +173,7 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
         Command command = Command.of(script.file().toString(), older ? "reload" : operation.key());
         Completed completed =
                 steps.take("run " + command, () -> program.run(command, variables(request), request, deadline.left()));
-        return ExitCodes.result(completed, steps);
+        return unexecuted.record(request, completed) ? steps.ok() : ExitCodes.result(completed, steps);
     }
 
     private String name() {

@@ -247,6 +247,23 @@ class OcfAgentTest implements ResourceAgentContract {
     }
 
     @Test
+    void aStopWithoutAnInterpreterSucceedsOnlyAfterAStartThatWasNotExecuted() throws Exception {
+        AgentCalls calls = calls("Lost", "exit 0");
+        Path file = scripts.file("Lost");
+        Files.writeString(file, "#!/no/such/interpreter\n");
+
+        assertThat(calls.stop().status()).isEqualTo(Status.NOT_INSTALLED);
+        assertThat(calls.start().status()).isEqualTo(Status.NOT_INSTALLED);
+        assertThat(calls.stop().status()).isEqualTo(Status.OK);
+
+        assertThat(calls.start().status()).isEqualTo(Status.NOT_INSTALLED);
+        Files.writeString(file, "#!/bin/sh\n");
+        assertThat(calls.start().status()).isEqualTo(Status.OK);
+        Files.writeString(file, "#!/no/such/interpreter\n");
+        assertThat(calls.stop().status()).isEqualTo(Status.NOT_INSTALLED);
+    }
+
+    @Test
     void bearsAScriptThatPrintsAMegabyteOrNothing() throws Exception {
         Result loud = calls(
                         "Loud",

@@ -1,0 +1,28 @@
+package org.systole.agent.ocf;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.systole.api.agent.ResourceAgent.Operation;
+import org.systole.api.agent.ResourceAgent.Request;
+import org.systole.api.model.ResourceId;
+import org.systole.api.process.Command.Completed;
+
+/**
+ * The resources whose last start the kernel could not execute, for example for lack of the script's interpreter. Only
+ * a stopped resource is started, so these are still stopped, and a failure of their stop would fence a healthy node.
+ */
+final class UnexecutedStarts {
+    private final Set<ResourceId> resources = ConcurrentHashMap.newKeySet();
+
+    /** Records a call of the script. Returns whether it was a stop that could not be executed and had nothing to do. */
+    boolean record(Request request, Completed completed) {
+        if (!completed.notInstalled()) {
+            resources.remove(request.resource());
+        } else if (request.operation() == Operation.START) {
+            resources.add(request.resource());
+        } else if (request.operation() == Operation.STOP) {
+            return resources.remove(request.resource());
+        }
+        return false;
+    }
+}
