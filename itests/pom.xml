@@ -92,6 +92,13 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <!-- The tests of the project in docs/how-to/plugins.md run from the local repository. -->
+          <execution>
+            <id>surefire-provider</id>
+            <phase>pre-integration-test</phase>
+            <goals><goal>get</goal></goals>
+            <configuration><artifact>org.apache.maven.surefire:surefire-junit-platform:3.7.0</artifact></configuration>
+          </execution>
           <execution>
             <id>third-party-bundles</id>
             <phase>pre-integration-test</phase>

@@ -20,7 +20,7 @@ public final class StatusWriter {
 
     @Activate
     public StatusWriter(@Reference ClusterStateService cluster) {
-        var _ = timer.scheduleWithFixedDelay(() -> write(cluster), 0, 500, TimeUnit.MILLISECONDS);
+        var unused = timer.scheduleWithFixedDelay(() -> write(cluster), 0, 500, TimeUnit.MILLISECONDS);
     }
 
     private static void write(ClusterStateService cluster) {
