@@ -76,6 +76,11 @@ public final class OutcomeCheck implements Check {
         if (step.startsWith("systole ticket revoke \\S+")) {
             return facts.isGranted(words.get(3)).equals(Optional.of(false));
         }
+        if (step.startsWith("systole move \\S+ \\S+")
+                && hasSeen(Observation.Kind.FAILED, words.get(2))
+                && facts.unclean().contains(new NodeId(words.get(3)))) {
+            return false;
+        }
         if (step.startsWith("systole move \\S+ \\S+") && facts.episode().beganCalm) {
             return primitives(words.get(2)).findFirst().filter(first -> !first.isCloned()).stream()
                     .allMatch(first -> facts.places(first.id(), false).contains(new NodeId(words.get(3))));

@@ -146,6 +146,7 @@ public final class PlannedMove {
                         || i.places().size() == 1
                                 && i.places().get(0).node().equals(node)
                                 && i.role().matches("Started|Promoted|Unpromoted")
+                                && !i.places().get(0).unclean()
                                 && !i.failed());
         return everythingThere && ResourceMoves.runningOn(session, id).equals(List.of(node));
     }
