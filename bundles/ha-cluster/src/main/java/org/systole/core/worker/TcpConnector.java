@@ -13,8 +13,12 @@ import org.systole.support.DaemonThreads;
 
 /** Opens and authenticates a worker's connections to one address of a voter. Used by one thread. */
 final class TcpConnector implements WorkerPlatform.Connector {
+    private static final int URGENT_ATTEMPTS = 10;
+    private static final int ROUND_TRIPS_PER_ATTEMPT = 3;
+
     private final InetSocketAddress address;
     private int failedHandshakes;
+    private Duration lastConnect = Duration.ZERO;
 
     TcpConnector(InetSocketAddress address) {
         this.address = address;
@@ -23,9 +27,8 @@ final class TcpConnector implements WorkerPlatform.Connector {
     @Override
     public WorkerChannel connect(NodeSettings settings, KeyRing ring, Duration handshake, WorkerChannel.Handler handler)
             throws IOException {
-        Socket socket = SmallSegmentSocket.open();
+        Socket socket = open(settings.keepalive(), handshake.compareTo(settings.deadtime()) < 0);
         try {
-            socket.connect(address, (int) settings.keepalive().toMillis());
             RpcChannel channel = authenticate(socket, ring, handshake, settings.self());
             DaemonThreads.create(() -> channel.serve(handler), "systole-voter-receive")
                     .start();
@@ -33,6 +36,30 @@ final class TcpConnector implements WorkerPlatform.Connector {
         } catch (IOException e) {
             RpcChannel.closeQuietly(socket);
             throw e;
+        }
+    }
+
+    /**
+     * The kernel repeats a lost SYN only after a second. So while a lease is running out, several short attempts share
+     * the time, and one of them soon follows the end of an outage.
+     */
+    private Socket open(Duration limit, boolean urgent) throws IOException {
+        long needed =
+                Math.max(1, lastConnect.multipliedBy(ROUND_TRIPS_PER_ATTEMPT).toMillis());
+        int attempts = urgent ? Math.clamp(limit.toMillis() / needed, 1, URGENT_ATTEMPTS) : 1;
+        for (int attempt = 1; ; attempt++) {
+            Socket socket = SmallSegmentSocket.open();
+            long start = System.nanoTime();
+            try {
+                socket.connect(address, (int) (limit.toMillis() / attempts));
+                lastConnect = Duration.ofNanos(System.nanoTime() - start);
+                return socket;
+            } catch (IOException e) {
+                RpcChannel.closeQuietly(socket);
+                if (attempt == attempts || !(e instanceof SocketTimeoutException)) {
+                    throw e;
+                }
+            }
         }
     }
 
