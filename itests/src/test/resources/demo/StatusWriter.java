@@ -20,6 +20,7 @@ public final class StatusWriter {
 
     @Activate
     public StatusWriter(@Reference ClusterStateService cluster) {
+        @SuppressWarnings("UnnamedVariable") // plug-ins of the tests are compiled for Java 17
         var unused = timer.scheduleWithFixedDelay(() -> write(cluster), 0, 500, TimeUnit.MILLISECONDS);
     }
 
