@@ -120,6 +120,12 @@ class ProblemCodesIT {
                 .contains("lacks the required parameter");
         provoke("systole alert create hook webhook recipient http://127.0.0.1:9/", "alert-failing");
         repair("systole alert delete hook");
+        provoke(
+                "systole resource create locked ocf:pacemaker:Dummy state=/run/locked --wait;"
+                        + " echo hidden-value | systole secret set locked passwd; crm_resource --wait;"
+                        + " cibsecret delete locked passwd --no-cib",
+                "secret-missing");
+        repair("echo hidden-value | systole secret set locked passwd; systole resource delete locked --force");
     }
 
     private void resources() {
