@@ -16,7 +16,8 @@ final class UnexecutedStarts {
 
     /** Records a call of the script. Returns whether it was a stop that could not be executed and had nothing to do. */
     boolean record(Request request, Completed completed) {
-        if (!completed.notInstalled()) {
+        // By the time of a monitor or a probe, an operator may have started the service by hand.
+        if (!completed.notInstalled() || request.operation() == Operation.MONITOR) {
             resources.remove(request.resource());
         } else if (request.operation() == Operation.START) {
             resources.add(request.resource());

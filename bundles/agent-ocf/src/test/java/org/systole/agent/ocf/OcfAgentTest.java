@@ -257,6 +257,10 @@ class OcfAgentTest implements ResourceAgentContract {
         assertThat(calls.stop().status()).isEqualTo(Status.OK);
 
         assertThat(calls.start().status()).isEqualTo(Status.NOT_INSTALLED);
+        assertThat(calls.monitor().status()).isEqualTo(Status.NOT_INSTALLED);
+        assertThat(calls.stop().status()).isEqualTo(Status.NOT_INSTALLED);
+
+        assertThat(calls.start().status()).isEqualTo(Status.NOT_INSTALLED);
         Files.writeString(file, "#!/bin/sh\n");
         assertThat(calls.start().status()).isEqualTo(Status.OK);
         Files.writeString(file, "#!/no/such/interpreter\n");
