@@ -48,6 +48,9 @@ public final class LogLevel {
     /** A member that has never joined does not count when a shutdown may have ended the quorum. */
     public static final int SHUTDOWN_COUNTS_ESTABLISHED = 7;
 
+    /** A resource that stays active after a failure can be migrated and reloaded. */
+    public static final int OPERATIONS_AFTER_FAILURE = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

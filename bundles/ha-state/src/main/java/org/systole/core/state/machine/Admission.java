@@ -105,11 +105,16 @@ public class Admission {
         if (intent.sends()) {
             return refusalToSend(state, intent, here);
         }
-        if (intent.isReload() && (here == null || !here.runs())) {
+        if (intent.isReload() && (here == null || !(here.runs() || staysAfterFailure(state, here)))) {
             return because(intent, "it is " + (here == null ? Known.UNHEARD : here.known()) + " there");
         }
         Optional<String> refusal = intent.activates() ? refusalToActivate(state, intent, node, here) : Optional.empty();
         return refusal.or(() -> refusalToShare(state, intent));
+    }
+
+    /** The scheduler decides whether a failure needs a stop. It may be ignored, or the monitor may pass again. */
+    private static boolean staysAfterFailure(ClusterState state, ResourceRecord record) {
+        return record.known().failed() && state.level() >= LogLevel.OPERATIONS_AFTER_FAILURE;
     }
 
     protected boolean isUnconfigured(ClusterState state, Intent intent) {
@@ -223,7 +228,7 @@ public class Admission {
         if (fact.isEmpty() || fact.get().fencing()) {
             return because(intent, "the configuration has no such resource, or it is a fence device");
         }
-        if (here == null || here.known() != Known.STARTED) {
+        if (here == null || here.known().perhapsPromoted() || !(here.runs() || staysAfterFailure(state, here))) {
             return because(intent, "it is " + (here == null ? Known.UNHEARD : here.known()) + " there");
         }
         NodeRecord target = state.nodes().get(new NodeId(intent.peer()));

@@ -60,6 +60,19 @@ class LiveMigrationTest {
     }
 
     @Test
+    void aSourceThatStaysActiveAfterAFailureMigratesOnlyWhileNoThirdNodeMayRunIt() {
+        cluster.intent("monitor", "web", "n1").result("web", "n1", 1);
+        cluster.intent("monitor", "web", "n3").result("web", "n3", 0);
+        assertKnown(Known.FAILED, Known.STOPPED);
+
+        cluster.migrate("migrate_to", "web", "n1", "n2");
+        assertThat(cluster.last().text()).contains("it may still be active on n3");
+
+        cluster.intent("stop", "web", "n3").result("web", "n3", 0);
+        sent().assertKnown(Known.SENT, Known.ARRIVING);
+    }
+
+    @Test
     void goesFromOneNodeToTheOther() {
         cluster.migrate("migrate_to", "web", "n1", "n2");
         assertKnown(Known.STARTED, Known.ARRIVING);
