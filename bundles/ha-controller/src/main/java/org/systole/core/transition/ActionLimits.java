@@ -13,6 +13,7 @@ import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.rule.Score;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.ResourceFacts;
 import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.OperationRecord;
 
@@ -20,8 +21,8 @@ import org.systole.core.state.operation.OperationRecord;
  * Applies {@code batch-limit} and {@code migration-limit} to the operations that are ready to be proposed.
  *
  * <p>The limits cannot deadlock. Only an operation that a reachable node is executing takes a slot, and it ends without
- * waiting for another one; when nothing is in flight, at least one operation is admitted. Fencing is no operation, so
- * it is never limited. This must be the last filter, or a slot could go to an operation that is then held back.
+ * waiting for another one; when nothing is in flight, at least one operation is admitted. Neither fencing nor the
+ * operations of fence devices are limited, because a dead device would hold a slot until its timeout. This must be the last filter, or a slot could go to an operation that is then held back.
  *
  * @param batch the most operations in flight in the cluster; 0 or less for no limit
  * @param migrations the most migration steps in flight that involve one node; 0 or less for no limit
@@ -47,9 +48,7 @@ public record ActionLimits(int batch, int migrations) {
         if (ready.isEmpty() || (batch <= 0 && migrations <= 0)) {
             return List.copyOf(ready);
         }
-        List<Intent> inFlight = inFlight(state, present, at);
-        List<Intent> migrating =
-                new ArrayList<>(inFlight.stream().filter(ActionLimits::migrates).toList());
+        List<Intent> inFlight = new ArrayList<>(inFlight(state, present, at));
         List<Intent> admitted = new ArrayList<>();
         // A migration that is half done goes first: its service may be paused.
         Map<Intent, Long> failed = new LinkedHashMap<>();
@@ -57,14 +56,11 @@ public record ActionLimits(int batch, int migrations) {
         Comparator<Intent> order =
                 Comparator.comparing((Intent intent) -> !intent.receives()).thenComparing(failed::get);
         for (Intent intent : ready.stream().sorted(order).toList()) {
-            if (batch > 0 && inFlight.size() + admitted.size() >= batch) {
-                break;
-            }
-            if (!migrates(intent)) {
+            if (isOfFenceDevice(intent, state)) {
                 admitted.add(intent);
-            } else if (hasSlot(intent.node().value(), migrating) && hasSlot(intent.peer(), migrating)) {
+            } else if ((batch <= 0 || inFlight.size() < batch) && hasMigrationSlots(intent, inFlight)) {
                 admitted.add(intent);
-                migrating.add(intent);
+                inFlight.add(intent);
             }
         }
         return List.copyOf(admitted);
@@ -95,18 +91,33 @@ public record ActionLimits(int batch, int migrations) {
                 .flatMap(node -> node.resources().values().stream())
                 .flatMap(record -> record.pending().stream())
                 .map(pending -> pending.intent())
+                .filter(intent -> !isOfFenceDevice(intent, state))
                 .filter(intent -> at - intent.at() <= intent.timeoutMillis() / 1000 + OVERDUE_SECONDS)
                 .toList();
+    }
+
+    private static boolean isOfFenceDevice(Intent intent, ClusterState state) {
+        return state.facts()
+                .of(intent.resource())
+                .filter(ResourceFacts.Fact::fencing)
+                .isPresent();
     }
 
     private static boolean migrates(Intent intent) {
         return intent.sends() || intent.receives();
     }
 
-    private boolean hasSlot(String node, List<Intent> migrating) {
-        long used = migrating.stream()
+    private boolean hasMigrationSlots(Intent intent, List<Intent> inFlight) {
+        return migrations <= 0
+                || !migrates(intent)
+                || (hasSlot(intent.node().value(), inFlight) && hasSlot(intent.peer(), inFlight));
+    }
+
+    private boolean hasSlot(String node, List<Intent> inFlight) {
+        long used = inFlight.stream()
+                .filter(ActionLimits::migrates)
                 .filter(step -> step.node().value().equals(node) || step.peer().equals(node))
                 .count();
-        return migrations <= 0 || used < migrations;
+        return used < migrations;
     }
 }

@@ -65,6 +65,17 @@ class ActionLimitsInPlansTest {
                 .toList();
     }
 
+    private static boolean isOfGuest(Intent intent) {
+        return intent.resource().value().startsWith("vm");
+    }
+
+    private List<Intent> pendingOfGuests() {
+        return pending().stream()
+                .map(ResourceRecord.Pending::intent)
+                .filter(ActionLimitsInPlansTest::isOfGuest)
+                .toList();
+    }
+
     /** Completes one operation at a time until none is left, and returns the most that were in flight together. */
     private long runToEnd(Predicate<Intent> counted) {
         long most = 0;
@@ -105,7 +116,7 @@ class ActionLimitsInPlansTest {
     void batchLimitCapsTheActionsInFlightAndEverythingStarts() {
         cluster("batch-limit", 2, false, "");
 
-        assertThat(runToEnd(intent -> true)).isEqualTo(2);
+        assertThat(runToEnd(ActionLimitsInPlansTest::isOfGuest)).isEqualTo(2);
         assertThat(guestsOn(NODE1)).isEqualTo(GUESTS);
     }
 
@@ -124,14 +135,16 @@ class ActionLimitsInPlansTest {
     void anActionOnALostNodeHoldsBackNeitherFencingNorOtherNodes() {
         cluster("batch-limit", 1, true, "");
         decide();
-        NodeId busy = pending().get(0).intent().node();
+        NodeId busy = pendingOfGuests().get(0).node();
 
         members.see(NODES.stream().filter(node -> !node.equals(busy)).toList());
         members.lost(busy);
         decide();
 
         assertThat(planning.fences()).containsOnlyKeys(busy);
-        assertThat(pending()).filteredOn(p -> !p.intent().node().equals(busy)).hasSize(1);
+        assertThat(pendingOfGuests())
+                .filteredOn(intent -> !intent.node().equals(busy))
+                .hasSize(1);
     }
 
     @Test
@@ -139,12 +152,12 @@ class ActionLimitsInPlansTest {
         cluster("batch-limit", 1, false, "");
         decide();
         decide();
-        assertThat(pending()).hasSize(1);
+        assertThat(pendingOfGuests()).hasSize(1);
 
         members.known.wallSeconds += 90;
         members.known.nowMillis += 90_000;
         decide();
 
-        assertThat(pending()).hasSize(2);
+        assertThat(pendingOfGuests()).hasSize(2);
     }
 }
