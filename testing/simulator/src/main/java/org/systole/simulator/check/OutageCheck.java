@@ -64,10 +64,10 @@ public final class OutageCheck implements Check {
         began = facts.cluster.agenda.now();
     }
 
-    /** With {@code on-fail=ignore}, nothing ends the failure that {@code systole resource fail} has recorded. */
+    /** The failure that {@code systole resource fail} has recorded lasts if it is ignored, or waits for a fencing. */
     private boolean isMarkedAsFailed(Resource service) {
         return service.primitives().stream()
-                .flatMap(primitive -> facts.failures.answeredWith(primitive, "ignore"))
+                .flatMap(primitive -> facts.failures.answeredWith(primitive, "ignore|fence"))
                 .anyMatch(facts.failures::isMark);
     }
 

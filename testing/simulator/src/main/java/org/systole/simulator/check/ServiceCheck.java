@@ -2,6 +2,7 @@ package org.systole.simulator.check;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.simulator.cluster.AgentFaults;
@@ -22,18 +23,29 @@ public final class ServiceCheck implements Check {
 
     @Override
     public Optional<Violation> unmet() {
+        return unmetWithout(Set.of());
+    }
+
+    /** Nothing starts on these nodes, or in place of what they may run. */
+    Optional<Violation> unmetWithout(Set<NodeId> excluded) {
         if (!facts.isMembershipSettled() || facts.configured().is("shutdown-lock")) {
             return Optional.empty();
         }
         return facts.configured().primitives().stream()
-                .filter(primitive -> !facts.isHeld(primitive))
+                .filter(primitive -> !facts.isHeld(primitive) && !involves(primitive, excluded))
                 .flatMap(primitive -> Stream.of(false, true)
-                        .flatMap(promoted -> unusedNode(primitive, promoted).stream()
+                        .flatMap(promoted -> unusedNode(primitive, promoted, excluded).stream()
                                 .map(node -> new Violation(
                                         kind(primitive, promoted),
                                         primitive.id() + (promoted ? " is not promoted" : " does not run")
                                                 + ", although it could on " + node))))
                 .findFirst();
+    }
+
+    private boolean involves(Resource primitive, Set<NodeId> nodes) {
+        return nodes.stream()
+                .anyMatch(node -> facts.configured().related(primitive).stream()
+                        .anyMatch(other -> facts.cluster.machine(node).runs(other.id())));
     }
 
     private String kind(Resource primitive, boolean promoted) {
@@ -43,7 +55,7 @@ public final class ServiceCheck implements Check {
                 + (failed ? "/after-failure" : facts.configured().countsCapacity() ? "/capacity" : "");
     }
 
-    private Optional<NodeId> unusedNode(Resource primitive, boolean promoted) {
+    private Optional<NodeId> unusedNode(Resource primitive, boolean promoted, Set<NodeId> excluded) {
         List<NodeId> places = facts.places(primitive.id(), promoted);
         int wanted = promoted
                 ? (primitive.isPromotable() ? 1 : 0)
@@ -57,6 +69,7 @@ public final class ServiceCheck implements Check {
             return Optional.empty();
         }
         return facts.members().stream()
+                .filter(node -> !excluded.contains(node))
                 .filter(node -> !facts.cluster.devices.cannotUnfence(node) && !facts.awaitsFencing(node))
                 .filter(node -> !places.contains(node) && new Permission(facts, primitive, node, promoted).isGiven())
                 .filter(node -> promoted ? hasPromotionScore(primitive, node) : hasCapacity(primitive, node))

@@ -2,8 +2,10 @@ package org.systole.simulator.check;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Wait;
@@ -91,11 +93,12 @@ public final class WaitCheck implements Check {
                     patience);
         }
         boolean idle = !cluster.isBusy() && cluster.agenda.now() - cluster.lastActivity() > SLACK_MILLIS;
-        // Nothing starts on a member that is to be fenced, or in place of what it may run.
-        boolean listed = waits.stream()
-                .map(wait -> wait.kind().action())
-                .anyMatch(action -> action == Wait.Action.START || action == Wait.Action.EXPULSION);
-        expect("start", "a service that could run is not started", idle && !listed && hasStartableService(), patience);
+        boolean listed = waits.stream().anyMatch(wait -> wait.kind().action() == Wait.Action.START);
+        expect(
+                "start",
+                "a service that could run is not started",
+                idle && !listed && hasStartableService(waits),
+                patience);
     }
 
     private boolean awaitsFencing(NodeId node, NodeProcess coordinator) {
@@ -111,8 +114,13 @@ public final class WaitCheck implements Check {
     }
 
     /** The pauses after a failure are the subject of {@link CrashLoopCheck} and {@link ServiceCheck}. */
-    private boolean hasStartableService() {
-        return services.unmet()
+    private boolean hasStartableService(List<Wait> waits) {
+        Set<NodeId> toBeFenced = waits.stream()
+                .filter(wait -> wait.kind().action() == Wait.Action.EXPULSION)
+                .flatMap(wait -> wait.nodes().stream())
+                .map(NodeId::new)
+                .collect(Collectors.toSet());
+        return services.unmetWithout(toBeFenced)
                 .filter(violation -> !violation.kind().endsWith("/after-failure"))
                 .isPresent();
     }
