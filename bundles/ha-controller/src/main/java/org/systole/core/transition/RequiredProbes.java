@@ -42,6 +42,7 @@ final class RequiredProbes {
         for (NodeRecord node : state.nodes().values()) {
             boolean concerned = node.node().equals(action.node())
                     || ((migrates || exclusive) && mayBeActive.test(node))
+                    || node.awaitsProbeOf(action.resource())
                     || (migrates
                             && plan.placement()
                                     .getOrDefault(action.instance(), new TreeSet<>())

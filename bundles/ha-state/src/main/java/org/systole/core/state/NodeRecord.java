@@ -221,6 +221,15 @@ public record NodeRecord(
         };
     }
 
+    /** Whether the resource was active on this member before a cleanup or a restart, and has not been probed since. */
+    public boolean awaitsProbeOf(ResourceId resource) {
+        ResourceRecord record = resources.get(resource);
+        return online()
+                && record != null
+                && record.known() == Known.UNKNOWN
+                && record.history().isEmpty();
+    }
+
     /** Whether it has shut down while unmanaged resources were running, and has not rejoined since. */
     public boolean hasLeftResources() {
         return drained() && resources.values().stream().anyMatch(NodeRecord::isLeft);

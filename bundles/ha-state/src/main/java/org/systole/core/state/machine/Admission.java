@@ -66,7 +66,7 @@ public class Admission {
 
     private static Optional<String> refusalSinceLevel7(ClusterState state, Intent intent) {
         return MissingSecrets.refusal(state, intent)
-                .or(() -> lostInstance(state, intent))
+                .or(() -> uncountedInstance(state, intent))
                 .or(() -> Orphans.refusal(state, intent))
                 .flatMap(why -> because(intent, why));
     }
@@ -179,29 +179,36 @@ public class Admission {
                 .map(left -> "clone-max is reached with the instance that " + left + " has left running");
     }
 
-    /** Nor does it count the instance on a lost worker if fencing is disabled. */
-    private static Optional<String> lostInstance(ClusterState state, Intent intent) {
+    /**
+     * Nor does it count the instance on a lost worker if fencing is disabled, or one whose history was cleaned up on a
+     * node that it does not probe.
+     */
+    private static Optional<String> uncountedInstance(ClusterState state, Intent intent) {
         boolean startsInstance = intent.operation().equals("start")
                 && state.facts()
                         .of(intent.resource())
                         .filter(fact -> fact.anonymous() && !fact.fencing())
                         .isPresent();
-        return startsInstance
-                ? reachesCloneMax(state, intent, node -> node.life() == Life.UNCLEAN)
-                        .map(lost -> "clone-max is reached with the instance on " + lost + ": that node must be fenced"
-                                + " first; if you are certain that it is off, run: systole fence confirm " + lost)
-                : Optional.empty();
+        if (!startsInstance) {
+            return Optional.empty();
+        }
+        return reachesCloneMax(state, intent, node -> node.life() == Life.UNCLEAN)
+                .map(lost -> "clone-max is reached with the instance on " + lost + ": that node must be fenced"
+                        + " first; if you are certain that it is off, run: systole fence confirm " + lost)
+                .or(() -> reachesCloneMax(state, intent, node -> node.awaitsProbeOf(intent.resource()))
+                        .map(node -> "clone-max is reached with the instance that may still be active on " + node));
     }
 
-    /** An absent node whose instance counts towards a {@code clone-max} that the other nodes have used up. */
-    private static Optional<NodeId> reachesCloneMax(ClusterState state, Intent intent, Predicate<NodeRecord> absent) {
+    /** An uncounted node whose instance counts towards a {@code clone-max} that the other nodes have used up. */
+    private static Optional<NodeId> reachesCloneMax(
+            ClusterState state, Intent intent, Predicate<NodeRecord> uncounted) {
         List<NodeRecord> others = state.nodes().values().stream()
                 .filter(other -> !other.node().equals(intent.node()))
                 .filter(other -> other.resources().containsKey(intent.resource()))
                 .filter(state.mayBeActive(intent.resource()))
                 .toList();
         return others.stream()
-                .filter(absent)
+                .filter(uncounted)
                 .findFirst()
                 .filter(any -> others.size()
                         >= state.facts()
