@@ -2,10 +2,12 @@ package org.systole.core.transition;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.RemovedResources;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.Unusual;
@@ -36,6 +38,34 @@ public final class Leftovers {
             }
         }
         return probes;
+    }
+
+    /**
+     * A deleted resource that was ordered after this one, and whose probe on the node is due or in progress. It may
+     * still use this one, but no plan has a stop for it yet.
+     */
+    static Optional<ResourceId> unprobedDependent(
+            ClusterState state, NodeRecord node, ResourceId resource, List<Intent> due) {
+        String id = RemovedResources.primitiveId(resource.value());
+        return node.resources(Unusual.UNCONFIGURED, state.facts()).entrySet().stream()
+                .filter(old -> node.awaitsProbeOf(old.getKey()))
+                .filter(old -> state.removed()
+                        .of(old.getKey().value())
+                        .filter(was -> was.prerequisites().contains(id))
+                        .isPresent())
+                .filter(old -> old.getValue().pending().isPresent()
+                        || due.stream()
+                                .anyMatch(probe -> probe.resource().equals(old.getKey())
+                                        && probe.node().equals(node.node())))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /** Whether a probe has found a deleted resource between the two records of a node. */
+    static boolean isFound(ClusterState now, NodeRecord before, NodeRecord node, ResourceId resource) {
+        return now.removed().of(resource.value()).isPresent()
+                && before.awaitsProbeOf(resource)
+                && !node.awaitsProbeOf(resource);
     }
 
     private static boolean unheard(ClusterState state, ResourceId id, ResourceRecord record) {

@@ -26,7 +26,8 @@ public final class PlanConflicts {
 
     /**
      * Returns whether an operation has begun since the plan's base state that the plan does not contain, or that it
-     * puts after an operation on a resource that has not changed since.
+     * puts after an operation on a resource that has not changed since. A plan also lacks the stop of a deleted
+     * resource that a probe has found since.
      */
     public static boolean exist(Plan plan, ClusterState base, ClusterState now) {
         Set<ResourceId> changed = new TreeSet<>();
@@ -34,6 +35,9 @@ public final class PlanConflicts {
         for (NodeRecord node : now.nodes().values()) {
             NodeRecord before = base.node(node.node());
             for (ResourceId resource : node.changedSince(before)) {
+                if (Leftovers.isFound(now, before, node, resource)) {
+                    return true;
+                }
                 changed.add(resource);
                 newOperation(before.resources().get(resource), node.resources().get(resource))
                         .filter(ORDERED::contains)

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.Definition;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
@@ -81,11 +82,11 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         Collector collector = new Collector(plan, state, present, digests, at);
         SortedSet<Integer> passed = UnderWay.sent(plan, state);
         passed.addAll(done);
+        Leftovers.probes(state, present, at).forEach(collector::decide);
         for (Plan.Step step : due(plan, passed)) {
             step.action().accept(collector.at(step));
         }
         collector.requiredProbes.outsideScopes().forEach(collector::operate);
-        Leftovers.probes(state, present, at).forEach(collector::decide);
         SentCopies.nextSteps(state).stream()
                 .filter(next -> !stopsSender(plan, next))
                 .map(Walk::action)
@@ -232,6 +233,13 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                     .flatMap(r -> Leftovers.obstacle(state, operation.resource(), r));
             if (lost.isPresent()) {
                 return lost.map(why -> what + " is blocked: " + why);
+            }
+            if (operation.operation() == Action.Operation.STOP || operation.operation() == Action.Operation.DEMOTE) {
+                Optional<ResourceId> dependent =
+                        Leftovers.unprobedDependent(state, node, operation.resource(), intents);
+                if (dependent.isPresent()) {
+                    return Optional.of(what + " is waiting: the deleted " + dependent.get() + " is being probed there");
+                }
             }
             ResourceRecord here = node.resources().get(operation.resource());
             boolean probed = here != null && here.known() != Known.UNHEARD;
