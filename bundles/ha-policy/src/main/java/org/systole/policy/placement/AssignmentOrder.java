@@ -3,14 +3,18 @@ package org.systole.policy.placement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.RemoteNode;
 import org.systole.cib.view.resource.Resource;
 import org.systole.cib.view.rule.Score;
 import org.systole.policy.ClusterSnapshot;
+import org.systole.policy.state.Instance;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
+import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.RuntimeResource;
 
 /**
@@ -87,11 +91,27 @@ final class AssignmentOrder {
         }
         int[] wishes = assigner.claim(unit, health);
         // what ran on a lost node wants its place back as much as what still runs where it is
-        int here = unit.instances()
+        Stream<NodeId> current = unit.instances()
                 .flatMap(i -> health.places(i).stream())
-                .findFirst()
-                .map(t -> wishes[health.node(t.node()).index()])
+                .limit(1)
+                .map(ResourceState::node);
+        int here = Stream.concat(current, unit.instances().flatMap(this::destinations))
+                .mapToInt(node -> wishes[health.node(node).index()])
+                .max()
                 .orElse(Score.MINUS_INFINITY);
         return new Claim(priority, here, wishes);
+    }
+
+    /** Where a move that has begun leads. It must not lose its turn halfway, or the next plan would undo it. */
+    private Stream<NodeId> destinations(Instance instance) {
+        if (!snapshot.origin().staysWithoutStickiness()) {
+            return Stream.empty();
+        }
+        Stream<NodeId> migrating = instance.active().stream()
+                .flatMap(state -> state.migrationTarget().stream())
+                .flatMap(name -> health.nodes().stream()
+                        .map(NodeStatus::id)
+                        .filter(node -> node.value().equals(name)));
+        return Stream.concat(migrating, snapshot.returning(instance.id()).stream());
     }
 }

@@ -151,7 +151,7 @@ final class Capacity {
         keepers.addAll(arriving.getOrDefault(node.id().value(), List.of()));
         // What needs a new place can choose early, and must not stop another service of its priority.
         List<Instance> here = running.getOrDefault(node.id(), new ArrayList<>());
-        if (!here.isEmpty() && claimants.stream().anyMatch(this::hasNoPlace)) {
+        if (!here.isEmpty() && claimants.stream().anyMatch(one -> isNewcomer(one, node))) {
             here.removeIf(table::decided);
             int priority = claimants.stream().mapToInt(this::priority).max().orElseThrow();
             here.stream().filter(one -> priority(one) >= priority).forEach(keepers::add);
@@ -164,9 +164,11 @@ final class Capacity {
         return sum;
     }
 
-    private boolean hasNoPlace(Instance instance) {
-        return instance.active().stream()
-                .noneMatch(state -> health.node(state.node()).canRun());
+    /** Whether the instance needs a place, and has not been stopped in order to start on this node. */
+    private boolean isNewcomer(Instance instance, NodeStatus node) {
+        return !snapshot.returning(instance.id()).equals(Optional.of(node.id()))
+                && instance.active().stream()
+                        .noneMatch(state -> health.node(state.node()).canRun());
     }
 
     private int priority(Instance instance) {
