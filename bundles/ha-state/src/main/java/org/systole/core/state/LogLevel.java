@@ -51,6 +51,9 @@ public final class LogLevel {
     /** A resource that stays active after a failure can be migrated and reloaded. */
     public static final int OPERATIONS_AFTER_FAILURE = 7;
 
+    /** A cleanup keeps the records of both nodes of a live migration while one of its operations is in progress. */
+    public static final int CLEANUP_KEEPS_MIGRATION = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

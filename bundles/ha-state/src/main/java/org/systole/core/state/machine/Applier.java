@@ -509,6 +509,10 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
             }
             NodeRecord cleaned =
                     ShutdownLocks.cleanedUp(n, entry.resource(), entry.node().isPresent());
+            if (state.level() >= LogLevel.CLEANUP_KEEPS_MIGRATION
+                    && LiveMigration.awaitsPeer(state, n, entry.resource())) {
+                cleaned = cleaned.with(entry.resource(), n.resources().get(entry.resource()));
+            }
             return entry.retry() ? cleaned.withFailures(n.failures()) : cleaned;
         });
         return changed(

@@ -40,6 +40,22 @@ final class LiveMigration {
         return intent.sends() && intent.peer().equals(node.value());
     }
 
+    /** Whether the node is one end of a migration whose other end is sending or receiving the resource now. */
+    static boolean awaitsPeer(ClusterState state, NodeRecord node, ResourceId resource) {
+        ResourceRecord record = node.resources().get(resource);
+        if (record == null || !node.online()) {
+            return false;
+        }
+        return state.nodes().values().stream()
+                .filter(NodeRecord::online)
+                .flatMap(peer -> Stream.ofNullable(peer.resources().get(resource)))
+                .flatMap(there -> there.pending().stream())
+                .map(ResourceRecord.Pending::intent)
+                .filter(intent -> intent.peer().equals(node.node().value()))
+                .anyMatch(intent -> (intent.sends() && record.known() == Known.ARRIVING)
+                        || (intent.receives() && record.known() == Known.SENT));
+    }
+
     /** Whether the peer of the intent has sent the resource to the intent's node, and does nothing else with it. */
     static boolean isSent(ClusterState state, Intent intent) {
         return Optional.ofNullable(state.nodes().get(new NodeId(intent.peer())))
