@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.Order;
+import org.systole.policy.Origin;
 import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.RuntimeResource;
 
@@ -11,9 +12,11 @@ import org.systole.policy.state.RuntimeResource;
 final class Interleaving {
     private final Performers performers;
     private final List<Ordering> all;
+    private final Origin origin;
 
     /** @param all is added to */
-    Interleaving(Performers performers, List<Ordering> all) {
+    Interleaving(Performers performers, List<Ordering> all, Origin origin) {
+        this.origin = origin;
         this.performers = performers;
         this.all = all;
     }
@@ -31,7 +34,7 @@ final class Interleaving {
                     performers.begun(copy).forEach(w -> own.bind(f, w, all));
                 }
             }
-            neighbours(bond.loose(), first, copy, peer);
+            neighbours(bond, first, copy, peer);
         }
     }
 
@@ -68,9 +71,13 @@ final class Interleaving {
     private void neighbours(
             Bond bond, RuntimeResource.Clone first, RuntimeResource then, Optional<RuntimeResource> known) {
         Optional<NodeId> node = place(then);
+        boolean needed = origin.placesInterleaved() && bond.kind() == Order.Kind.MANDATORY && bond.symmetrical();
+        Ordering.Renewal renewal = needed ? Ordering.Renewal.LEAVING : Ordering.Renewal.ALWAYS;
         for (RuntimeResource other : node.isPresent() ? first.copies() : List.<RuntimeResource>of()) {
             if (place(other).equals(node) && !known.equals(Optional.of(other))) {
-                performers.begun(then).forEach(w -> performers.done(other).forEach(f -> bond.bind(f, w, all)));
+                for (ResourceActions work : performers.begun(then)) {
+                    performers.done(other).forEach(f -> bond.loose().bind(List.of(f), 1, work, renewal, all));
+                }
             }
         }
     }

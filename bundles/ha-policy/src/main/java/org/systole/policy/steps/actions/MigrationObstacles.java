@@ -34,6 +34,24 @@ record MigrationObstacles(Map<ResourceActions, List<Ordering>> byThen) {
                                 ordering.inGroup() && ordering.first().get(0).renews(up)));
     }
 
+    /**
+     * The obstacle for an interleaved instance: the prerequisite on its source has to stop before an instance of the
+     * same clone starts that the migration waits for.
+     */
+    Optional<Event> onSource(ResourceActions instance) {
+        List<Ordering> orderings = byThen.getOrDefault(instance, List.of());
+        return orderings.stream()
+                .filter(o -> o.renewal() == Ordering.Renewal.LEAVING && o.thenAct() == Act.START)
+                .filter(o -> o.firstAct().up()
+                        && o.first().getFirst().renews(o.firstAct().opposite()))
+                .filter(o -> orderings.stream()
+                        .filter(other -> other.object().equals(o.object()))
+                        .flatMap(other -> other.first().stream())
+                        .anyMatch(first -> first.renews(o.firstAct())))
+                .findFirst()
+                .map(o -> Event.of(o.first().getFirst(), o.firstAct().opposite()));
+    }
+
     /** A prerequisite that is not on both nodes at once. A clone that only loses an instance is on both. */
     private static Optional<ResourceActions> leaving(Ordering ordering) {
         Act up = ordering.firstAct();

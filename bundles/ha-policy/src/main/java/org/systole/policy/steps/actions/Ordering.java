@@ -37,7 +37,9 @@ public record Ordering(
         /** When the first acts, or undoes its act, on the node of the second. */
         NEARBY,
         /** Not at all: enough others remain. */
-        NEVER
+        NEVER,
+        /** Not at all: the second leaves the node of the first, which it needs until it has left. */
+        LEAVING
     }
 
     /** What a cause names: the order, or in a group or the like the member that acts first. */

@@ -93,6 +93,10 @@ public final class OrderingUpdates {
                 tracked.changed = false;
                 forward(tracked.relation);
             }
+            ResourceActions then = tracked.relation.then();
+            if (then.migrates()) {
+                new MigrationObstacles(byThen).onSource(then).ifPresent(event -> forbidMigration(then, event));
+            }
         }
         for (Ordering relation : byThen.getOrDefault(work, List.of())) {
             if (relation.mandatory()) {
@@ -124,11 +128,13 @@ public final class OrderingUpdates {
 
     private void unmovable(Ordering relation, ResourceActions then) {
         if (then.migrates()) {
-            new MigrationObstacles(byThen).of(relation).ifPresent(event -> {
-                then.forbidMigration(BlockReason.unmigratable(event));
-                touched(then);
-            });
+            new MigrationObstacles(byThen).of(relation).ifPresent(event -> forbidMigration(then, event));
         }
+    }
+
+    private void forbidMigration(ResourceActions work, Event obstacle) {
+        work.forbidMigration(BlockReason.unmigratable(obstacle));
+        touched(work);
     }
 
     private static boolean lacking(Ordering relation) {

@@ -32,7 +32,7 @@ public final class Orderings {
         this.instances = instances;
         this.orders = configuration.orders();
         this.performers = performers;
-        this.interleaving = new Interleaving(performers, all);
+        this.interleaving = new Interleaving(performers, all, snapshot.origin());
     }
 
     public static Orderings of(ClusterSnapshot snapshot, Instances instances, Map<ResourceId, ResourceActions> works) {
