@@ -1,5 +1,6 @@
 package org.systole.simulator.check;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.Observation;
@@ -27,6 +30,12 @@ public final class OrderCheck implements Check {
     /** The primitives that were cleaned up in this episode, each with the node. */
     private final Set<List<String>> unprobed = new HashSet<>();
 
+    /** The instances that have ended or failed without the cluster's decision, each as primitive and node. */
+    private final Set<List<String>> lost = new HashSet<>();
+
+    /** The committed state before the latest intent for each primitive and node. */
+    private final Map<List<String>, ClusterState> decidedIn = new HashMap<>();
+
     public OrderCheck(Facts facts) {
         this.facts = facts;
         facts.cluster.log.listen((before, entry, after) -> {
@@ -35,6 +44,10 @@ public final class OrderCheck implements Check {
                         .map(List::of)
                         .orElse(facts.cluster.nodes())
                         .forEach(node -> unprobed.add(List.of(cleanUp.resource().value(), node.value())));
+            } else if (entry instanceof Entry.Intents intents) {
+                intents.intents()
+                        .forEach(intent -> decidedIn.put(
+                                List.of(intent.resource().value(), intent.node().value()), before));
             }
         });
     }
@@ -47,6 +60,12 @@ public final class OrderCheck implements Check {
             disturbed.merge(seen.resource(), seen.at(), Math::max);
         } else if (seen.kind() == Observation.Kind.DIED || seen.kind() == Observation.Kind.FAILED) {
             disturbed.put(seen.resource(), Long.MAX_VALUE);
+        }
+        switch (seen.kind()) {
+            case DIED, FAILED -> lost.add(List.of(seen.resource(), seen.node().value()));
+            case STARTED, MIGRATED ->
+                lost.remove(List.of(seen.resource(), seen.node().value()));
+            default -> {}
         }
         // Without quorum, a node acts only on its own resources.
         if (seen.kind() != Observation.Kind.CALLED || !facts.isMember(seen.node())) {
@@ -102,9 +121,14 @@ public final class OrderCheck implements Check {
                 .coordinator()
                 .map(processStarts::get)
                 .orElse(0L);
+        return isOutOfControl(resource)
+                || resource.primitives().stream()
+                        .anyMatch(primitive -> disturbed.getOrDefault(primitive.id(), -1L) >= coordinatorStart);
+    }
+
+    private boolean isOutOfControl(Resource resource) {
         return resource.primitives().stream()
-                .anyMatch(primitive -> disturbed.getOrDefault(primitive.id(), -1L) >= coordinatorStart
-                        || facts.mayBeUnmanaged(primitive)
+                .anyMatch(primitive -> facts.mayBeUnmanaged(primitive)
                         || facts.failures
                                 .answeredWith(primitive, "block")
                                 .findAny()
@@ -171,15 +195,25 @@ public final class OrderCheck implements Check {
                             && !order.isInterleaved()
                             && facts.places(resource.id(), demotion).size() == 1
                             && !(order.primary().isCloned()
-                                    && (isDoubtful(order.primary()) || wasDisturbed(order.primary())));
+                                    && (isOutOfControl(order.primary())
+                                            || hasUnresolvedLoss(order.primary(), resource, node)));
                 })
                 .findFirst()
                 .map(order -> "breaks the order '" + order + "'");
     }
 
-    /** A required stop cannot wait until the loss of another instance is known. */
-    private boolean wasDisturbed(Resource resource) {
-        return resource.primitives().stream().anyMatch(primitive -> disturbed.containsKey(primitive.id()));
+    /**
+     * A required stop cannot wait until the loss of another instance is known. That ends when the cluster has recorded
+     * that instance as stopped, or its node as fenced, before it decides the stop.
+     */
+    private boolean hasUnresolvedLoss(Resource clone, Resource stopping, NodeId node) {
+        ClusterState decided =
+                decidedIn.getOrDefault(List.of(stopping.id(), node.value()), facts.cluster.log.committed());
+        return facts.cluster.nodes().stream()
+                .filter(other -> !other.equals(node))
+                .anyMatch(other -> clone.primitives().stream()
+                        .anyMatch(primitive -> lost.contains(List.of(primitive.id(), other.value()))
+                                && !decided.node(other).certainlyInactive(new ResourceId(primitive.id()))));
     }
 
     private boolean isBeingProbed(Resource resource, NodeId node) {
