@@ -98,6 +98,7 @@ public final class NodeController {
         known.followClocks();
         take(event);
         missingMembers.update();
+        known.fencingAges.update();
         if (!leaving) {
             if (event instanceof Event.Tick) {
                 selfFencing.tick();

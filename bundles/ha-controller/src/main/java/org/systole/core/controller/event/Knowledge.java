@@ -33,6 +33,7 @@ public final class Knowledge {
     public final ControllerSettings settings;
     public final Brain brain;
     public final ClusterClock clock;
+    public final FencingAges fencingAges = new FencingAges(this);
     public Incarnation incarnation;
     public ClusterState state = EMPTY;
     public Position position = Position.NONE;

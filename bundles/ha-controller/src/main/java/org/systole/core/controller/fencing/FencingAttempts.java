@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.core.controller.event.FencingAges;
 import org.systole.core.controller.event.FencingMethods;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingRound;
@@ -59,11 +60,11 @@ public final class FencingAttempts {
 
     /**
      * The levels whose effect no late {@code on} can undo. A fabric device must not fence a node that such a command
-     * could connect again, with its services still running. Takes the cluster time in seconds.
+     * could connect again, with its services still running.
      */
-    Levels irreversible(NodeId target, Levels levels, long at) {
+    Levels irreversible(NodeId target, Levels levels, FencingAges ages) {
         Optional<Fencing> open = InterruptedUnfencings.of(state).stream()
-                .filter(attempt -> attempt.target().equals(target) && mayStillBeSent(attempt, at))
+                .filter(attempt -> attempt.target().equals(target) && mayStillBeSent(attempt, ages))
                 .findFirst();
         if (open.isEmpty() || state.node(target).idle()) {
             return levels;
@@ -79,11 +80,11 @@ public final class FencingAttempts {
         return new Levels(usable, reasons);
     }
 
-    private boolean mayStillBeSent(Fencing attempt, long at) {
+    private boolean mayStillBeSent(Fencing attempt, FencingAges ages) {
         NodeRecord executor = state.node(attempt.executor());
         if (executor.online() && view.members().containsKey(executor.node())) {
             // It runs, so it cancels the command, or the command times out.
-            return (at - attempt.ended()) * 1000 <= attempt.order().timeoutMillis();
+            return ages.millisSince(attempt) <= attempt.order().timeoutMillis();
         }
         boolean left = executor.incarnation().filter(executor::drained).isPresent();
         return !left && !(executor.life() == Life.DOWN && lostPowerAfter(attempt));

@@ -82,14 +82,14 @@ public final class FencingDecisions {
 
     /** A node that was waiting to join when it lost power stays in the view until its silence is noticed. */
     private boolean mayBeInViewAlthoughOff(NodeId node) {
-        long noticedSeconds = 2 * known.me().deadtime().toSeconds() + 1;
+        long noticedMillis = 2 * known.me().deadtime().toMillis() + 1000;
         return known.state.fencingHistory().stream()
                 .filter(attempt -> attempt.target().equals(node))
                 .reduce((earlier, later) -> later)
                 .filter(last -> last.outcome() == Fencing.Outcome.CONFIRMED
                         && last.how().equals(FencingOrder.OFF)
                         && last.order().effect() == FencingEffect.POWER_CUT
-                        && known.at() <= last.ended() + noticedSeconds)
+                        && known.fencingAges.millisSince(last) <= noticedMillis)
                 .isPresent();
     }
 
@@ -97,7 +97,7 @@ public final class FencingDecisions {
     private boolean mayStillSwitchOff(Fencing attempt) {
         return attempt.how().equals(FencingOrder.OFF)
                 && attempt.said().equals(InterruptedUnfencings.executorGone(attempt.executor()))
-                && known.at() < attempt.ended() + attempt.order().timeoutMillis() / 1000;
+                && known.fencingAges.millisSince(attempt) < attempt.order().timeoutMillis();
     }
 
     /** @param cuts nodes whose power is to be cut now */
@@ -126,7 +126,7 @@ public final class FencingDecisions {
         }
         Levels levels = kind == Kind.ON
                 ? levels(target, kind)
-                : attempts().irreversible(target, levels(target, kind), known.at());
+                : attempts().irreversible(target, levels(target, kind), known.fencingAges);
         FencingRound round = attempts().round(target, levels, kind, action(target, fence));
         if (round.tries().isEmpty()) {
             waits.add(Wait.Kind.NO_ATTEMPT, target, attempts().whyNoAttempt(target, levels, kind), "");

@@ -22,7 +22,7 @@ import org.systole.core.transition.Walk;
 /** Has a node switched on again whose reboot was interrupted, or whose first device could not confirm its half. */
 public final class InterruptedReboots {
     /** An executor that lives this long after the confirmation has sent its command. */
-    private static final long FINISHED_SECONDS = 60;
+    private static final long FINISHED_MILLIS = 60_000;
 
     /** Later, an operator may be working on the machine. */
     private static final long LATEST_SECONDS = 600;
@@ -81,7 +81,7 @@ public final class InterruptedReboots {
         NodeRecord executor = known.state.node(last.executor());
         boolean finished = executor.drained(last.executorLife())
                 || (executor.isLiving(last.executorLife())
-                        && known.at() - last.ended() > FINISHED_SECONDS
+                        && known.fencingAges.millisSince(last) > FINISHED_MILLIS
                         && known.view.members().containsKey(executor.node()));
         // A new attempt supersedes the last one, whose executor would then leave its own devices off.
         if (!finished && !isInterrupted(last)) {
