@@ -78,11 +78,7 @@ public final class InterruptedReboots {
     }
 
     private void decide(NodeRecord node, Fencing last) {
-        NodeRecord executor = known.state.node(last.executor());
-        boolean finished = executor.drained(last.executorLife())
-                || (executor.isLiving(last.executorLife())
-                        && known.fencingAges.millisSince(last) > FINISHED_MILLIS
-                        && known.view.members().containsKey(executor.node()));
+        boolean finished = isStillRunning(last) && isPastSwitchOn(last);
         // A new attempt supersedes the last one, whose executor would then leave its own devices off.
         if (!finished && !isInterrupted(last)) {
             return;
@@ -122,13 +118,26 @@ public final class InterruptedReboots {
     }
 
     /**
-     * Whether the attempt may have switched the node off, and no {@code on} follows. A node that shuts down finishes
-     * its reboots first, and an unclean one may still do so.
+     * Whether the attempt may have switched the node off, and no {@code on} follows. An unclean executor may still send
+     * it. So does one that shuts down, unless it is killed first.
      */
     private boolean isInterrupted(Fencing attempt) {
+        if (attempt.outcome() != Fencing.Outcome.CONFIRMED) {
+            return attempt.outcome() == Fencing.Outcome.UNKNOWN;
+        }
         NodeRecord executor = known.state.node(attempt.executor());
-        return attempt.outcome() == Fencing.Outcome.CONFIRMED
-                ? !executor.mayFence(attempt.executorLife()) && !executor.drained(attempt.executorLife())
-                : attempt.outcome() == Fencing.Outcome.UNKNOWN;
+        return executor.drained(attempt.executorLife())
+                ? !isStillRunning(attempt) && isPastSwitchOn(attempt)
+                : !executor.mayFence(attempt.executorLife());
+    }
+
+    private boolean isStillRunning(Fencing attempt) {
+        NodeRecord executor = known.state.node(attempt.executor());
+        return (executor.isLiving(attempt.executorLife()) || executor.drained(attempt.executorLife()))
+                && known.view.members().containsKey(executor.node());
+    }
+
+    private boolean isPastSwitchOn(Fencing attempt) {
+        return known.fencingAges.millisSince(attempt) > FINISHED_MILLIS;
     }
 }
