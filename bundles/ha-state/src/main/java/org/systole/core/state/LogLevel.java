@@ -54,6 +54,9 @@ public final class LogLevel {
     /** A cleanup keeps the records of both nodes of a live migration while one of its operations is in progress. */
     public static final int CLEANUP_KEEPS_MIGRATION = 7;
 
+    /** A node that is down cannot join during an attempt to switch it off. */
+    public static final int NO_JOIN_DURING_OFF = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

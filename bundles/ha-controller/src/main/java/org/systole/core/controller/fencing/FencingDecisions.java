@@ -66,10 +66,9 @@ public final class FencingDecisions {
 
     /** Whether a device may be about to switch off this node, which is down, or has just done so. It must not join. */
     public boolean isSwitchingOff(NodeId node) {
-        Fencing pending = known.state.fencings().get(node);
         Life life = known.state.node(node).life();
-        if (pending != null) {
-            return pending.how().equals(FencingOrder.OFF) && life == Life.DOWN;
+        if (known.state.fencings().containsKey(node)) {
+            return known.state.hasPendingSwitchOff(node);
         }
         if (life == Life.DOWN && mayBeInViewAlthoughOff(node)) {
             return true;

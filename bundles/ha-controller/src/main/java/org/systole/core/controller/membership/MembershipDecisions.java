@@ -119,7 +119,7 @@ public final class MembershipDecisions {
     /** Proposes one change of a node at a time. */
     public void propose(NodeId node, Entry entry) {
         known.submitOnce(this, node, entry, answer -> {
-            if (answer.how() == Event.Submission.How.REFUSED) {
+            if (answer.how() == Event.Submission.How.REFUSED && !known.state.hasPendingSwitchOff(node)) {
                 known.warn("SY-1121 " + node + " cannot be added or removed: " + answer.text());
             }
         });

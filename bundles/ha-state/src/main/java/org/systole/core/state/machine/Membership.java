@@ -120,6 +120,9 @@ public class Membership {
         if (duplicate.isPresent()) {
             return duplicate.get();
         }
+        if (state.level() >= LogLevel.NO_JOIN_DURING_OFF && state.hasPendingSwitchOff(entry.node())) {
+            return entry.node() + " is being switched off";
+        }
         if (node.incarnation().isEmpty()) {
             return "";
         }
