@@ -144,7 +144,16 @@ public final class Facts {
                 && configured().primitives().stream()
                         .allMatch(primitive -> mayBeUnmanaged(primitive)
                                 || places(primitive.id(), false).stream().anyMatch(node -> isSet(node, "maintenance")))
-                && configured().devices().stream().allMatch(Resource::mayBeUnmanaged);
+                && configured().devices().stream()
+                        .allMatch(device -> device.mayBeUnmanaged() || isMonitoredInMaintenance(device));
+    }
+
+    /** A fence device has no service on a machine, so only the state tells where it runs. */
+    private boolean isMonitoredInMaintenance(Resource device) {
+        return cluster.log.committed().nodes().values().stream()
+                .filter(node -> isSet(node.node(), "maintenance"))
+                .map(node -> node.resources().get(new ResourceId(device.id())))
+                .anyMatch(record -> record != null && record.runs());
     }
 
     // ---- services
