@@ -168,13 +168,21 @@ public final class WorkerCheck implements Check {
                 && !episode.steps.isEmpty()
                 && episode.steps.stream().allMatch(this::concernsOnlyVoters)) {
             cluster.nodes().stream()
-                    .filter(cluster::isWorker)
+                    .filter(node -> cluster.isWorker(node) && !hasResetItself(node))
                     .forEach(worker -> forbidFencing(worker, "worker-fenced-for-voters"));
             episode.seen(Observation.Kind.STOPPED)
                     .filter(this::isInterruption)
                     .findFirst()
                     .ifPresent(stop -> cluster.report("worker-interrupted", stop + ", although only voters failed"));
         }
+    }
+
+    /** A worker without a power device follows {@code no-quorum-policy=fence}, and its new boot may be a copy. */
+    private boolean hasResetItself(NodeId worker) {
+        return !cluster.devices.canCutPower(worker)
+                && facts.episode()
+                        .seen(Observation.Kind.POWER_LOST)
+                        .anyMatch(seen -> seen.node().equals(worker) && seen.detail().equals("reset"));
     }
 
     private boolean hasRebootedInTime(NodeId worker) {
