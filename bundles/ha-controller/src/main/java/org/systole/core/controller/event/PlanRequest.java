@@ -3,6 +3,7 @@ package org.systole.core.controller.event;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -16,6 +17,12 @@ import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;
 import org.systole.core.state.Entry;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.OperationRecord.Ended;
+import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.operation.Restart;
 import org.systole.core.state.machine.Applier;
 import org.systole.policy.SnapshotInput;
 import org.systole.policy.state.WithoutQuorum;
@@ -73,7 +80,38 @@ public record PlanRequest(
             return Applier.apply(state, Position.NONE, new Entry.SetAttributes(frozen, at))
                     .state();
         }
+        if (seesOnlyItself()) {
+            return state.mapNodes(node -> present.contains(node.node()) ? withArrivals(node) : node);
+        }
         return early.isEmpty() ? state : state.asIfStaying(early);
+    }
+
+    /** Whether the plan is to stop this node's resources, whatever runs elsewhere. */
+    private boolean seesOnlyItself() {
+        return manner == Manner.ALONE_AND_ENDING || (manner == Manner.ALONE && !WithoutQuorum.frozen(state.options()));
+    }
+
+    /** Only the sender's history shows what a live migration may have delivered, so that counts as started here. */
+    private NodeRecord withArrivals(NodeRecord node) {
+        NodeRecord next = node;
+        for (var entry : node.resources().entrySet()) {
+            ResourceRecord record = entry.getValue();
+            if (record.known().brought()) {
+                var start = new OperationRecord(
+                        "start", 0, 0, 0, Ended.DONE, 0, "", at, 0, "", record.last(), Restart.NONE, "");
+                var history = new TreeMap<>(Map.of(entry.getKey() + "_last_0", start));
+                next = next.with(
+                        entry.getKey(),
+                        new ResourceRecord(
+                                record.agent(),
+                                Known.STARTED,
+                                record.last(),
+                                record.pending(),
+                                history,
+                                record.definition()));
+            }
+        }
+        return next;
     }
 
     /** Whether the scheduler may plan starts. {@code Alone} executes only those of its own resources. */
@@ -100,24 +138,15 @@ public record PlanRequest(
             return node;
         }
         Element lost = node.with("in_ccm", "false").with("crmd", "offline").with("join", "down");
-        return manner == Manner.ALONE && WithoutQuorum.frozen(state.options()) ? lost : withoutResources(lost);
+        return seesOnlyItself() ? withoutResources(lost) : lost;
     }
 
-    /**
-     * This node cannot stop what runs elsewhere, so its own stops must not wait for that. Only the sender's history
-     * shows that a live migration may have arrived here.
-     */
+    /** This node cannot stop what runs elsewhere, so its own stops must not wait for that. */
     private Element withoutResources(Element status) {
         return status.withChildren(status.children().stream()
-                .filter(child -> !child.name().equals("lrm_resource") || mayHaveArrived(child.id()))
+                .filter(child -> !child.name().equals("lrm_resource"))
                 .map(this::withoutResources)
                 .toList());
-    }
-
-    private boolean mayHaveArrived(String resource) {
-        return present.stream()
-                .map(node -> state.node(node).resources().get(new ResourceId(resource)))
-                .anyMatch(record -> record != null && record.known().brought());
     }
 
     private static Element withPolicy(Element cib, String value) {

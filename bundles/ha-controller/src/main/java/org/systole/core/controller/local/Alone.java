@@ -41,6 +41,7 @@ public final class Alone {
     private final Participant participant;
     private final ReprobeRequester reprobe;
     private final TicketLeases leases;
+    private final IncomingMigrations incoming;
     private final SortedSet<String> revokedTickets = new TreeSet<>();
     private final SortedMap<IntentId, Intent> running = new TreeMap<>();
     private final LastRunning lastRan = new LastRunning();
@@ -70,6 +71,7 @@ public final class Alone {
         this.participant = participant;
         this.leases = leases;
         this.reprobe = new ReprobeRequester(known);
+        this.incoming = new IncomingMigrations(known);
     }
 
     /** The committed state, with what this node has done since it lost its majority. */
@@ -276,6 +278,7 @@ public final class Alone {
         if (fork == null) {
             begin();
         }
+        fork = incoming.expectAgain(fork);
         if (leaves() && !fork.node(known.self()).draining()) {
             apply(new Entry.SetAttribute(
                     known.self(), NodeRecord.SHUTDOWN, Optional.of(String.valueOf(known.at())), known.at()));
@@ -346,7 +349,7 @@ public final class Alone {
     }
 
     private void begin() {
-        fork = known.state.withoutFencingOf(known.self());
+        fork = incoming.assumeSent(known.state.withoutFencingOf(known.self()));
         agentsInFork = known.me().agents();
         monitorFailed = false;
         revokedTickets.clear();
