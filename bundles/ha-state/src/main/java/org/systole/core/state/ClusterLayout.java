@@ -88,10 +88,10 @@ public final class ClusterLayout {
             next.remove(leaving.get());
             return Optional.of(next);
         }
-        List<NodeId> candidates = state.fullMembers().stream()
-                .filter(node -> isVoter(node) || isReadyToVote(node, present))
-                .toList();
-        SortedSet<NodeId> wanted = selectVoters(candidates, present);
+        // If the cluster goes on, a drained node is present only to hand over its vote.
+        boolean handsOver = hasDynamicVoters() && outlastsShutdowns(present);
+        SortedSet<NodeId> wanted = selectVoters(
+                candidates(present), node -> isDown(node) && (handsOver || !present.contains(node)));
         wanted.stream()
                 .filter(node -> !isVoter(node))
                 .findFirst()
@@ -103,6 +103,35 @@ public final class ClusterLayout {
                                 .min(Comparator.comparing(present::contains))
                                 .ifPresent(next::remove));
         return next.size() == voters().size() ? Optional.empty() : Optional.of(next);
+    }
+
+    private List<NodeId> candidates(Set<NodeId> present) {
+        return state.fullMembers().stream()
+                .filter(node -> isVoter(node) || isReadyToVote(node, present))
+                .toList();
+    }
+
+    /** Whether the members that stay have quorum only after the nodes that shut down have lost their votes. */
+    public boolean needsVotesHandedOver(Set<NodeId> present) {
+        return hasDynamicVoters() && !isMajority(node -> stays(node, present)) && outlastsShutdowns(present);
+    }
+
+    /** Whether the members that stay are a majority of the voters that remain after all requested shutdowns. */
+    private boolean outlastsShutdowns(Set<NodeId> present) {
+        SortedSet<NodeId> remaining = selectVoters(
+                candidates(present), node -> isDown(node) || state.node(node).draining());
+        return Votes.isMajority(
+                remaining.stream().filter(node -> stays(node, present)).count(), remaining.size());
+    }
+
+    private boolean stays(NodeId node, Set<NodeId> present) {
+        return present.contains(node)
+                && state.node(node).online()
+                && !state.node(node).draining();
+    }
+
+    private boolean isDown(NodeId node) {
+        return state.node(node).life() == Life.DOWN;
     }
 
     /** Whether one of two voters shuts down while the other stays. */
@@ -141,10 +170,9 @@ public final class ClusterLayout {
                 .findFirst();
     }
 
-    /** A node that has been drained may stay present for the sake of its vote. */
-    private SortedSet<NodeId> selectVoters(Collection<NodeId> candidates, Set<NodeId> present) {
+    /** The nodes that are gone lose their votes first. */
+    private SortedSet<NodeId> selectVoters(Collection<NodeId> candidates, Predicate<NodeId> gone) {
         SortedSet<NodeId> selected = new TreeSet<>(candidates);
-        Predicate<NodeId> gone = node -> state.node(node).life() == Life.DOWN && !present.contains(node);
         Comparator<NodeId> dispensable = Comparator.comparing(gone::test)
                 .thenComparing(node -> !state.node(node).witness())
                 .thenComparing(Comparator.naturalOrder());
@@ -216,7 +244,7 @@ public final class ClusterLayout {
                 state.level() < LogLevel.SHUTDOWN_COUNTS_ESTABLISHED ? state.fullMembers() : establishedMembers();
         Set<NodeId> online = new TreeSet<>(candidates);
         online.removeIf(node -> !state.node(node).online());
-        SortedSet<NodeId> selected = selectVoters(candidates, online);
+        SortedSet<NodeId> selected = selectVoters(candidates, this::isDown);
         return isTwoNodeMode()
                 || Votes.isMajority(selected.stream().filter(online::contains).count(), selected.size());
     }

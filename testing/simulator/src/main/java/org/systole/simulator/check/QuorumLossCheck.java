@@ -21,6 +21,8 @@ public final class QuorumLossCheck implements Check {
     /** When the episode began, if it began with a pair that can take over. */
     private OptionalLong healthyPairSince = OptionalLong.empty();
 
+    private boolean beganComplete;
+
     public QuorumLossCheck(Facts facts) {
         this.facts = facts;
         this.cluster = facts.cluster;
@@ -29,6 +31,7 @@ public final class QuorumLossCheck implements Check {
     @Override
     public void beforeStep(Step step) {
         if (facts.episode().steps.isEmpty()) {
+            beganComplete = facts.members().containsAll(cluster.voters());
             boolean healthy = cluster.nodes().size() == 2
                     && facts.members().size() == 2
                     && cluster.log.committed().layout().voters().size() == 2
@@ -40,6 +43,7 @@ public final class QuorumLossCheck implements Check {
     @Override
     public Optional<Violation> unmet() {
         return noTakeover()
+                .or(this::needlessLoss)
                 .or(() -> cluster.processes().stream()
                         .filter(this::followsPolicy)
                         .flatMap(process -> breach(process).stream())
@@ -72,6 +76,27 @@ public final class QuorumLossCheck implements Check {
                 .isPresent();
         return Optional.of(new Violation("no-takeover", "neither node of a healthy pair has continued"))
                 .filter(any -> !unharmed.isEmpty() || onlyTheLinkBroke);
+    }
+
+    /** With dynamic voters, two nodes keep quorum when the others shut down, even if they do so together. */
+    private Optional<Violation> needlessLoss() {
+        int all = cluster.voters().size();
+        long staying = cluster.voters().stream()
+                .filter(node -> cluster.process(node).isPresent())
+                .count();
+        boolean shrinks = (all == 4 && facts.configured().is("auto-tie-breaker"))
+                || (all >= 4 && facts.configured().is("last-man-standing"));
+        boolean onlyShutdowns = beganComplete
+                && facts.episode().beganCalm
+                && facts.episode().steps.stream().allMatch(step -> step.startsWith("shut-down|systole drain node\\d+"))
+                && !facts.configured().is("maintenance-mode")
+                && facts.episode()
+                        .seen(Observation.Kind.POWER_LOST, Observation.Kind.FENCE_COMMAND)
+                        .findAny()
+                        .isEmpty();
+        return shrinks && onlyShutdowns && staying >= 2 && facts.members().isEmpty()
+                ? Optional.of(new Violation("shutdown-ends-quorum", staying + " nodes remain, and have no quorum"))
+                : Optional.empty();
     }
 
     /** One of two nodes and a worker keep their resources. A third node counts when it has joined. */

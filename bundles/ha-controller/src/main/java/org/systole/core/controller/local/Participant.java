@@ -33,6 +33,9 @@ import org.systole.core.state.operation.ResourceRecord;
  */
 public final class Participant {
     private static final long RESEND_MILLIS = 1000;
+
+    /** The time in which the nodes that stay learn that a change of the voters is committed. */
+    private static final long HANDOVER_MILLIS = 1000;
     private static final long PROOF_RETRY_MILLIS = 200;
 
     /** With so many operations under way, or resources watched, results are gathered, for so long. */
@@ -73,6 +76,7 @@ public final class Participant {
     private long quietUntil;
     private long gatherUntil = Long.MIN_VALUE;
     private long drainedSince = -1;
+    private long handsOverUntil = Long.MIN_VALUE;
 
     public Participant(Knowledge known) {
         this.known = known;
@@ -466,7 +470,7 @@ public final class Participant {
     /**
      * Whether others that are being drained would be left without a majority: they need one to stop their services in
      * order, and to leave as nodes that nobody has to fence; and one of them may be lost meanwhile. One that does not
-     * get on is not waited for.
+     * get on is not waited for. The nodes that stay may also need this vote in order to change the voters.
      */
     private boolean isNeeded() {
         List<NodeRecord> draining = known.state.nodes().values().stream()
@@ -476,7 +480,11 @@ public final class Participant {
         int staying = known.layout()
                 .countVoters(n -> known.view.members().containsKey(n)
                         && known.state.node(n).online());
-        if (draining.isEmpty() || known.isWorker() || staying > known.layout().majority()) {
+        boolean forOthers = !draining.isEmpty() && staying <= known.layout().majority();
+        if (known.layout().needsVotesHandedOver(known.present())) {
+            handsOverUntil = known.nowMillis + HANDOVER_MILLIS;
+        }
+        if (known.isWorker() || !(forOthers || known.nowMillis < handsOverUntil)) {
             return false;
         }
         boolean getsOn = draining.stream().anyMatch(n -> !isCalm(n));
