@@ -17,6 +17,7 @@ import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.Entry;
+import org.systole.core.state.Life;
 import org.systole.core.state.FencingOrder;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.codec.RenderedCib;
@@ -30,6 +31,7 @@ public final class Requests {
     static final int UNSAFE = 107;
     private static final int EXISTS = 108;
     static final int OUT_OF_DATE = 103;
+    private static final String CONFIRMED = " is confirmed to be down";
     private static final int INTERNAL_ERROR = 70;
 
     private final Knowledge known;
@@ -261,9 +263,24 @@ public final class Requests {
                     OUT_OF_DATE,
                     v.node() + " cannot be confirmed down, because it is still communicating with the cluster and"
                             + " may run resources; switch it off first"));
+        } else if (known.state.node(v.node()).online()) {
+            loseAndConfirm(ticket, v);
         } else {
-            put(ticket, new Entry.ConfirmDown(v.node(), v.origin(), known.at()), v.node() + " is confirmed to be down");
+            put(ticket, new Entry.ConfirmDown(v.node(), v.origin(), known.at()), v.node() + CONFIRMED);
         }
+    }
+
+    /** During {@code initdead} or maintenance, an absent member has not been declared lost yet. */
+    private void loseAndConfirm(long ticket, Verb.ConfirmDown v) {
+        String why = "is off according to " + v.origin();
+        Optional<Incarnation> incarnation = known.state.node(v.node()).incarnation();
+        known.submit(new Entry.Lost(known.leadership.term(), v.node(), incarnation, why, known.at()), lost -> {
+            if (lost.how() == Event.Submission.How.ACCEPTED && known.state.node(v.node()).life() != Life.DOWN) {
+                put(ticket, new Entry.ConfirmDown(v.node(), v.origin(), known.at()), v.node() + CONFIRMED);
+            } else {
+                known.effect(new Effect.Reply(ticket, answer(lost, v.node() + CONFIRMED)));
+            }
+        });
     }
 
     private void fence(long ticket, Verb.Fence v) {

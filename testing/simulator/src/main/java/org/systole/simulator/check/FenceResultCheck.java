@@ -18,6 +18,7 @@ import org.systole.simulator.story.Step;
 public final class FenceResultCheck implements Check {
     private static final String OFF = "(systole fence off|stonith_admin --fence)";
     private static final String ON = "(systole fence on|stonith_admin --unfence)";
+    private static final String CONFIRM = "(systole fence confirm|stonith_admin --confirm)";
     private static final String FORGET = "systole fence forget|stonith_admin --history";
     private static final String REBOOT = "(systole fence( reboot)?|stonith_admin --reboot)";
 
@@ -66,6 +67,10 @@ public final class FenceResultCheck implements Check {
                 .filter(node -> !cluster.devices.hasFault() && cluster.devices.canCutPower(node))
                 .ifPresent(
                         node -> cluster.report("left-off", "'" + step.text() + "' has timed out with working devices"));
+        FencingCheck.target(step, CONFIRM)
+                .filter(node -> result.errors().contains(node + " is ONLINE") && !cluster.machine(node).power)
+                .ifPresent(node -> cluster.report(
+                        "confirmation-refused", "'" + step.text() + "' calls a node online that is absent and off"));
         if (!result.succeeded() || step.words().contains("--no-wait")) {
             return;
         }
@@ -132,7 +137,7 @@ public final class FenceResultCheck implements Check {
                 || cluster.devices.hasFailedSince(offSince.get(node))
                 || hasDrained
                 || facts.episode().steps.stream()
-                        .anyMatch(step -> step.startsWith("(systole fence confirm|stonith_admin --confirm) " + node))
+                        .anyMatch(step -> step.startsWith(CONFIRM + " " + node))
                 || ((othersFailed || !facts.episode().beganCalm) && !facts.isMembershipSettled());
     }
 
