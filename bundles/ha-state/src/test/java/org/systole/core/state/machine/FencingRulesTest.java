@@ -112,8 +112,21 @@ class FencingRulesTest {
     }
 
     @Test
-    void aJoinInTheSameBootEndsTheAttemptsToSwitchOffANodeThatIsDown() {
+    void aNodeThatIsDownJoinsOnlyBetweenTheAttemptsToSwitchItOff() {
         switchOffWhileDown();
+
+        cluster.apply(new Entry.Joined(StateBuilder.TERM, N2, StateBuilder.life("n2", 1, 2), 100));
+        assertThat(cluster.last().text()).isEqualTo("n2 is being switched off");
+
+        cluster.fenced("n2", Outcome.FAILED).joined("n2", StateBuilder.life("n2", 1, 2));
+        assertThat(cluster.node("n2").online()).isTrue();
+        assertThat(demand()).isEmpty();
+    }
+
+    @Test
+    void besideThePreviousReleaseAJoinEndsTheAttemptToSwitchOffANodeThatIsDown() {
+        switchOffWhileDown();
+        cluster.knowing(LogLevel.OLDEST_PEER);
 
         cluster.joined("n2", StateBuilder.life("n2", 1, 2));
 
