@@ -312,8 +312,8 @@ public final class FenceDevices {
             }
         } else {
             machine.outletsOff.add(unit(device));
-            if (isDeadByDesign(BMC + machine.node) && !unit(device).startsWith(BMC)) {
-                machine.outletsOff.remove(BMC + machine.node); // it forgets its state with its supply
+            if (isDeadByDesign(BMC + machine.node)) {
+                machine.outletsOff.remove(BMC + machine.node); // it has no state without its supply
             }
             if (!suppliesPower(machine)) {
                 cluster.cutPower(machine.node, "fencing");
