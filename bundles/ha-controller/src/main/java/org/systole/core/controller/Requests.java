@@ -17,8 +17,8 @@ import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.Entry;
-import org.systole.core.state.Life;
 import org.systole.core.state.FencingOrder;
+import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.codec.RenderedCib;
 
@@ -275,7 +275,8 @@ public final class Requests {
         String why = "is off according to " + v.origin();
         Optional<Incarnation> incarnation = known.state.node(v.node()).incarnation();
         known.submit(new Entry.Lost(known.leadership.term(), v.node(), incarnation, why, known.at()), lost -> {
-            if (lost.how() == Event.Submission.How.ACCEPTED && known.state.node(v.node()).life() != Life.DOWN) {
+            if (lost.how() == Event.Submission.How.ACCEPTED
+                    && known.state.node(v.node()).life() != Life.DOWN) {
                 put(ticket, new Entry.ConfirmDown(v.node(), v.origin(), known.at()), v.node() + CONFIRMED);
             } else {
                 known.effect(new Effect.Reply(ticket, answer(lost, v.node() + CONFIRMED)));

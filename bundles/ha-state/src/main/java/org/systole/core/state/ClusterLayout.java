@@ -90,8 +90,8 @@ public final class ClusterLayout {
         }
         // If the cluster goes on, a drained node is present only to hand over its vote.
         boolean handsOver = hasDynamicVoters() && outlastsShutdowns(present);
-        SortedSet<NodeId> wanted = selectVoters(
-                candidates(present), node -> isDown(node) && (handsOver || !present.contains(node)));
+        SortedSet<NodeId> wanted =
+                selectVoters(candidates(present), node -> isDown(node) && (handsOver || !present.contains(node)));
         wanted.stream()
                 .filter(node -> !isVoter(node))
                 .findFirst()

@@ -202,7 +202,9 @@ public record ClusterState(
     /** Whether the node is down, and an attempt to switch it off is in progress. */
     public boolean hasPendingSwitchOff(NodeId node) {
         Fencing attempt = fencings().get(node);
-        return attempt != null && attempt.how().equals(FencingOrder.OFF) && node(node).life() == Life.DOWN;
+        return attempt != null
+                && attempt.how().equals(FencingOrder.OFF)
+                && node(node).life() == Life.DOWN;
     }
 
     /** Whether nothing may start on the node before its fence devices have switched it on. */

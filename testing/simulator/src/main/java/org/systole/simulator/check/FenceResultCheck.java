@@ -136,8 +136,7 @@ public final class FenceResultCheck implements Check {
                                 configured.option("stonith-action", "").equals("off"))
                 || cluster.devices.hasFailedSince(offSince.get(node))
                 || hasDrained
-                || facts.episode().steps.stream()
-                        .anyMatch(step -> step.startsWith(CONFIRM + " " + node))
+                || facts.episode().steps.stream().anyMatch(step -> step.startsWith(CONFIRM + " " + node))
                 || ((othersFailed || !facts.episode().beganCalm) && !facts.isMembershipSettled());
     }
 

@@ -182,7 +182,8 @@ public final class WorkerCheck implements Check {
         return !cluster.devices.canCutPower(worker)
                 && facts.episode()
                         .seen(Observation.Kind.POWER_LOST)
-                        .anyMatch(seen -> seen.node().equals(worker) && seen.detail().equals("reset"));
+                        .anyMatch(seen ->
+                                seen.node().equals(worker) && seen.detail().equals("reset"));
     }
 
     private boolean hasRebootedInTime(NodeId worker) {

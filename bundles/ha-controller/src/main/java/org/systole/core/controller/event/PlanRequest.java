@@ -18,12 +18,12 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterZone;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.machine.Applier;
 import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.OperationRecord;
 import org.systole.core.state.operation.OperationRecord.Ended;
 import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.state.operation.Restart;
-import org.systole.core.state.machine.Applier;
 import org.systole.policy.SnapshotInput;
 import org.systole.policy.state.WithoutQuorum;
 

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.systole.api.model.ResourceId;
 import org.systole.core.controller.event.Knowledge;
+import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
-import org.systole.core.model.Position;
 import org.systole.core.state.machine.Applier;
 import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.OperationRecord.Ended;
@@ -35,7 +35,11 @@ final class IncomingMigrations {
         for (NodeRecord sender : fork.nodes().values()) {
             for (ResourceRecord record : sender.resources().values()) {
                 if (record.sends()
-                        && record.pending().orElseThrow().intent().peer().equals(known.self().value())) {
+                        && record.pending()
+                                .orElseThrow()
+                                .intent()
+                                .peer()
+                                .equals(known.self().value())) {
                     next = assumeSent(next, record.pending().orElseThrow());
                 }
             }

@@ -36,6 +36,7 @@ public final class Participant {
 
     /** The time in which the nodes that stay learn that a change of the voters is committed. */
     private static final long HANDOVER_MILLIS = 1000;
+
     private static final long PROOF_RETRY_MILLIS = 200;
 
     /** With so many operations under way, or resources watched, results are gathered, for so long. */
