@@ -92,11 +92,10 @@ public final class FailoverReadiness {
         }
         for (NodeRecord record : state.nodes().values()) {
             boolean isLost = record.online() && !state.options().maintenance() && needsFencing(record.node());
-            if (view.members().containsKey(record.node())) {
-                if (record.life() == Life.UNSEEN) {
-                    nodes.remove(record.node()); // it is joining
-                }
-            } else if (isLost || NodeShutdowns.needsFencing(state, record, plan)) {
+            boolean isPresent = view.members().containsKey(record.node());
+            if (isPresent && record.life() == Life.UNSEEN) {
+                nodes.remove(record.node()); // it is joining
+            } else if ((isLost && !isPresent) || NodeShutdowns.needsFencing(state, view, record, plan)) {
                 nodes.add(record.node());
             }
         }

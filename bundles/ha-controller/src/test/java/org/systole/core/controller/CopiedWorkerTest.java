@@ -52,18 +52,29 @@ class CopiedWorkerTest {
         CoordinatedCluster cluster = workerInNewBoot(CoordinatedCluster.DEVICE + CoordinatedCluster.service("web"));
 
         assertThat(cluster.operations).contains("reboot io1").noneMatch(one -> one.startsWith("start web"));
-        assertThat(cluster.confirmFencings().state().node(WORKER).online()).isTrue();
+        assertThat(cluster.confirmFencings().state().node(WORKER).online())
+                .as("the fencing may have switched off the boot that is still in the view")
+                .isFalse();
+        assertThat(cluster.runFor(5).state().node(WORKER).online()).isTrue();
     }
 
     @Test
-    void aWorkerWithOnlyCloneInstancesOrWithoutADeviceJoinsAfterItsReboot() {
+    void aWorkerWithOnlyCloneInstancesJoinsAfterItsReboot() {
         String clone = "<clone id='c'>" + CoordinatedCluster.service("web") + "</clone>";
-        for (String resources : List.of(CoordinatedCluster.DEVICE + clone, CoordinatedCluster.service("web"))) {
-            CoordinatedCluster cluster = workerInNewBoot(resources);
+        CoordinatedCluster cluster = workerInNewBoot(CoordinatedCluster.DEVICE + clone);
 
-            assertThat(cluster.state().node(WORKER).online()).isTrue();
-            assertThat(cluster.fencings()).isEmpty();
-        }
+        assertThat(cluster.state().node(WORKER).online()).isTrue();
+        assertThat(cluster.fencings()).isEmpty();
+    }
+
+    @Test
+    void aWorkerWithoutADeviceWaitsForAConfirmation() {
+        CoordinatedCluster cluster = workerInNewBoot(CoordinatedCluster.service("web"));
+        assertThat(cluster.state().node(WORKER).online()).isFalse();
+        assertThat(cluster.operations).noneMatch(one -> one.startsWith("start web"));
+
+        cluster.members.apply(new Entry.ConfirmDown(WORKER, "test", 200));
+        assertThat(cluster.runFor(5).state().node(WORKER).online()).isTrue();
     }
 
     @Test

@@ -117,7 +117,7 @@ class JoinTest implements Reception.Household {
     @Test
     void aJoinedWorkerIsWarnedOfCopies() throws IOException {
         assertThat(join("-", "--worker")).as(said()).isZero();
-        assertThat(said()).containsOnlyOnce("can count as its reboot");
+        assertThat(said()).containsOnlyOnce("can take its place");
     }
 
     private int joinAsWitness(String... more) throws IOException {

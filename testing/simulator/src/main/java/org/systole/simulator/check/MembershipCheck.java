@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.NodeRecord;
@@ -63,6 +64,27 @@ public final class MembershipCheck implements Check {
                         .anyMatch(device -> !device.agent().endsWith(FenceDevices.POWER));
     }
 
+    /** A worker that has left resources running, and is not fenced for them, rejoins only in the same boot. */
+    private boolean hasUnprovenReboot(NodeId node) {
+        NodeRecord record = facts.cluster.log.committed().node(node);
+        return facts.cluster.isWorker(node)
+                && record.hasLeftResources()
+                && facts.configured().hasFencing()
+                && facts.cluster.process(node).stream()
+                        .noneMatch(process -> record.incarnation()
+                                .filter(process.incarnation()::sameBoot)
+                                .isPresent())
+                && (!facts.cluster.devices.canFence(node)
+                        || facts.isSet(node, "maintenance")
+                        || facts.configured().primitives().stream()
+                                .filter(primitive -> !record.certainlyInactive(new ResourceId(primitive.id())))
+                                .anyMatch(primitive -> facts.isHeld(primitive)
+                                        || facts.failures
+                                                .of(primitive)
+                                                .findAny()
+                                                .isPresent()));
+    }
+
     /** The exceptions of docs/how-to/workers.md. */
     private boolean mayStayUnfenced(NodeId worker) {
         List<NodeId> lost = facts.cluster.nodes().stream()
@@ -97,7 +119,7 @@ public final class MembershipCheck implements Check {
             return Optional.empty();
         }
         return majority().stream()
-                .filter(node -> !facts.isMember(node) && !needsConfirmation(node))
+                .filter(node -> !facts.isMember(node) && !needsConfirmation(node) && !hasUnprovenReboot(node))
                 .findFirst()
                 .map(node -> new Violation("no-member", node + " reaches a majority, but is no working member"))
                 .or(() -> facts.unclean().stream()

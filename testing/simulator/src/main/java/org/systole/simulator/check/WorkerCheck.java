@@ -25,8 +25,6 @@ public final class WorkerCheck implements Check {
     /** The machines that ran what must not run twice, at the last reset. */
     private final List<NodeId> ranServices = new ArrayList<>();
 
-    private boolean hasBegun;
-    private boolean voterHasRestarted;
     private boolean confirmedByHand;
 
     /** A copy, and whether the voters have had the chance to recognize it. */
@@ -53,7 +51,6 @@ public final class WorkerCheck implements Check {
 
     @Override
     public void beforeStep(Step step) {
-        hasBegun = true;
         confirmedByHand |= step.text().matches(".*(confirm|stonith_admin -C).*");
         if (step.startsWith("reset|reset-diskless")) {
             ranServices.clear();
@@ -129,7 +126,7 @@ public final class WorkerCheck implements Check {
             cluster.machine(copy.name).services.keySet().stream()
                     .filter(service -> facts.configured()
                             .resource(service)
-                            .filter(resource -> !resource.isCloned() && !facts.isHeld(resource))
+                            .filter(resource -> !resource.isCloned())
                             .isPresent())
                     .findFirst()
                     .ifPresent(service -> cluster.report(
@@ -138,21 +135,14 @@ public final class WorkerCheck implements Check {
         cluster.halt();
     }
 
-    /** Whether a power device can fence the worker, and every voter has seen it join in its current process. */
+    /** The limits in the manual: disabled or fabric fencing, restored voters, and a wrong confirmation. */
     private boolean isProtected(NodeId worker) {
         return facts.configured().hasFencing()
                 && facts.configured().devices().stream()
                         .allMatch(device -> device.agent().endsWith(FenceDevices.POWER))
-                && !facts.configured().devices().isEmpty()
-                && !voterHasRestarted
+                && cluster.provisioning.restores() == 0
                 && !confirmedByHand
                 && cluster.machine(worker).power;
-    }
-
-    @Override
-    public void observed(Observation seen) {
-        voterHasRestarted |=
-                hasBegun && seen.kind() == Observation.Kind.PROCESS_STARTED && !cluster.isWorker(seen.node());
     }
 
     @Override

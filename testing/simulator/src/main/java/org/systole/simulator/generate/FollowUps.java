@@ -26,6 +26,12 @@ final class FollowUps {
         if (HIDES_A_SERVICE.matcher(previous).matches()) {
             return Optional.of(probeAgain(previous.split(" ", -1), moment));
         }
+        Optional<NodeId> cutOffWorker = moment.cluster.nodes().stream()
+                .filter(node -> moment.cluster.isWorker(node) && previous.equals("isolate " + node))
+                .findFirst();
+        if (cutOffWorker.isPresent() && moment.dice.chance(0.3)) {
+            return Optional.of("copy " + cutOffWorker.get() + " same");
+        }
         if (MOVE.matcher(previous).matches() && moment.cluster.isBusy()) {
             return moment.dice.pick(ResourceEvents.redirections()).draw().apply(moment);
         }

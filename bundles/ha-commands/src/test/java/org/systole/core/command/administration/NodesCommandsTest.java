@@ -70,7 +70,7 @@ class NodesCommandsTest {
     @Test
     void registeringWorkersWarnsOfCopiesOnStandardError() {
         assertThat(type("systole", "worker", "add", "io[1-2]", "--new")).isEqualTo(ExitCode.OK);
-        assertThat(terminal.err()).containsOnlyOnce("can count as its reboot");
+        assertThat(terminal.err()).containsOnlyOnce("can take its place");
         assertThat(terminal.out()).doesNotContain("reboot");
     }
 

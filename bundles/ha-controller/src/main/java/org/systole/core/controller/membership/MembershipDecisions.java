@@ -6,7 +6,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.systole.api.model.NodeId;
-import org.systole.api.model.ResourceId;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.controller.event.WaitList;
@@ -17,8 +16,6 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.machine.Return;
-import org.systole.core.state.operation.Known;
-import org.systole.core.state.operation.ResourceRecord;
 
 /** Compares the recorded members with the view, and proposes that nodes join or are declared lost. */
 public final class MembershipDecisions {
@@ -33,6 +30,9 @@ public final class MembershipDecisions {
     private final WorkerRegistration workers;
     private final SortedMap<NodeId, Long> absentSince = new TreeMap<>();
 
+    /** When each worker was last in the view in a boot that waited for its fencing. */
+    private final SortedMap<NodeId, Long> unprovenAt = new TreeMap<>();
+
     public MembershipDecisions(Knowledge known, WaitList waits, ViewHistory views, WorkerRegistration workers) {
         this.known = known;
         this.waits = waits;
@@ -44,16 +44,29 @@ public final class MembershipDecisions {
     public void present(NodeRecord record, Incarnation incarnation, BooleanSupplier isRefused) {
         NodeId node = record.node();
         absentSince.remove(node);
-        if (admit(record, incarnation, isRefused)) {
+        boolean mayBeCopy = UnprovenReboots.mayBeCopy(known.state, record, incarnation);
+        if (mayBeCopy) {
+            unprovenAt.put(node, known.nowMillis);
+        }
+        if (mayBeSwitchedOff(record) || admit(record, incarnation, isRefused)) {
             return;
         }
         if (Return.isOpen(known.state, node, incarnation)) {
             propose(node, new Entry.Joined(known.leadership.term(), node, incarnation, known.at()));
         } else if (record.online() && isAnotherMachine(record, incarnation)) {
             declareLost(record, "is absent, and another machine has started under its name", false);
-        } else if (record.online() && mayBeCopy(record, incarnation)) {
-            declareLost(record, "has started in a new boot, and cannot prove that it is the same machine", false);
+        } else if (record.online() && mayBeCopy) {
+            postpone(node, Kind.WORKER_CONNECTING, workers.reconnectUntil(), "workers may still connect");
+            if (!waits.postpones(Action.LOSS, node)) {
+                declareLost(record, Return.ABSENT, false); // so that the recorded boot can still return
+            }
         }
+    }
+
+    /** A fencing also hits the boot that has waited for it, and the voters need a moment to end its lease. */
+    private boolean mayBeSwitchedOff(NodeRecord record) {
+        Long waited = unprovenAt.get(record.node());
+        return waited != null && record.fenced() && known.nowMillis < waited + ViewHistory.VIEWS_APART_MILLIS;
     }
 
     /** Proposes that a new incarnation joins if it may, and returns whether it may. */
@@ -140,7 +153,7 @@ public final class MembershipDecisions {
     }
 
     private boolean mayJoin(NodeRecord record, Incarnation incarnation) {
-        return isJoinable(record, incarnation) && !mayBeCopy(record, incarnation);
+        return isJoinable(record, incarnation) && !UnprovenReboots.mayBeCopy(known.state, record, incarnation);
     }
 
     /** Views change often during a cold start: a node that was in one before it could join has not failed. */
@@ -178,46 +191,12 @@ public final class MembershipDecisions {
                 .isPresent();
     }
 
-    /**
-     * Whether the candidate may be a copy of a worker that still runs resources, so that the worker must be fenced
-     * first. A full copy has the worker's identifiers, and passes for its reboot while the worker is cut off. That
-     * matters for what must not run twice. A worker that cannot be fenced, or not now, has only its reboot to release
-     * them.
-     */
-    private boolean mayBeCopy(NodeRecord node, Incarnation candidate) {
-        return known.state.isWorker(node.node())
-                && node.life() != Life.DOWN
-                && node.incarnation()
-                        .filter(recorded -> recorded.uuid().equals(candidate.uuid()) && !recorded.sameBoot(candidate))
-                        .filter(recorded -> views.wasBootSeen(node.node(), recorded))
-                        .isPresent()
-                && known.state.fencingEnabled()
-                && !known.inMaintenance()
-                && node.resources().entrySet().stream().anyMatch(entry -> isExclusive(entry.getKey(), entry.getValue()))
-                && !known.fencingMethods().levels(node.node()).levels().isEmpty();
-    }
-
-    private boolean isExclusive(ResourceId id, ResourceRecord record) {
-        boolean perhapsPromoted =
-                record.known().perhapsPromoted() || record.pending().isPresent();
-        return !record.certainlyInactive()
-                && record.known() != Known.UNHEARD
-                && !record.isFenceDevice()
-                && known.state
-                        .view()
-                        .primitive(id)
-                        .filter(primitive -> primitive.managed() && !primitive.maintenance())
-                        .filter(primitive -> !primitive.anonymous() || (primitive.promotable() && perhapsPromoted))
-                        .isPresent();
-    }
-
     public List<String> problems() {
-        return known.view.members().entrySet().stream()
-                .filter(member -> known.state.nodes().containsKey(member.getKey()))
-                .filter(member -> mayBeCopy(known.state.node(member.getKey()), member.getValue()))
-                .map(member -> member.getKey() + " joins only after it has been fenced: it was running resources, and"
+        return known.state.nodes().values().stream()
+                .filter(record -> UnprovenReboots.isWaiting(known.state, known.view, record))
+                .map(record -> record.node() + " joins only after it has been fenced: it was running resources, and"
                         + " its reboot cannot be told from a copy of its machine. If it has rebooted, you can run:"
-                        + " systole fence confirm " + member.getKey())
+                        + " systole fence confirm " + record.node() + " --is-off")
                 .toList();
     }
 }

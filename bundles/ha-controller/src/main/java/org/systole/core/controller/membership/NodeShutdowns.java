@@ -19,6 +19,7 @@ import org.systole.core.controller.fencing.RebootCompletion;
 import org.systole.core.controller.planning.Planning;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.model.View;
 import org.systole.core.model.Wait;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
@@ -131,7 +132,7 @@ public final class NodeShutdowns {
 
     /** The request to fence an absent node, once all that it has left running is managed again. */
     public Optional<Entry> fencing(NodeRecord node, WaitList waits) {
-        if (!node.hasLeftResources() || known.view.members().containsKey(node.node())) {
+        if (!node.hasLeftResources() || isBack(known.state, known.view, node)) {
             managedSince.remove(node.node());
             return Optional.empty();
         }
@@ -160,7 +161,7 @@ public final class NodeShutdowns {
         }
         evaluated = plan;
         for (NodeRecord node : known.state.nodes().values()) {
-            if (needsFencing(known.state, node, plan)
+            if (needsFencing(known.state, known.view, node, plan)
                     && new FencingReadiness(known.fencingMethods())
                             .of(node.node(), known.view, known.self())
                             .obstacle()
@@ -172,13 +173,21 @@ public final class NodeShutdowns {
         }
     }
 
-    /** Whether the node has left resources running that are all managed, and that the plan needs elsewhere. */
-    public static boolean needsFencing(ClusterState state, NodeRecord node, Plan plan) {
+    private static boolean isBack(ClusterState state, View view, NodeRecord node) {
+        return view.members().containsKey(node.node()) && !UnprovenReboots.isWaiting(state, view, node);
+    }
+
+    /**
+     * Whether an absent node has left resources running that are all managed, and the plan needs them elsewhere, or a
+     * new boot waits to join.
+     */
+    public static boolean needsFencing(ClusterState state, View view, NodeRecord node, Plan plan) {
         return node.hasLeftResources()
+                && !isBack(state, view, node)
                 && state.fencingEnabled()
                 && active(node).noneMatch(resource -> isUnmanaged(state, node.node(), resource, plan))
                 && active(node).noneMatch(resource -> waitsForOperator(state, node, resource))
-                && isAwaited(node, plan);
+                && (isAwaited(node, plan) || UnprovenReboots.isWaiting(state, view, node));
     }
 
     /** Whether a failure, such as one with {@code on-fail=block}, rules out an automatic recovery. */

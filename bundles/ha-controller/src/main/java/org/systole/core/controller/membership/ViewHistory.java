@@ -27,9 +27,6 @@ public final class ViewHistory {
     /** Unlike {@link #seen}, not overwritten by a later incarnation that never joins. */
     private final SortedMap<NodeId, Incarnation> seenAsMember = new TreeMap<>();
 
-    /** The latest recorded boot of each node that was also in a view. */
-    private final SortedMap<NodeId, String> seenBoots = new TreeMap<>();
-
     private long startupEnds = -1;
     private boolean inMajority;
     private boolean wasInMajority;
@@ -61,13 +58,6 @@ public final class ViewHistory {
         known.view.members().forEach((node, incarnation) -> {
             if (known.state.node(node).isLiving(incarnation)) {
                 seenAsMember.put(node, incarnation);
-            }
-            if (known.state
-                    .node(node)
-                    .incarnation()
-                    .filter(incarnation::sameBoot)
-                    .isPresent()) {
-                seenBoots.put(node, incarnation.boot());
             }
         });
         boolean enters = known.inMajority() && !inMajority;
@@ -104,10 +94,6 @@ public final class ViewHistory {
         return node.incarnation()
                 .filter(recorded -> recorded.equals(seenAsMember.get(node.node())))
                 .isPresent();
-    }
-
-    boolean wasBootSeen(NodeId node, Incarnation recorded) {
-        return recorded.boot().equals(seenBoots.get(node));
     }
 
     /** When {@code initdead} ends. */

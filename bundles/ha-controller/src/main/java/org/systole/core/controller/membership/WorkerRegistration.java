@@ -46,6 +46,10 @@ public final class WorkerRegistration {
         reconnectUntil = known.nowMillis + known.me().deadtime().toMillis();
     }
 
+    long reconnectUntil() {
+        return reconnectUntil;
+    }
+
     /**
      * Until when an absent worker may connect. One that has not reported to this log has {@code initdead}: it must
      * restart if it has followed another log. One that would not be fenced has unlimited time.
