@@ -26,6 +26,7 @@ public final class ConfigurationChangeRules {
         }
         return ForeignNodes.refusal(cib, changed.cib(), members)
                 .or(() -> MissingSecrets.refusalToRemove(state, changed.cib().childOrEmpty("configuration")))
+                .or(() -> UnmanagedRenames.refusal(state, changed.cib().childOrEmpty("configuration")))
                 .<Outcome>map(why -> new Outcome.Refused(Outcome.INVALID, why))
                 .orElse(outcome);
     }
