@@ -1,6 +1,7 @@
 package org.systole.cib.change;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,7 +129,7 @@ final class Holds {
     }
 
     /**
-     * Gives a primitive its own hold where it would lose one by a new name or other parents. All elements are {@code
+     * Gives a primitive its own hold where it would lose one by a new name, other parents or a member's value. All elements are {@code
      * <configuration>}s.
      *
      * @param stated has the values that end a hold
@@ -144,6 +145,7 @@ final class Holds {
         Map<String, String> renames = Renames.between(current, result);
         Map<String, List<Element>> statements = paths(stated);
         Map<String, List<Element>> next = paths(result);
+        addNewMembers(held, current, next, renames.values());
         Set<String> ids = result.descendants().map(Element::id).collect(Collectors.toCollection(TreeSet::new));
         Map<String, Element> changed = new TreeMap<>();
         held.forEach((oldId, path) -> {
@@ -152,8 +154,7 @@ final class Holds {
                 if (next.containsKey(id)
                         && isHeld(path, name)
                         && !isHeld(next.get(id), name)
-                        && effective(statements.getOrDefault(id, List.of()), name)
-                                .isEmpty()) {
+                        && !isStated(path, statements.getOrDefault(id, List.of()), name)) {
                     List<Element> parents = next.get(id).subList(0, next.get(id).size() - 1);
                     Element hold = effective(path, name).orElseThrow();
                     Element primitive =
@@ -164,6 +165,48 @@ final class Holds {
             }
         });
         return changed.isEmpty() ? result : result.replacing(replaced(result.childOrEmpty("resources"), changed));
+    }
+
+    /** A new member of a held group or clone is held by it too. */
+    private static void addNewMembers(
+            SortedMap<String, List<Element>> held,
+            Element current,
+            Map<String, List<Element>> next,
+            Collection<String> renamed) {
+        Set<String> old = paths(current).keySet();
+        Map<String, List<Element>> parents = new TreeMap<>();
+        held.values().stream()
+                .filter(path -> path.size() > 2)
+                .forEach(path -> parents.put(path.get(path.size() - 2).id(), path.subList(1, path.size() - 1)));
+        next.forEach((id, path) -> {
+            List<Element> holders = parents.get(path.get(path.size() - 2).id());
+            if (holders != null && !old.contains(id) && !renamed.contains(id)) {
+                held.put(id, with(holders, Element.of("primitive", "id", id)));
+            }
+        });
+    }
+
+    /**
+     * Whether a replacement says something about the hold on a primitive. If a group or clone has the hold, a member's
+     * value counts only beside a value for that parent: alone, it may be older than the hold.
+     */
+    private static boolean isStated(List<Element> held, List<Element> stated, String name) {
+        Element holder = held.reversed().stream()
+                .filter(owner -> effective(List.of(owner), name).isPresent())
+                .findFirst()
+                .orElseThrow();
+        List<Element> parents = stated.stream().filter(Holds::isParent).toList();
+        if (!isParent(holder) || parents.isEmpty()) {
+            return effective(stated, name).isPresent();
+        }
+        List<Element> same = parents.stream()
+                .filter(parent -> parent.id().equals(holder.id()))
+                .toList();
+        return effective(same.isEmpty() ? parents : same, name).isPresent();
+    }
+
+    private static boolean isParent(Element element) {
+        return isResource(element) && !element.name().equals("primitive");
     }
 
     private static Element without(Element primitive, String name) {

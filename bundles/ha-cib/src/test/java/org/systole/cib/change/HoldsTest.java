@@ -77,6 +77,30 @@ class HoldsTest {
         assertThat(rolesAfter(inherited, group("g", started), Source.HISTORY)).containsExactly("g=Stopped");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"FILE", "CIBADMIN"})
+    void aMemberOverridesAHoldOnlyWhereItsParentIsStatedToo(Source source) {
+        String held = group("g", role("g", "Stopped") + primitive("a", ""));
+        String started = primitive("a", role("a", "Started"));
+        String added = primitive("b", role("b", "Started")) + primitive("a", "");
+
+        assertThat(rolesAfter(held, group("g", started), source)).containsExactly("g=Stopped");
+        assertThat(rolesAfter(held, group("g", added), source)).containsExactly("g=Stopped");
+        assertThat(rolesAfter(held, group("renamed", started), source)).containsExactly("a=Stopped");
+        assertThat(rolesAfter(held, group("g", role("g", "Started") + started), source))
+                .containsExactly("g=Started", "a=Started");
+        assertThat(rolesAfter(held, group("g", role("g", "Stopped") + started), source))
+                .containsExactly("g=Stopped", "a=Started");
+    }
+
+    @Test
+    void aGroupDoesNotEndTheHoldOfItsClone() {
+        String held = "<clone id='c'>" + role("c", "Stopped") + group("g", primitive("a", "")) + "</clone>";
+        String wanted = "<clone id='c'>" + group("g", role("g", "Started") + primitive("a", "")) + "</clone>";
+
+        assertThat(rolesAfter(held, wanted, Source.FILE)).containsExactly("c=Stopped", "g=Started", "a=Stopped");
+    }
+
     @Test
     void aScheduleIsNoHold() {
         String scheduled = role("a", "Stopped").replace("<nvpair", "<rule id='sunday'/><nvpair");
