@@ -8,4 +8,6 @@ idle: fail node2 web half-stop 1
 idle: root@node1$ systole standby node2
 idle: root@node1$ systole resource refresh
 idle: root@node1$ systole resource refresh web
+idle: root@node1$ crm_resource --refresh
+idle: root@node1$ crm_resource -r web --refresh
 idle: root@node1$ systole resource cleanup web

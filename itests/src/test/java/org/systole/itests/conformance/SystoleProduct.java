@@ -50,6 +50,6 @@ final class SystoleProduct implements Product {
 
     @Override
     public String cleanUpScript() {
-        return "crm_resource --refresh; stonith_admin --release-brake --reason 'next scenario'";
+        return "crm_resource --cleanup --force; stonith_admin --release-brake --reason 'next scenario'";
     }
 }

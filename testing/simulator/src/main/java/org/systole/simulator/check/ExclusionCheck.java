@@ -28,7 +28,7 @@ public final class ExclusionCheck implements Check {
 
     private boolean isCleaningUp() {
         return facts.episode().steps.stream()
-                .anyMatch(step -> step.text().matches(".*(cleanup|--refresh|crm_failcount|failcount reset).*"));
+                .anyMatch(step -> step.text().matches(".*(cleanup|crm_failcount|failcount reset).*"));
     }
 
     private void endHidden(String resource) {

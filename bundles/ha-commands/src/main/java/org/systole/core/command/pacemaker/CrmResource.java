@@ -66,7 +66,7 @@ public final class CrmResource implements Command {
         TASKS.put("ban", s -> moves(s).ban(node(s)));
         TASKS.put("clear", CrmResource::clear);
         TASKS.put("cleanup", s -> cleanUp(s, s.isForced() ? Extent.ALL : Extent.FAILED));
-        TASKS.put("refresh", s -> cleanUp(s, Extent.ALL));
+        TASKS.put("refresh", s -> cleanUp(s, Extent.ALL_BUT_HELD));
         TASKS.put("restart", s -> ResourceRestart.restart(s, s.words().need("resource"), node(s)));
 
         TASKS.put("stack", ConstraintStack::print);
