@@ -37,7 +37,9 @@ final class PowerScenarios {
                         .with(spec -> spec.withSbd().option("stonith-watchdog-timeout", "30s")),
                 new Scenario("idle-power-cut-without-fencing", PowerScenarios::idlePowerCutWithoutFencing)
                         .with(spec -> spec.option("stonith-enabled", "false")),
-                new Scenario("site-power-cut", PowerScenarios::sitePowerCut).alsoOnOneNode().mayFenceOn(TWO_WORKERS, ACTIVE),
+                new Scenario("site-power-cut", PowerScenarios::sitePowerCut)
+                        .alsoOnOneNode()
+                        .mayFenceOn(TWO_WORKERS, ACTIVE),
                 new Scenario("daemon-killed-while-fencing-fails", PowerScenarios::daemonKilledWhileFencingFails),
                 // The voters keep their quorum, so they can fence a worker that is silent for longer than deadtime.
                 new Scenario("survivor-paused-before-takeover", PowerScenarios::survivorPaused)
@@ -140,6 +142,7 @@ final class PowerScenarios {
         incident.cluster.require(incident.standby(), "crm_attribute -n maintenance-mode -v true");
         incident.cutPowerUnprotected(incident.active(), "maintenance mode");
         incident.lastFor(8);
-        incident.cluster.run(incident.standby(), "crm_attribute -n maintenance-mode -v false");
+        String end = "crm_attribute -n maintenance-mode -v false"; // Pacemaker's has no --force
+        incident.cluster.run(incident.standby(), end + " || " + end + " --force");
     }
 }

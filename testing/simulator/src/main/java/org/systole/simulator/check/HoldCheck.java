@@ -15,12 +15,12 @@ import org.systole.simulator.story.Step;
 
 /**
  * An operator's hold outlasts a replacement of the configuration that does not state its value. A change leads to a
- * fencing only with {@code --yes}, and never with {@code --safe}.
+ * fencing only with {@code --yes}, or Pacemaker's {@code --force}, and never with {@code --safe}.
  */
 public final class HoldCheck implements Check {
     private static final String REPLACEMENTS = "(systole (apply|config rollback)|cibadmin --replace)";
     private static final String CHANGES = "systole (apply|batch|config|maintenance|property|ticket|constraint"
-            + "|resource (manage|defaults|enable|update|create))";
+            + "|resource (manage|defaults|enable|update|create))|crm_attribute|cibadmin";
     private static final Map<String, String> OF_RESOURCES =
             new TreeMap<>(Map.of("target-role", "Stopped", "is-managed", "false", "maintenance", "true"));
 
@@ -51,7 +51,7 @@ public final class HoldCheck implements Check {
         Configured after = facts.configured();
         SortedMap<String, Boolean> now = holds(after);
         holds(facts.episode().configurations.get(0)).forEach((hold, held) -> {
-            if (held && !now.getOrDefault(hold, true) && !isStated(step, hold.split(" ", 2)[0])) {
+            if (held && !now.getOrDefault(hold, true) && !isStated(step, hold, after)) {
                 facts.cluster.report("hold-ended", hold + " has ended, although '" + step.text() + "' omits it");
             }
         });
@@ -75,15 +75,27 @@ public final class HoldCheck implements Check {
         return holds;
     }
 
-    /** A version states nothing. An export may state only what a resource needs to override its parent. */
-    private boolean isStated(Step step, String name) {
+    /**
+     * A version states nothing. An export may state only what a resource needs to override its parent. A member
+     * overrides the hold of its group or clone only in a file that has that hold too.
+     */
+    private boolean isStated(Step step, String hold, Configured after) {
+        String name = hold.split(" ", 2)[0];
         Pattern ended = Pattern.compile("\\b" + name + "\\W+(value\\W+)?(false|off|Started|true)");
         Optional<String> file = step.words().stream()
                 .filter(word -> !word.equals("cluster.yaml") || OF_RESOURCES.containsKey(name))
                 .map(word -> facts.cluster.records.files.get(word))
                 .filter(text -> text != null)
                 .findFirst();
-        return ended.matcher(file.orElse(step.command().orElseThrow().input())).find();
+        String text = file.orElse(step.command().orElseThrow().input());
+        String value = OF_RESOURCES.getOrDefault(name, "");
+        boolean parentHolds = after.resource(hold.substring(hold.lastIndexOf(' ') + 1))
+                .filter(member -> member.path().size() > 1)
+                .map(member -> Resource.pairs(member.top().element(), "meta_attributes"))
+                .filter(pairs -> value.equals(pairs.get(name)))
+                .isPresent();
+        Pattern held = Pattern.compile("\\b" + name + "\\W+(value\\W+)?" + value);
+        return ended.matcher(text).find() && (!parentHolds || held.matcher(text).find());
     }
 
     @Override
@@ -93,7 +105,11 @@ public final class HoldCheck implements Check {
             return;
         }
         Step step = episode.steps.get(0);
-        boolean confirmed = step.words().contains("--yes") && !step.words().contains("--safe");
+        if (step.startsWith(REPLACEMENTS)) {
+            requireRenamedUntouched(episode);
+        }
+        boolean confirmed = step.words().contains(step.startsWith("systole") ? "--yes" : "--force")
+                && !step.words().contains("--safe");
         if (!confirmed
                 && step.startsWith(CHANGES)
                 && wasIdle
@@ -104,5 +120,36 @@ public final class HoldCheck implements Check {
                     .ifPresent(seen -> facts.cluster.report(
                             "unconfirmed-fencing", "'" + step.text() + "' has led to this: " + seen));
         }
+    }
+
+    /** A resource is renamed if it is the only one that is deleted, and the only new one has its definition. */
+    private void requireRenamedUntouched(Episode episode) {
+        List<Resource> deleted = onlyIn(episode.configurations.getFirst(), facts.configured());
+        List<Resource> created = onlyIn(facts.configured(), episode.configurations.getFirst());
+        if (deleted.size() == 1
+                && created.size() == 1
+                && deleted.getFirst().agent().equals(created.getFirst().agent())
+                && parameters(deleted.getFirst()).equals(parameters(created.getFirst()))
+                && isUnmanaged(deleted.getFirst())
+                && isUnmanaged(created.getFirst())) {
+            episode.seen(Observation.Kind.STOPPED)
+                    .filter(stop -> stop.resource().equals(deleted.getFirst().id()))
+                    .findFirst()
+                    .ifPresent(stop -> facts.cluster.report("held-resource-stopped", stop + " for its rename"));
+        }
+    }
+
+    private static List<Resource> onlyIn(Configured one, Configured other) {
+        return one.primitives().stream()
+                .filter(primitive -> other.resource(primitive.id()).isEmpty())
+                .toList();
+    }
+
+    private static Map<String, String> parameters(Resource primitive) {
+        return Resource.pairs(primitive.element(), "instance_attributes");
+    }
+
+    private static boolean isUnmanaged(Resource primitive) {
+        return primitive.meta("is-managed", "").equals("false") || primitive.is("maintenance");
     }
 }

@@ -92,7 +92,7 @@ public final class Cibadmin implements Command {
                 Option.value('X', "xml-text", "XML", "read the XML from this argument"),
                 Option.flag('p', "xml-pipe", "read the XML from standard input"),
                 Option.flag('c', "allow-create", "with --modify: create missing elements"),
-                Option.flag('f', "force", "proceed even if an agent rejects a value; required by --erase"),
+                Option.flag('f', "force", "proceed despite a rejected value or a fencing; required by --erase"),
                 Option.value('U', "user", "USER", "with --query: only what the ACLs let this user read"),
                 Option.perhaps('S', "show-access", "FORM", "with --user: show the user's permissions; text or color"),
                 Option.value('N', "node", "NODE", "ignored; all nodes have the same CIB")

@@ -37,6 +37,7 @@ public final class CrmStandby implements Command {
                                 .alias("attr-id"),
                         Option.flag('q', "quiet", "with --query: print the value only"),
                         Option.flag('Q', "quiet", "same as -q (older spelling)"),
+                        Common.FORCE,
                         Common.TIMEOUT,
                         Common.REASON,
                         Common.DRY_RUN,

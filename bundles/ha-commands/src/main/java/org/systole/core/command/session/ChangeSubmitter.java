@@ -38,7 +38,8 @@ public record ChangeSubmitter(Session session) {
 
     private ExitCode execute(Verb verb) throws Refusal {
         List<NodeId> fenced = fencings(verb);
-        refuseFencing(() -> fenced);
+        boolean unconfirmed = !isConfirmed() && !isIntended(verb);
+        refuseFencing(() -> fenced, unconfirmed);
         if (session.words().has("safe")) {
             refuseIfOthersStop(verb);
         }
@@ -53,7 +54,7 @@ public record ChangeSubmitter(Session session) {
             session.print(forecast);
             if (!fenced.isEmpty()) {
                 session.println("This change gets " + names(fenced) + " fenced."
-                        + (needsYes() ? " To make it, add --yes." : ""));
+                        + (unconfirmed ? " To make it, add --" + confirmation() + "." : ""));
             }
             session.data(
                     "plan",
@@ -95,22 +96,48 @@ public record ChangeSubmitter(Session session) {
                 : List.of();
     }
 
-    /** Pacemaker's commands have no such option, and the programs that call them could not pass it. */
-    private boolean needsYes() {
-        return session.program().equals("systole") && !session.words().has("yes");
+    private boolean isSystole() {
+        return session.program().equals("systole");
     }
 
-    /** Throws if these nodes would be fenced with {@code --safe}, or without {@code --yes}. */
+    private String confirmation() {
+        return isSystole() ? "yes" : "force";
+    }
+
+    private boolean isConfirmed() {
+        return session.words().has(confirmation());
+    }
+
+    /** A program such as pcs cannot pass the option. */
+    private String remedy() {
+        return "To proceed anyway, add --" + confirmation() + (isSystole() ? "." : ", or use systole with --yes.");
+    }
+
+    /**
+     * Whether Pacemaker's command must take effect: it sets {@code terminate} or another transient attribute, changes a
+     * ticket, or comes from an agent. A refused revocation would leave a site running beside the next one.
+     */
+    private boolean isIntended(Verb verb) {
+        return !isSystole()
+                && (!(verb instanceof Verb.ChangeConfiguration)
+                        || CallerEnvironment.resource(session.terminal()).isPresent());
+    }
+
+    /** Throws if these nodes would be fenced with {@code --safe}, or without a confirmation. */
     void refuseFencing(Supplier<List<NodeId>> fenced) throws Refusal {
+        refuseFencing(fenced, !isConfirmed());
+    }
+
+    private void refuseFencing(Supplier<List<NodeId>> fenced, boolean unconfirmed) throws Refusal {
         boolean safe = session.words().has("safe");
-        List<NodeId> nodes = safe || (needsYes() && !session.words().has("dry-run")) ? fenced.get() : List.of();
+        List<NodeId> nodes = safe || (unconfirmed && !session.words().has("dry-run")) ? fenced.get() : List.of();
         if (!nodes.isEmpty()) {
             session.record("refused: " + names(nodes) + " would be fenced");
             throw new Refusal(
                     ExitCode.UNSAFE,
                     "Nothing was changed, because " + names(nodes) + " would be fenced. Check systole status, and"
                             + " start Systole where it is missing. "
-                            + (safe ? "--safe permits no fencing." : "To proceed anyway, add --yes."));
+                            + (safe ? "--safe permits no fencing." : remedy()));
         }
     }
 

@@ -64,10 +64,21 @@ class CausedFencingsTest {
     }
 
     @Test
-    void pacemakersCommandsWarn() {
-        assertThat(execute("crm_attribute -n maintenance-mode -v false --safe", ""))
+    void pacemakersCommandsNeedForce() {
+        String line = "crm_attribute -n maintenance-mode -v false";
+        assertThat(execute(line + " --safe --force", "")).isEqualTo(ExitCode.UNSAFE);
+        assertThat(execute("cibadmin -M -p", "<nvpair id='m' name='maintenance-mode' value='false'/>"))
                 .isEqualTo(ExitCode.UNSAFE);
+        assertThat(execute(line, "")).isEqualTo(ExitCode.UNSAFE);
+        assertThat(terminal.err()).contains("node3 would be fenced", "--force");
 
+        assertThat(execute(line + " --force", "")).isEqualTo(ExitCode.OK);
+        assertThat(terminal.err()).contains("gets node3 fenced");
+    }
+
+    @Test
+    void anAgentsChangeIsNotRefused() {
+        terminal.file("/proc/self/environ", "OCF_RESOURCE_INSTANCE=app\0");
         assertThat(execute("crm_attribute -n maintenance-mode -v false", "")).isEqualTo(ExitCode.OK);
         assertThat(terminal.err()).contains("gets node3 fenced");
     }
