@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.cib.Xml;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.rule.RuleZone;
@@ -29,8 +30,8 @@ public final class ActiveResources {
     private static final List<String> EXCLUSIVE = List.of("device", "ip");
 
     /** One equal value is the same data or service, for one agent. */
-    private static final List<String> IDENTIFYING =
-            List.of("config", "datadir", "drbd_resource", "name", "pgdata", "pool", "vgname", "volgrpname");
+    private static final List<String> IDENTIFYING = List.of(
+            "config", "configfile", "datadir", "drbd_resource", "name", "pgdata", "pool", "vgname", "volgrpname");
 
     private final Supplier<Optional<String>> cib;
 
@@ -40,13 +41,14 @@ public final class ActiveResources {
     }
 
     /** Why starting this could run a resource twice; empty if it cannot. */
-    Optional<String> conflict(String agent, Map<String, String> parameters) {
+    Optional<String> conflict(String agent, List<Parameter> declared, Map<String, String> parameters) {
         Optional<Instances> instances = cib.get().flatMap(ActiveResources::instances);
         if (instances.isEmpty()) {
             return Optional.of("the local node does not report which resources are active");
         }
         return Stream.concat(instances.get().all(), instances.get().orphans().stream())
-                .filter(instance -> !instance.active().isEmpty() && isSame(instance.primitive(), agent, parameters))
+                .filter(instance ->
+                        !instance.active().isEmpty() && isSame(instance.primitive(), agent, declared, parameters))
                 .findFirst()
                 .map(ActiveResources::describe);
     }
@@ -67,16 +69,32 @@ public final class ActiveResources {
                 + "; stop that first: systole resource disable " + instance.top();
     }
 
-    private static boolean isSame(Primitive active, String agent, Map<String, String> given) {
+    private static boolean isSame(Primitive active, String agent, List<Parameter> declared, Map<String, String> given) {
         Map<String, String> configured = active.definition().parameters();
         List<String> common =
                 given.keySet().stream().filter(configured::containsKey).toList();
         List<String> equal = common.stream()
                 .filter(name -> canonical(given.get(name)).equals(canonical(configured.get(name))))
                 .toList();
+        boolean hasSameParameters = common.isEmpty()
+                ? areEqualWithDefaults(declared, configured, given)
+                : equal.equals(common) || equal.stream().anyMatch(IDENTIFYING::contains);
         return equal.stream().anyMatch(EXCLUSIVE::contains)
-                || (service(active.agent()).equals(service(agent))
-                        && (equal.equals(common) || equal.stream().anyMatch(IDENTIFYING::contains)));
+                || (service(active.agent()).equals(service(agent)) && hasSameParameters);
+    }
+
+    /** Compares the agent's identifying parameters, or all if it has none. */
+    private static boolean areEqualWithDefaults(
+            List<Parameter> declared, Map<String, String> configured, Map<String, String> given) {
+        List<Parameter> identifying = declared.stream()
+                .filter(parameter -> IDENTIFYING.contains(parameter.name()))
+                .toList();
+        return (identifying.isEmpty() ? declared : identifying)
+                .stream().allMatch(parameter -> value(parameter, configured).equals(value(parameter, given)));
+    }
+
+    private static String value(Parameter parameter, Map<String, String> values) {
+        return canonical(values.getOrDefault(parameter.name(), parameter.defaultValue()));
     }
 
     /** A unit and an init script of one name are one service. */

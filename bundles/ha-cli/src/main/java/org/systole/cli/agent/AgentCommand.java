@@ -115,16 +115,16 @@ public final class AgentCommand {
                             + " Run 'systole agent list' to see the installed agents; to add one, copy it to a deploy directory\n");
             return Status.NOT_INSTALLED.code();
         }
-        Optional<String> conflict = ACTIVATING.contains(words.action()) && !words.force()
-                ? active.conflict(words.agent(), words.all())
-                : Optional.empty();
-        if (conflict.isPresent()) {
-            terminal.err(PROGRAM + "nothing was started, because " + conflict.get()
-                    + ". Add --force only if it cannot run twice.\n");
-            return ExitCode.UNSAFE.number();
-        }
         try (OperationRunner runner = new OperationRunner(agents, OperationLedger.none())) {
             Calls calls = new Calls(words, agents, runner);
+            Optional<String> conflict = ACTIVATING.contains(words.action()) && !words.force()
+                    ? active.conflict(words.agent(), calls.metadata().parameters(), words.all())
+                    : Optional.empty();
+            if (conflict.isPresent()) {
+                terminal.err(PROGRAM + "nothing was started, because " + conflict.get()
+                        + ". Add --force only if it cannot run twice.\n");
+                return ExitCode.UNSAFE.number();
+            }
             words.keepSecretsOff(calls.metadata());
             return operation.isPresent() ? call(calls, operation.get()) : other(calls);
         }

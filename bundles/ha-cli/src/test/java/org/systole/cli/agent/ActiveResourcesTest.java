@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.api.agent.ResourceAgent.Parameter;
 
 class ActiveResourcesTest {
     private static final String FILESYSTEM = "ocf:heartbeat:Filesystem";
@@ -40,13 +42,14 @@ class ActiveResourcesTest {
         Path link = Files.createSymbolicLink(dir.resolve("link"), disk);
         Map<String, String> given = Map.of("device", link.toString(), "directory", "/mnt");
 
-        assertThat(cluster(FILESYSTEM, "device", disk.toString(), 0).conflict(FILESYSTEM, given))
+        assertThat(cluster(FILESYSTEM, "device", disk.toString(), 0).conflict(FILESYSTEM, List.of(), given))
                 .hasValueSatisfying(text -> assertThat(text).contains("resource r on node2"));
-        assertThat(cluster(FILESYSTEM, "device", disk.toString(), 7).conflict(FILESYSTEM, given))
+        assertThat(cluster(FILESYSTEM, "device", disk.toString(), 7).conflict(FILESYSTEM, List.of(), given))
                 .isEmpty();
-        assertThat(cluster(FILESYSTEM, "device", "/dev/other", 0).conflict(FILESYSTEM, given))
+        assertThat(cluster(FILESYSTEM, "device", "/dev/other", 0).conflict(FILESYSTEM, List.of(), given))
                 .isEmpty();
-        assertThat(cluster(FILESYSTEM, "device", "-L data", 0).conflict(FILESYSTEM, Map.of("device", "LABEL=data")))
+        assertThat(cluster(FILESYSTEM, "device", "-L data", 0)
+                        .conflict(FILESYSTEM, List.of(), Map.of("device", "LABEL=data")))
                 .isPresent();
     }
 
@@ -54,9 +57,9 @@ class ActiveResourcesTest {
     void anAddressIsTheSameWithAnotherAgent() {
         ActiveResources cluster = cluster("ocf:heartbeat:IPaddr", "ip", "192.0.2.7/24", 0);
 
-        assertThat(cluster.conflict("ocf:heartbeat:IPaddr2", Map.of("ip", "192.0.2.7")))
+        assertThat(cluster.conflict("ocf:heartbeat:IPaddr2", List.of(), Map.of("ip", "192.0.2.7")))
                 .isPresent();
-        assertThat(cluster.conflict("ocf:heartbeat:IPaddr", Map.of("ip", "192.0.2.8")))
+        assertThat(cluster.conflict("ocf:heartbeat:IPaddr", List.of(), Map.of("ip", "192.0.2.8")))
                 .isEmpty();
     }
 
@@ -64,20 +67,41 @@ class ActiveResourcesTest {
     void aServiceIsTheSameUnlessAParameterDiffers() {
         ActiveResources database = cluster("ocf:heartbeat:pgsql", "pgdata", "/srv/a", 0);
 
-        assertThat(database.conflict("ocf:heartbeat:pgsql", Map.of())).isPresent();
-        assertThat(database.conflict("ocf:heartbeat:pgsql", Map.of("pgdata", "/srv/a", "directory", "/x")))
+        assertThat(database.conflict("ocf:heartbeat:pgsql", List.of(), Map.of("pgdata", "/srv/a", "directory", "/x")))
                 .isPresent();
-        assertThat(database.conflict("ocf:heartbeat:pgsql", Map.of("pgdata", "/srv/b")))
+        assertThat(database.conflict("ocf:heartbeat:pgsql", List.of(), Map.of("pgdata", "/srv/b")))
                 .isEmpty();
-        assertThat(database.conflict("ocf:heartbeat:mysql", Map.of())).isEmpty();
-        assertThat(cluster("systemd:db.service", "a", "b", 0).conflict("lsb:db", Map.of()))
+        assertThat(database.conflict("ocf:heartbeat:mysql", List.of(), Map.of()))
+                .isEmpty();
+        assertThat(cluster("systemd:db.service", "a", "b", 0).conflict("lsb:db", List.of(), Map.of()))
+                .isPresent();
+    }
+
+    @Test
+    void withoutACommonParameterTheDefaultsDecide() {
+        String agent = "ocf:heartbeat:pgsql";
+        Parameter port = Parameter.optional("pgport", "5432", "");
+        List<Parameter> declared = List.of(Parameter.optional("pgdata", "/srv/default", ""), port);
+
+        assertThat(cluster(agent, "pgdata", "/srv/a", 0).conflict(agent, declared, Map.of("pgport", "5433")))
+                .isEmpty();
+        assertThat(cluster(agent, "pgport", "5433", 0).conflict(agent, declared, Map.of("pgdata", "/srv/b")))
+                .isEmpty();
+        assertThat(cluster(agent, "pgport", "5433", 0).conflict(agent, declared, Map.of()))
+                .isPresent();
+        assertThat(cluster(agent, "pgdata", "/srv/default", 0).conflict(agent, declared, Map.of("pgport", "5433")))
+                .isPresent();
+        assertThat(cluster(agent, "pgport", "5433", 0).conflict(agent, List.of(port), Map.of()))
+                .isEmpty();
+        assertThat(cluster(agent, "pgport", "5432", 0).conflict(agent, List.of(port), Map.of()))
                 .isPresent();
     }
 
     @Test
     void aNodeThatRefusesTheQueryMayHaveAnythingActive() {
-        assertThat(new ActiveResources(Optional::empty).conflict(FILESYSTEM, Map.of()))
+        assertThat(new ActiveResources(Optional::empty).conflict(FILESYSTEM, List.of(), Map.of()))
                 .isPresent();
-        assertThat(ActiveResources.NONE.conflict(FILESYSTEM, Map.of())).isEmpty();
+        assertThat(ActiveResources.NONE.conflict(FILESYSTEM, List.of(), Map.of()))
+                .isEmpty();
     }
 }
