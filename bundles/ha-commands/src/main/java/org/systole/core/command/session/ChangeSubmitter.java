@@ -110,7 +110,8 @@ public record ChangeSubmitter(Session session) {
 
     /** A program such as pcs cannot pass the option. */
     private String remedy() {
-        return "To proceed anyway, add --" + confirmation() + (isSystole() ? "." : ", or use systole with --yes.");
+        return "To proceed anyway, add --" + confirmation()
+                + (isSystole() ? "." : ", or --yes to the equivalent Systole command.");
     }
 
     /**

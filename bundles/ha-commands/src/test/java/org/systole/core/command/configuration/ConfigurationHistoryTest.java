@@ -69,11 +69,11 @@ class ConfigurationHistoryTest {
     @Test
     void bringsBackNeitherARemovedNodeNorAnEarlierType() {
         String worker = "<node id='w' uname='w' type='remote'/>";
-        assertThat(run("cibadmin", "-C", "-o", "nodes", "-X", "<node id='9' uname='old'/>"))
+        assertThat(run("cibadmin", "-C", "-o", "nodes", "-X", "<node id='9' uname='old'/>", "--force"))
                 .isEqualTo(ExitCode.OK);
         assertThat(run("cibadmin", "-C", "-o", "nodes", "-X", worker)).isEqualTo(ExitCode.OK);
         assertThat(run("cibadmin", "-D", "-o", "nodes", "-X", "<node id='9'/>")).isEqualTo(ExitCode.OK);
-        assertThat(run("cibadmin", "-R", "-o", "nodes", "-X", "<node id='w' uname='w'/>"))
+        assertThat(run("cibadmin", "-R", "-o", "nodes", "-X", "<node id='w' uname='w'/>", "--force"))
                 .isEqualTo(ExitCode.OK);
         Element present = configuration();
 
