@@ -151,17 +151,16 @@ final class Screens {
         return answer(line, runner.run(words, input));
     }
 
-    /** Has the cluster's own scheduler plan for something that did not happen. */
+    /** Asks for a forecast of events that have not happened. */
     private static String whatIf(Map<String, String> form, Runner runner) {
         List<String> words = new ArrayList<>();
         PRETENCES.keySet().stream()
                 .sorted()
                 .forEach(what -> lines(form, what).forEach(node -> words.addAll(List.of(PRETENCES.get(what), node))));
         lines(form, "fail").forEach(operation -> words.addAll(List.of("--op-inject", operation)));
-        // The route answers with the JSON of crm_simulate, and shows the command that a person would type.
-        String line = String.join(" ", "systole simulate", Order.line(words)).strip();
-        words.addAll(0, List.of("crm_simulate", "--live-check", "--simulate"));
-        words.addAll(List.of("--output-as", "json"));
+        words.addAll(0, List.of("systole", "simulate"));
+        String line = Order.line(words);
+        words.add("--json");
         Reply reply = runner.run(words, "");
         return reply.exitCode() == 0
                 ? Json.HTML_SAFE.write(Json.object(

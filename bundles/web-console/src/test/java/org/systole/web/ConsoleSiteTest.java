@@ -326,7 +326,7 @@ class ConsoleSiteTest {
         assertThat(cluster.calls())
                 .containsExactly(new Call(
                         and(
-                                List.of("crm_simulate", "--live-check", "--simulate"),
+                                List.of("systole", "simulate"),
                                 "--node-fail",
                                 "node1",
                                 "--node-fail",
@@ -335,8 +335,7 @@ class ConsoleSiteTest {
                                 "node3",
                                 "--op-inject",
                                 "web_monitor_10000@node4=1",
-                                "--output-as",
-                                "json"),
+                                "--json"),
                         "admin",
                         "web",
                         "127.0.0.1"));

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.systole.itests.browser.Browser;
 import org.systole.itests.fixture.TestCluster;
@@ -18,7 +17,6 @@ import org.systole.itests.fixture.TestCluster;
  * commands say, and nothing changes before it is asked for.
  */
 final class OtherScreens {
-    private static final Pattern START = Pattern.compile("\\* Start +(\\S+) +\\( +(\\S+) +\\)");
     private static final String STATUS = "document.querySelector('dialog [role=status]').textContent";
     private static final String PLAN = "document.querySelector('dialog pre')?.textContent";
 
@@ -71,9 +69,10 @@ final class OtherScreens {
                 + " document.querySelector('#screen button.main').click(); return 0");
         awaitShown.accept("document.getElementById('answer').textContent.includes('would stay')");
 
-        List<String> starts = START.matcher(cluster.require("node1", "crm_simulate -L -S -f node2"))
-                .results()
-                .map(m -> "start " + m.group(1) + " on " + m.group(2))
+        List<String> starts = cluster.require("node1", "systole simulate --node-fail node2")
+                .lines()
+                .filter(line -> line.startsWith("  start "))
+                .map(String::strip)
                 .toList();
         assertThat(starts).isNotEmpty();
         assertThat(browser.ask("return [...document.querySelectorAll('.steps li')].map(l => l.textContent).join('\\n')")

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -21,6 +22,7 @@ import org.systole.cib.view.WorkerDeclarations;
 import org.systole.cib.view.resource.CloneSet;
 import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.core.console.PluginView;
+import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Problem;
 import org.systole.core.model.Votes;
@@ -360,16 +362,9 @@ public interface ClusterAccess {
                     .map(state -> MissingSecrets.after(state, proposed.childOrEmpty("configuration"), given));
         }
 
-        /** The proposed CIB, with the status that the scheduler needs of missing secrets and deleted resources. */
-        public Element withDerivedStatus(Element proposed, KeptSecrets given) {
-            Element status = state().findFirst()
-                    .map(now -> now.assuming(proposed.childOrEmpty("configuration"))
-                            .removed()
-                            .writeTo(proposed.childOrEmpty("status")))
-                    .orElse(proposed.childOrEmpty("status"));
-            return missingSecrets(proposed, given)
-                    .map(missing -> proposed.replacing(missing.markedIn(status)))
-                    .orElse(proposed);
+        /** Empty for a snapshot that is not from a running cluster, or that ACLs restrict. */
+        public Optional<FailoverReadiness> live() {
+            return source.input().readiness().map(Supplier::get);
         }
 
         private Stream<ClusterState> state() {

@@ -56,7 +56,7 @@ final class AbandonedDrills {
         proposed = true;
         known.submit(
                 new Entry.Configure(
-                        ConfigurationChangeQueue.patch(known.state, edited), "systole", "drill", message, known.at()),
+                        ConfigurationPatch.of(known.state, edited), "systole", "drill", message, known.at()),
                 answer -> {
                     proposed = false;
                     if (answer.how() == Event.Submission.How.ACCEPTED) {

@@ -4,10 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import org.systole.cib.CibRequest;
-import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.change.Outcome;
-import org.systole.cib.patch.CibPatch;
 import org.systole.core.controller.event.ConfigurationChangeRules;
 import org.systole.core.controller.event.Effect;
 import org.systole.core.controller.event.Event.Submission.How;
@@ -18,7 +16,6 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
-import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.codec.RenderedCib;
@@ -89,7 +86,7 @@ final class ConfigurationChangeQueue {
     private void submit(Change change, Element edited, String summary) {
         Element base = known.state.configurationDocument();
         CibRequest request = change.verb().request();
-        Element patch = patch(known.state, edited);
+        Element patch = ConfigurationPatch.of(known.state, edited);
         long term = known.leadership.term();
         KeptSecrets secrets = SecretReferences.withRenamed(
                 known.state, edited.childOrEmpty("configuration"), change.verb().secrets());
@@ -116,21 +113,5 @@ final class ConfigurationChangeQueue {
                 known.effect(new Effect.Reply(change.ticket(), Requests.answer(s, sentence)));
             }
         });
-    }
-
-    /** The patch from the state's configuration to that of the edited CIB. */
-    static Element patch(ClusterState state, Element edited) {
-        Element base = state.configurationDocument();
-        return CibPatch.withTreeDigest(base, changed(base, edited));
-    }
-
-    /** The stored document after the edit: with the next version, or with a higher one that the edit has set. */
-    private static Element changed(Element base, Element edited) {
-        CibVersion next = CibVersion.of(base).nextConfiguration();
-        CibVersion asked = CibVersion.of(edited);
-        CibVersion version = asked.compareTo(next) > 0 ? asked : next;
-        return base.with("admin_epoch", String.valueOf(version.adminEpoch()))
-                .with("epoch", String.valueOf(version.epoch()))
-                .withChildren(edited.children("configuration").toList());
     }
 }

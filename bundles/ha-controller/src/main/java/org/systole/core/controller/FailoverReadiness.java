@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.view.FenceAgentClass;
@@ -18,7 +16,6 @@ import org.systole.core.controller.fencing.FencingReadiness.Coverage;
 import org.systole.core.controller.fencing.FencingReport;
 import org.systole.core.controller.fencing.TakeoverFencing;
 import org.systole.core.controller.fencing.WorkerFencingGuard;
-import org.systole.core.controller.membership.NodeShutdowns;
 import org.systole.core.controller.planning.Planning;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
@@ -26,10 +23,8 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.model.View;
 import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.report.TargetChecks;
-import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
 /**
@@ -79,29 +74,6 @@ public final class FailoverReadiness {
         return state.fencingEnabled() && !state.node(lost).harmless();
     }
 
-    /**
-     * The nodes that are fenced if this plan holds. No plan has those that were absent during maintenance mode, or have
-     * shut down and left resources running.
-     */
-    public SortedSet<NodeId> fencings(Plan plan) {
-        SortedSet<NodeId> nodes = new TreeSet<>();
-        for (Plan.Step step : plan.steps()) {
-            if (step.action() instanceof Action.Fence fence && fence.cuts()) {
-                nodes.add(fence.node());
-            }
-        }
-        for (NodeRecord record : state.nodes().values()) {
-            boolean isLost = record.online() && !state.options().maintenance() && needsFencing(record.node());
-            boolean isPresent = view.members().containsKey(record.node());
-            if (isPresent && record.life() == Life.UNSEEN) {
-                nodes.remove(record.node()); // it is joining
-            } else if ((isLost && !isPresent) || NodeShutdowns.needsFencing(state, view, record, plan)) {
-                nodes.add(record.node());
-            }
-        }
-        return nodes;
-    }
-
     /** A device of the node's first fencing level after which the node stays off or cut off. */
     public Optional<String> deviceWithoutReboot(NodeId node) {
         return methods.levels(node).levels().stream()
@@ -130,6 +102,15 @@ public final class FailoverReadiness {
 
     public ClusterState state() {
         return state;
+    }
+
+    public View view() {
+        return view;
+    }
+
+    /** Cluster time in seconds since the epoch. */
+    public long time() {
+        return at;
     }
 
     /** Whether a request to fence the node, or else to unfence it, is outstanding. */
@@ -227,11 +208,7 @@ public final class FailoverReadiness {
 
     /** Whether a loss of quorum would make a watchdog reset one of the nodes that are online. */
     public boolean resetsWithoutQuorum() {
-        return layout.reliesOnWatchdogs()
-                && state.fullMembers().stream()
-                        .map(state::node)
-                        .anyMatch(node ->
-                                node.online() && node.certainlyOffMillis().isPresent());
+        return state.fullMembers().stream().anyMatch(layout::isResetWithoutQuorum);
     }
 
     private static Problem breaker() {

@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange;
+import org.systole.core.controller.forecast.Forecaster;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 
@@ -20,7 +21,8 @@ class DryRunTest {
                 .as("the log names the voters")
                 .isFalse();
 
-        assertThat(DryRun.refusal(new Verb.Drain(Members.NODE1, "test"), cluster.known.state, cluster.known.view, 100))
+        assertThat(new Forecaster(cluster.known.state, cluster.known.view, 100)
+                        .refusal(new Verb.Drain(Members.NODE1, "test")))
                 .isEmpty();
     }
 }

@@ -13,6 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
+import org.systole.core.controller.forecast.Forecaster;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.View;
 import org.systole.core.request.Answer;
@@ -48,9 +49,9 @@ class FenceOffRequestTest {
         return cluster;
     }
 
-    private static Optional<Answer> refusal(Members cluster) {
-        return DryRun.refusal(
-                new Verb.Fence(NODE1, "off", "test", "ana"), cluster.known.state, cluster.known.view, 100);
+    private static Optional<Answer.Refused> refusal(Members cluster) {
+        return new Forecaster(cluster.known.state, cluster.known.view, 100)
+                .refusal(new Verb.Fence(NODE1, "off", "test", "ana"));
     }
 
     @ParameterizedTest

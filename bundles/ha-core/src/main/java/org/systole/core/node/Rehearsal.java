@@ -13,7 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.console.Patience;
-import org.systole.core.controller.ImaginedLoss;
+import org.systole.core.controller.forecast.Forecaster;
+import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.host.Processors;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
@@ -108,7 +109,7 @@ final class Rehearsal implements NodeServices.Service, AutoCloseable {
         Iterator<NodeId> turn = others.iterator();
         for (int plan = 0; plan < PLANS_PER_LOOK && !isEnough(); plan++) {
             turn = turn.hasNext() ? turn : others.iterator();
-            ImaginedLoss.of(turn.next(), snapshot.self(), snapshot.state(), snapshot.view());
+            new Forecaster(snapshot.state(), snapshot.view(), snapshot.time()).of(Scenario.NOTHING.losing(turn.next()));
             plans++;
             resources += (int) snapshot.state().view().resources().stream()
                     .flatMap(resource -> resource.primitives())

@@ -339,6 +339,14 @@ public final class ClusterLayout {
         return !state.isWorker(node) && reliesOnWatchdogs();
     }
 
+    /** Whether the node's watchdog resets it if it loses quorum. */
+    public boolean isResetWithoutQuorum(NodeId node) {
+        NodeRecord record = state.node(node);
+        return reliesOnWatchdogOf(node)
+                && record.online()
+                && record.certainlyOffMillis().isPresent();
+    }
+
     /** How many workers, if the target is one, or else how many full members may be down by fencing. */
     public int fencingLimit(NodeId target) {
         if (state.isWorker(target)) {

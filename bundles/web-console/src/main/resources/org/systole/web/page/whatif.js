@@ -1,4 +1,4 @@
-// What would happen if: the cluster's own scheduler plans for something that did not happen, and nothing changes.
+// What would happen if: the cluster forecasts events that have not happened, and nothing changes.
 
 import { command, el, some, table, line } from "./dom.js";
 import { part, resource } from "./live.js";
@@ -21,7 +21,7 @@ export function open(box) {
     fate.addEventListener("change", () => fates.set(node.name, fate.value));
     return el("li", {}, el("strong", {}, node.name), fate);
   });
-  box.append(el("p", {}, "Simulate node events and service failures to see what the scheduler would do. The cluster is not changed."),
+  box.append(el("p", {}, "Simulate node events and service failures to see what the cluster would do. The cluster is not changed."),
     el("ul", { class: "fates" }, nodes), failing(),
     el("div", { class: "buttons left" }, el("button", { type: "button", class: "main", onclick: () => ask(answer) }, "Simulate")),
     answer);
@@ -67,53 +67,24 @@ async function ask(answer) {
     const said = await post("api/what-if", {
       lost: nodes("lost"), down: nodes("down"), standby: nodes("standby"), up: nodes("up"), fail: [...failures.values()].join("\n"),
     });
-    answer.replaceChildren(command(said.command), ...(said.exit === 0 ? outcome(said.result) : [el("pre", {}, said.text)]));
+    answer.replaceChildren(command(said.command), ...(said.exit === 0 ? outcome(said.result.data) : [el("pre", {}, said.text)]));
   } catch (refusal) {
     answer.replaceChildren(el("p", { class: "problem" }, refusal.message));
   }
 }
 
-function step(action) {
-  const { source, dest, node, reason } = action;
-  if (action.element === "node_action") return `${action.task} ${node}${reason ? `: ${reason}` : ""}`;
-  const where = dest ? ` from ${source} to ${dest}` : node ? ` on ${node}` : "";
-  return `${action.action} ${action.resource}${where}${reason ? `: ${reason}` : ""}${action.blocked ? " (blocked)" : ""}`;
-}
-
-/** For each service the places of its parts, by their ids. */
-function places(items, outer, found = new Map()) {
-  for (const item of items ?? []) {
-    const service = outer ?? item.id;
-    if (item.element === "resource") {
-      const parts = found.get(service) ?? found.set(service, new Map()).get(service);
-      const nodes = (item.children ?? []).filter((c) => c.element === "node").map((c) => c.name);
-      parts.set(item.id, [...(parts.get(item.id) ?? []), ...nodes].sort());
-    } else {
-      places(item.children, service, found);
-    }
-  }
-  return found;
-}
-
-const together = (parts) => [...new Set([...parts.values()].flat())].sort().join(", ");
-const whole = (parts) => JSON.stringify([...parts]);
-
-function outcome(result) {
-  const steps = result.actions ?? [];
-  const before = places(result.cluster_status?.resources);
-  const after = places(result.revised_cluster_status?.resources);
-  const none = new Map();
-  const moved = [...after].filter(([id, parts]) => whole(parts) !== whole(before.get(id) ?? none));
-  const rows = (shown) => table(["Service", "Before", "After"], shown.map(([id, parts]) => {
-    const gone = [...parts.values()].filter((nodes) => nodes.length === 0).length;
-    const then = together(parts);
-    return line(id, together(before.get(id) ?? none) || "stopped",
-      then ? `${then}${gone ? `, ${plural(gone, "resource")} stopped` : ""}` : el("strong", { class: "nowhere" }, "stopped"));
+function outcome({ plan, notes, services }) {
+  const moved = services.filter(({ before, after, stopped }) => before.join() !== after.join() || stopped.length > 0);
+  const rows = (shown) => table(["Service", "Before", "After"], shown.map(({ id, before, after, stopped }) => {
+    const partly = stopped.length ? `, ${plural(stopped.length, "resource")} stopped` : "";
+    return line(id, before.join(", ") || "stopped",
+      after.length ? after.join(", ") + partly : el("strong", { class: "nowhere" }, "stopped"));
   }));
-  const stay = plural(after.size - moved.length, "service");
+  const stay = plural(services.length - moved.length, "service");
   return [
-    el("h2", {}, steps.length ? "Planned actions" : "No actions needed"),
-    steps.length ? some(steps, STEPS, (shown) => el("ol", { class: "steps" }, shown.map((s) => el("li", {}, step(s))))) : "",
+    notes.length ? some(notes, STEPS, (shown) => el("div", {}, shown.map((note) => el("p", { class: "problem" }, note)))) : "",
+    el("h2", {}, plan.length ? "Planned actions" : "No actions"),
+    plan.length ? some(plan, STEPS, (shown) => el("ol", { class: "steps" }, shown.map((step) => el("li", {}, step)))) : "",
     el("h2", {}, "Resulting placement"),
     moved.length ? some(moved, SERVICES, rows) : "",
     el("p", { class: "quiet" }, `${stay} would stay unchanged.`),

@@ -3,7 +3,6 @@ package org.systole.simulator.check;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.systole.api.model.NodeId;
 import org.systole.simulator.cluster.Shell;
 import org.systole.simulator.cluster.Violation;
@@ -12,9 +11,6 @@ import org.yaml.snakeyaml.Yaml;
 
 /** The loss of a node has the result that {@code systole status} and {@code systole simulate} have predicted. */
 public final class ForecastCheck implements Check {
-    private static final Pattern SIMULATED_START =
-            Pattern.compile("(?m)^  \\* (?:Start|Move|Recover) +([\\w-]+?)(?::\\d+)? +\\(.*?(node\\d+) \\) *$");
-
     private final Facts facts;
     private Optional<Prediction> prediction = Optional.empty();
 
@@ -28,7 +24,8 @@ public final class ForecastCheck implements Check {
             boolean survived,
             Map<?, ?> destinations,
             List<Resource> running,
-            String simulation) {}
+            String simulation,
+            PredictedSteps steps) {}
 
     public ForecastCheck(Facts facts) {
         this.facts = facts;
@@ -65,7 +62,8 @@ public final class ForecastCheck implements Check {
                                 loss.get("survived").equals(true),
                                 (Map<?, ?>) loss.get("destinations"),
                                 running,
-                                simulation));
+                                simulation,
+                                new PredictedSteps(facts)));
     }
 
     @Override
@@ -96,17 +94,9 @@ public final class ForecastCheck implements Check {
             if (said.survived() || (said.healthy() && facts.cluster.nodes().size() > 1)) {
                 compareStatus(said);
             }
-            SIMULATED_START
-                    .matcher(said.simulation())
-                    .results()
-                    .filter(start -> facts.configured()
-                            .resource(start.group(1))
-                            .filter(resource -> !resource.isDevice())
-                            .isPresent())
-                    .filter(start -> !facts.places(start.group(1), false).contains(new NodeId(start.group(2))))
-                    .findFirst()
-                    .ifPresent(start ->
-                            report("preview/simulate", "'" + start.group().strip() + "' did not happen"));
+            said.steps()
+                    .difference(said.simulation())
+                    .ifPresent(what -> report("preview/simulate", what + "; the forecast was:\n" + said.simulation()));
         });
         prediction = Optional.empty();
     }

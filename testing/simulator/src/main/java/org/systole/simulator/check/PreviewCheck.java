@@ -4,9 +4,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Shell;
@@ -14,16 +11,9 @@ import org.systole.simulator.story.Step;
 
 /** A dry run changes nothing and predicts what the command then does, and {@code --safe} stops nothing else. */
 public final class PreviewCheck implements Check {
-    private static final Pattern PLANNED =
-            Pattern.compile("(?m)^  (start|stop|promote|demote|migrate_to) ([\\w-]+?)(?::\\d+)? on (\\w+)");
-    private static final Pattern PLACE = Pattern.compile("(?m)^([\\w-]+?)(?::\\d+)?: .* -> (node\\d+)$");
-
-    /** The dry runs that state that they show no plan. */
-    private static final Pattern WITHOUT_PLAN =
-            Pattern.compile("would be probed again|would be marked as failed|no quorum|would stop all their");
-
     private final Facts facts;
     private Optional<Shell.Result> preview = Optional.empty();
+    private PredictedSteps steps;
     private final IdentityHashMap<Step, Integer> requestsBefore = new IdentityHashMap<>();
 
     public PreviewCheck(Facts facts) {
@@ -42,6 +32,7 @@ public final class PreviewCheck implements Check {
                             && !command.arguments().contains("--dry-run"))
                     .map(command -> command.with("--dry-run").run(facts.cluster));
             requireUnchanged(step, requests);
+            steps = new PredictedSteps(facts);
         }
         requestsBefore.put(step, facts.cluster.requests.size());
     }
@@ -49,8 +40,8 @@ public final class PreviewCheck implements Check {
     @Override
     public void afterCommand(Step step, Shell.Result result) {
         int requests = requestsBefore.remove(step);
-        List<Step> steps = facts.episode().steps;
-        if (step.words().contains("--dry-run") && steps.get(steps.size() - 1).equals(step)) {
+        List<Step> all = facts.episode().steps;
+        if (step.words().contains("--dry-run") && all.getLast().equals(step)) {
             requireUnchanged(step, requests);
         }
     }
@@ -109,55 +100,16 @@ public final class PreviewCheck implements Check {
                 .findFirst()
                 .ifPresent(
                         lost -> facts.cluster.report("dry-run-omits-reset", lost + ", but the dry run said: " + text));
-        if (!WITHOUT_PLAN.matcher(text).find() && !step.startsWith("systole (drill|rebalance|reboot)")) {
-            String circumstances = step.text().contains("restart") ? "/restart" : Circumstances.of(facts);
-            difference(text)
+        if (!step.startsWith("systole (drill|rebalance|reboot)")) {
+            String circumstances = Circumstances.of(facts);
+            steps.difference(text)
                     .ifPresent(what -> facts.cluster.report(
                             "preview/dry-run" + circumstances, what + "; the dry run said:\n" + text));
         }
     }
 
-    private Optional<String> difference(String text) {
-        List<MatchResult> planned = PLANNED.matcher(text)
-                .results()
-                .filter(step -> isService(step.group(2)))
-                .toList();
-        Optional<String> unannounced = facts.episode()
-                .seen(Observation.Kind.STOPPED)
-                .filter(stop -> planned.stream()
-                        .noneMatch(step -> step.group(1).matches("stop|migrate_to")
-                                && step.group(2).equals(stop.resource())
-                                && step.group(3).equals(stop.node().value())))
-                .findFirst()
-                .map(stop -> stop + " unannounced");
-        return unannounced
-                .or(() -> planned.stream()
-                        .filter(step -> step.group(1).matches("start|promote")
-                                && !runs(
-                                        step.group(2),
-                                        step.group(3),
-                                        step.group(1).equals("promote")))
-                        .findFirst()
-                        .map(step -> "'" + step.group().strip() + "' did not happen, or did not last"))
-                .or(() -> PLACE.matcher(text)
-                        .results()
-                        .filter(place -> isService(place.group(1)) && !runs(place.group(1), place.group(2), false))
-                        .findFirst()
-                        .map(place -> "'" + place.group() + "' is not so"));
-    }
-
-    private boolean isService(String id) {
-        return facts.episode().configurations.stream()
-                .flatMap(configured -> configured.resource(id).stream())
-                .anyMatch(resource -> resource.isPrimitive() && !resource.isDevice());
-    }
-
-    private boolean runs(String id, String node, boolean promoted) {
-        return facts.places(id, promoted).contains(new NodeId(node));
-    }
-
     private Optional<Observation> unnamedStop(Step step) {
-        List<String> named = List.of(String.join(" ", step.words()).split("[^\\w.:-]+"));
+        List<String> named = List.of(step.text().split("[^\\w.:-]+"));
         return facts.episode()
                 .seen(Observation.Kind.STOPPED)
                 .filter(stop -> facts.episode()

@@ -41,6 +41,7 @@ import org.systole.core.node.validation.TargetChecker;
 import org.systole.core.registry.AgentDocument;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
+import org.systole.core.state.AttributeWriters;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
 
@@ -147,15 +148,20 @@ public final class SimulatedAccess implements ClusterAccess {
     }
 
     /** What an agent does with {@code crm_attribute}. */
-    void setOwnAttribute(String name, Optional<String> value) {
+    void setOwnAttribute(String resource, String name, Optional<String> value) {
         process.run(() -> {
-            if (!value.equals(Optional.ofNullable(
-                    attributes().getOrDefault(process.node(), new TreeMap<>()).get(name)))) {
-                var _ = requests.submit(
-                        new Verb.TakeAttribute(process.node(), name, value, "agent", Optional.empty()),
-                        Session.PATIENCE);
+            SortedMap<String, String> before = attributes().getOrDefault(process.node(), new TreeMap<>());
+            if (!value.equals(Optional.ofNullable(before.get(name)))) {
+                take(name, value);
             }
+            AttributeWriters.record(before, name, value, () -> Optional.of(resource))
+                    .ifPresent(record -> take(record.getKey(), Optional.of(record.getValue())));
         });
+    }
+
+    private void take(String name, Optional<String> value) {
+        var _ = requests.submit(
+                new Verb.TakeAttribute(process.node(), name, value, "agent", Optional.empty()), Session.PATIENCE);
     }
 
     /** Runs a command. Another one may begin and end while it waits. */

@@ -225,11 +225,13 @@ public final class SimulatedAgent {
         if (call.definition().agent().equals(PING)) {
             process.access()
                     .setOwnAttribute(
+                            call.resource(),
                             PING_ATTRIBUTE,
                             Optional.of(machine.carrier ? "1" : "0").filter(any -> runs));
         } else if (call.definition().agent().equals(STATEFUL)) {
             process.access()
                     .setOwnAttribute(
+                            call.resource(),
                             "master-" + call.resource(),
                             Optional.of(machine.isPromoted(call.resource()) ? "10" : "5")
                                     .filter(any -> runs));

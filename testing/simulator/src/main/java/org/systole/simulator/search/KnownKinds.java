@@ -9,7 +9,8 @@ import org.systole.simulator.cluster.Violation;
  */
 final class KnownKinds {
     private static final String PREVIEW = "preview/";
-    private static final List<String> PREFIXES = List.of(PREVIEW, "unfit-target/timed-out");
+    private static final List<String> PREFIXES =
+            List.of("preview/next-if-lost", "preview/survived", "unfit-target/timed-out");
 
     private KnownKinds() {}
 

@@ -2,27 +2,31 @@ package org.systole.core.command.check;
 
 import java.util.List;
 import java.util.SortedSet;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess.Snapshot;
-import org.systole.core.controller.FailoverReadiness;
-import org.systole.policy.Plan;
+import org.systole.core.controller.forecast.Forecast;
+import org.systole.core.controller.forecast.Incident;
+import org.systole.core.controller.forecast.Scenario;
+import org.systole.core.request.Verb;
 
 /** Finds the nodes that the cluster would fence after a change, and does not fence without it. */
 public final class CausedFencings {
     private CausedFencings() {}
 
-    /** Takes the {@code <cib>} after the change. The plans are made only if there is any cause for a fencing. */
-    public static List<NodeId> of(Snapshot now, Element changed, Supplier<Plan> before, Supplier<Plan> after) {
-        if (!arePossible(now, changed)) {
+    /** The forecasts are made only if there is any cause for a fencing. */
+    public static List<NodeId> of(Snapshot now, Scenario change, Function<Scenario, Forecast> forecasts) {
+        Element changed = change.configuration().map(now.cib()::replacing).orElse(now.cib());
+        boolean terminates = change.incidents(Incident.Request.class)
+                .anyMatch(request -> request.verb() instanceof Verb.SetTransientAttribute attribute
+                        && attribute.name().matches("terminate|fail-count-.*"));
+        if (!terminates && !arePossible(now, changed)) {
             return List.of();
         }
-        FailoverReadiness live = now.status().readiness();
-        SortedSet<NodeId> nodes =
-                live.with(changed.childOrEmpty("configuration")).fencings(after.get());
+        SortedSet<NodeId> nodes = forecasts.apply(change).fenced();
         if (!nodes.isEmpty()) {
-            nodes.removeAll(live.fencings(before.get()));
+            nodes.removeAll(forecasts.apply(Scenario.NOTHING).fenced());
         }
         return List.copyOf(nodes);
     }

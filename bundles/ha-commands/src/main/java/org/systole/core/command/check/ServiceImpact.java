@@ -23,8 +23,9 @@ import org.systole.cib.view.Configuration;
 import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.controller.FailoverReadiness;
+import org.systole.core.controller.forecast.Forecast;
+import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.model.ProblemCode;
-import org.systole.core.status.PlacementForecast;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -33,21 +34,28 @@ import org.systole.policy.Plan;
  * effect in question, because agents make changes too.
  */
 public final class ServiceImpact {
-    /** Each node whose loss is tried costs a plan or two. */
+    /** Each node whose loss is tried costs a forecast or two. */
     private static final int MAX_TRIED_NODES = 8;
 
     private final Snapshot now;
     private final ProposedChange change;
-    private final Function<Element, Plan> planner;
+    private final Scenario scenario;
+    private final Function<Scenario, Forecast> forecasts;
     private final boolean mayPlan;
     private final Map<Boolean, Plan> plans = new HashMap<>();
 
     /** The caller must be allowed to read the snapshot's status. Plans need the right to read everything. */
-    public ServiceImpact(Snapshot now, ProposedChange change, Function<Element, Plan> planner, boolean mayPlan) {
+    public ServiceImpact(
+            Snapshot now,
+            ProposedChange change,
+            Scenario scenario,
+            Function<Scenario, Forecast> forecasts,
+            boolean mayPlan) {
         this.mayPlan = mayPlan;
         this.now = now;
         this.change = change;
-        this.planner = planner;
+        this.scenario = scenario;
+        this.forecasts = forecasts;
     }
 
     static boolean isActive(Snapshot now, String primitive) {
@@ -58,7 +66,9 @@ public final class ServiceImpact {
     }
 
     private Plan plan(boolean after) {
-        return plans.computeIfAbsent(after, key -> planner.apply(after ? change.after() : change.before()));
+        return plans.computeIfAbsent(
+                after,
+                key -> forecasts.apply(after ? scenario : Scenario.NOTHING).plan());
     }
 
     /** The resources that would stop, restart, move or be demoted. */
@@ -74,7 +84,7 @@ public final class ServiceImpact {
 
     /** The nodes that would be fenced. */
     public List<NodeId> fencings() {
-        return CausedFencings.of(now, change.after(), () -> plan(false), () -> plan(true));
+        return CausedFencings.of(now, scenario, forecasts);
     }
 
     /** The services that would stop, and then run on no node. */
@@ -248,14 +258,16 @@ public final class ServiceImpact {
         Map<NodeId, Plan> earlier = new HashMap<>();
         List<String> sentences = new ArrayList<>();
         for (NodeId node : nodes.stream().limit(MAX_TRIED_NODES).toList()) {
-            Plan without = planner.apply(PlacementForecast.withNodeDown(change.after(), node.value()));
+            Plan without = forecasts.apply(scenario.losing(node)).plan();
             List<String> stranded = services()
                     .filter(id -> places(plan(true), id).contains(node)
                             && places(without, id).isEmpty())
                     .filter(id -> places(plan(false), id).stream()
                             .map(old -> earlier.computeIfAbsent(
                                     old,
-                                    key -> planner.apply(PlacementForecast.withNodeDown(change.before(), old.value()))))
+                                    key -> forecasts
+                                            .apply(Scenario.NOTHING.losing(old))
+                                            .plan()))
                             .anyMatch(plan -> !places(plan, id).isEmpty()))
                     .map(ResourceId::value)
                     .toList();

@@ -55,20 +55,25 @@ public final class SimulateInput {
     /** The run that the words ask for. */
     public static SimulateReport report(Element cib, Parsed words, Clock clock) throws UsageError, Refusal {
         Moment moment = moment(cib, words, clock);
-        List<Modification> changes = new ArrayList<>();
-        for (Modification.Kind kind : Modification.Kind.values()) {
-            for (String value : words.values(SimulateOptions.name(kind))) {
-                Modification change = new Modification(kind, value);
-                check(SimulateOptions.name(kind), SimulateReport.problem(cib, change, moment.now()));
-                changes.add(change);
-            }
-        }
+        List<Modification> changes = modifications(cib, words, moment.now());
         List<OperationSpec> failures = new ArrayList<>();
         for (String value : words.values("op-fail")) {
             check("op-fail", SimulateReport.failureProblem(cib, value, moment.now()));
             OperationSpec.parse(value).ifPresent(failures::add);
         }
         return SimulateReport.of(cib, moment, changes, failures);
+    }
+
+    static List<Modification> modifications(Element cib, Parsed words, Instant now) throws Refusal {
+        List<Modification> changes = new ArrayList<>();
+        for (Modification.Kind kind : Modification.Kind.values()) {
+            for (String value : words.values(SimulateOptions.name(kind))) {
+                Modification change = new Modification(kind, value);
+                check(SimulateOptions.name(kind), SimulateReport.problem(cib, change, now));
+                changes.add(change);
+            }
+        }
+        return changes;
     }
 
     private static void check(String option, Optional<String> problem) throws Refusal {

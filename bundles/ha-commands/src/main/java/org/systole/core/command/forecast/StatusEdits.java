@@ -2,11 +2,16 @@ package org.systole.core.command.forecast;
 
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.change.TicketChange;
 import org.systole.cib.verify.Values;
+import org.systole.core.controller.forecast.Incident;
+import org.systole.core.controller.forecast.Scenario;
+import org.systole.core.request.Verb;
+import org.systole.core.status.PlacementForecast;
 
-/** What the status section would look like after something; for forecasts and files. */
+/** What the status section would look like after something; for files. */
 public final class StatusEdits {
     private StatusEdits() {}
 
@@ -27,8 +32,22 @@ public final class StatusEdits {
         });
     }
 
-    /** With something else known of a ticket. */
-    static Element ticket(Element cib, TicketChange change) {
+    /** The document with what the scenario changes in it. It has no cluster that could handle other requests. */
+    static Element after(Element cib, Scenario scenario) {
+        Element edited = scenario.configuration().map(cib::replacing).orElse(cib);
+        for (Incident incident : scenario.incidents()) {
+            edited = switch (incident) {
+                case Incident.Request(Verb.SetTransientAttribute set) ->
+                    attribute(edited, set.node().value(), set.name(), set.value());
+                case Incident.Request(Verb.ChangeTicket ticket) -> ticket(edited, ticket.change());
+                case Incident.Loss(NodeId node) -> PlacementForecast.withNodeDown(edited, node.value());
+                default -> edited;
+            };
+        }
+        return edited;
+    }
+
+    private static Element ticket(Element cib, TicketChange change) {
         Element status = cib.childOrEmpty("status");
         return cib.replacing(status.replacing(change.in(status.childOrEmpty("tickets"))));
     }

@@ -110,7 +110,7 @@ public final class Insights {
     }
 
     private Snapshot planned() {
-        return snapshot.plan().isPresent() ? snapshot : snapshot.withPlan(forecast.plan(snapshot, snapshot.cib()));
+        return snapshot.plan().isPresent() ? snapshot : snapshot.withPlan(forecast.plan(snapshot));
     }
 
     /** See {@link org.systole.core.console.Insight#causes}. */

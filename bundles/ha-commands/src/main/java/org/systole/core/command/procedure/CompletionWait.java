@@ -149,7 +149,7 @@ public record CompletionWait(Session session) {
                 .children("node_state")
                 .flatMap(node -> node.childOrEmpty("transient_attributes").descendants())
                 .anyMatch(pair -> pair.attribute("name", "").equals(NodeRecord.SHUTDOWN));
-        return draining ? now.withPlan(session.forecast().plan(now, now.cib())) : session.planned(now);
+        return draining ? now.withPlan(session.forecast().plan(now)) : session.planned(now);
     }
 
     /** The node that runs this command then exits, and does not see the remaining actions. */

@@ -153,7 +153,7 @@ record DrillPlan(
                 .childOrEmpty("constraints")
                 .mapChildren(other -> other.id().equals(constraint.id()) ? null : other)
                 .and(constraint);
-        return session.forecast().plan(now, now.cib().replacing(configuration.replacing(constraints)));
+        return session.planFor(now.cib().replacing(configuration.replacing(constraints)));
     }
 
     private DrillPlan with(List<String> allSteps, List<String> interrupted) {

@@ -263,7 +263,7 @@ final class RebootReadiness {
                 .filter(id ->
                         domains.of(id).filter(other -> !other.equals(domain)).isPresent())
                 .collect(Collectors.toSet());
-        return ResourceRepair.settled(now.withPlan(forecast.plan(now, now.cib())), elsewhere)
+        return ResourceRepair.settled(now.withPlan(forecast.plan(now)), elsewhere)
                 ? Optional.empty()
                 : Optional.of("the cluster has actions pending");
     }

@@ -7,10 +7,12 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.Steps;
 import org.systole.core.command.session.Product;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Verb;
 
 /** The small subcommands of {@code systole} that concern a node. */
@@ -38,13 +40,21 @@ final class NodeSubcommands {
                 .sorted(Comparator.comparing(self::equals))
                 .toList();
         if (session.isDryRun()) {
+            Scenario scenario = Scenario.NOTHING;
             for (String node : online) {
                 Verb drain = new Verb.Drain(new NodeId(node), session.origin());
                 session.requireAcceptable(drain);
+                scenario = scenario.with(drain);
             }
             session.data("changed", true);
             session.println("All nodes that are online (" + String.join(", ", online)
                     + ") would stop all their managed resources and leave the cluster; nothing would move.");
+            List<String> steps = Steps.inOrder(
+                    session.forecast().after(session.snapshot(), scenario).plan());
+            if (!steps.isEmpty()) {
+                session.println(Session.Forecast.STEPS + "\n  " + String.join("\n  ", steps));
+            }
+            session.data("plan", steps);
             return ExitCode.OK;
         }
         Refusal first = null;

@@ -9,7 +9,6 @@ import static org.systole.core.command.words.Subcommand.query;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.administration.GivingUp;
@@ -26,7 +25,7 @@ import org.systole.core.command.configuration.BatchCommand;
 import org.systole.core.command.configuration.ConfigurationHistory;
 import org.systole.core.command.configuration.ObjectCommand;
 import org.systole.core.command.configuration.SetAsideCommand;
-import org.systole.core.command.forecast.SimulateInput;
+import org.systole.core.command.forecast.SimulateCommand;
 import org.systole.core.command.forecast.SimulateOptions;
 import org.systole.core.command.monitoring.CibQuery;
 import org.systole.core.command.monitoring.FencingCoverage;
@@ -53,7 +52,6 @@ import org.systole.core.command.words.LocalSubcommands;
 import org.systole.core.command.words.Option;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
-import org.systole.policy.simulate.SimulateReport.Part;
 
 /** Declares every subcommand of {@code systole}, and reads the arguments of those that only call an operation. */
 final class Subcommands {
@@ -303,7 +301,7 @@ final class Subcommands {
                                 .filter(option -> option.name().matches("node-.*|op-inject"))
                                 .map(option -> Option.value(' ', option.name(), option.argument(), option.help()))
                                 .toList()),
-                Subcommands::simulate);
+                SimulateCommand::run);
         table.add(
                 query("fencing drivers", "list the installed fencing drivers", VIEWER),
                 s -> new FencingQueries(s).installed());
@@ -351,13 +349,6 @@ final class Subcommands {
             throw new UsageError("--repair needs a file: add -f FILE");
         }
         return verification.ofCluster();
-    }
-
-    private static ExitCode simulate(Session session) throws Refusal, UsageError {
-        Element cib = SimulateInput.read(session, session.words().nonEmpty("file"));
-        session.print(SimulateInput.report(cib, session.words(), session.clock())
-                .text(Set.of(Part.TRANSITION, Part.REVISED)));
-        return ExitCode.OK;
     }
 
     private void tickets() {

@@ -138,7 +138,12 @@ public record ChangeReview(Session session, Policy policy) {
     private Optional<ServiceImpact> impact(Snapshot now, ProposedChange change) {
         return now.source().isRefused()
                 ? Optional.empty()
-                : Optional.of(new ServiceImpact(now, change, session::planFor, !session.readsPart()));
+                : Optional.of(new ServiceImpact(
+                        now,
+                        change,
+                        session.scenarioOf(change.after()),
+                        scenario -> session.forecast().after(now, scenario),
+                        !session.readsPart()));
     }
 
     private static List<String> warnings(List<Finding> mistakes, Optional<ServiceImpact> impact, boolean deletions) {

@@ -2,8 +2,10 @@ package org.systole.core.command.session;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -17,6 +19,7 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Answer;
 import org.systole.core.request.NotAllowed;
 import org.systole.core.request.Verb;
+import org.systole.core.state.AttributeWriters;
 
 /** Submits the changes of a command: checks {@code --safe} and {@code --yes}, makes the dry run, and audits. */
 public record ChangeSubmitter(Session session) {
@@ -195,13 +198,11 @@ public record ChangeSubmitter(Session session) {
 
     /** Has the node take in what an agent sets: silently, and recorded only if it changes anything. */
     public ExitCode take(Verb.TakeAttribute verb) throws Refusal {
-        boolean changes = !Optional.ofNullable(session.cluster()
-                        .attributes()
-                        .getOrDefault(verb.node(), new TreeMap<>())
-                        .get(verb.name()))
-                .equals(verb.value());
+        SortedMap<String, String> before = session.cluster().attributes().getOrDefault(verb.node(), new TreeMap<>());
+        boolean changes = !Optional.ofNullable(before.get(verb.name())).equals(verb.value());
         Answer answer = ask(verb);
         if (answer instanceof Answer.Done done) {
+            recordWriter(verb, before);
             if (changes) {
                 session.record("done: " + done.sentence());
             }
@@ -209,6 +210,23 @@ public record ChangeSubmitter(Session session) {
             return ExitCode.OK;
         }
         throw refusal(answer);
+    }
+
+    private void recordWriter(Verb.TakeAttribute verb, SortedMap<String, String> before) throws Refusal {
+        Optional<Map.Entry<String, String>> record = AttributeWriters.record(
+                before,
+                verb.name(),
+                verb.value(),
+                () -> CallerEnvironment.resource(session.terminal())
+                        .filter(_ -> verb.node().equals(session.snapshot().self())));
+        if (record.isPresent()) {
+            var _ = ask(new Verb.TakeAttribute(
+                    verb.node(),
+                    record.get().getKey(),
+                    Optional.of(record.get().getValue()),
+                    verb.origin(),
+                    Optional.empty()));
+        }
     }
 
     private Answer ask(Verb verb) throws Refusal {

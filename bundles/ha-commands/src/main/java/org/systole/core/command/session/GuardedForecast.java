@@ -1,6 +1,7 @@
 package org.systole.core.command.session;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -9,6 +10,8 @@ import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.access.GuardedCluster;
+import org.systole.core.controller.forecast.Forecast;
+import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.policy.Plan;
@@ -59,9 +62,17 @@ final class GuardedForecast implements Session.Forecast {
     }
 
     @Override
-    public Plan plan(Snapshot now, Element cib) {
+    public Forecast after(Snapshot now, Scenario scenario) {
         Snapshot whole = cluster.whole();
-        return forecast.plan(whole, Secrets.restored(whole.cib(), cib));
+        Optional<Element> configuration = scenario.configuration()
+                .map(masked -> Secrets.restored(whole.cib(), whole.cib().replacing(masked))
+                        .childOrEmpty("configuration"));
+        return forecast.after(whole, new Scenario(configuration, scenario.secrets(), scenario.incidents()));
+    }
+
+    @Override
+    public Plan plan(Snapshot now) {
+        return forecast.plan(cluster.whole());
     }
 
     @Override

@@ -25,6 +25,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.access.GuardedCluster;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.NotAllowed;
@@ -103,8 +104,11 @@ public final class Session {
         /** The nodes that would be fenced only because of this change. None for one that would be refused. */
         List<NodeId> fenced(Snapshot now, Verb verb);
 
-        /** The plan the cluster would make if its document were this one. */
-        Plan plan(Snapshot now, Element cib);
+        /** What the cluster would do until it has settled. */
+        org.systole.core.controller.forecast.Forecast after(Snapshot now, Scenario scenario);
+
+        /** The scheduler's plan for the cluster as it is. */
+        Plan plan(Snapshot now);
 
         /** What decides about the resource, proved by plans without it; costs a plan for each cause tried. */
         Explanation why(Snapshot now, ResourceId resource);
@@ -260,7 +264,7 @@ public final class Session {
     public Snapshot planned(Snapshot now) {
         return now.plan().isPresent()
                 ? now
-                : now.withPlan(surroundings.forecast().plan(now, now.cib()));
+                : now.withPlan(surroundings.forecast().plan(now));
     }
 
     public Element cib() {
@@ -359,10 +363,14 @@ public final class Session {
         return surroundings.forecast();
     }
 
-    /** The plan the cluster would make if its document were this one. */
+    /** The scenario in which the cluster has the configuration of this CIB, and this command's secrets. */
+    public Scenario scenarioOf(Element cib) {
+        return Scenario.of(cib.childOrEmpty("configuration"), secrets.values());
+    }
+
+    /** What the cluster would do with the configuration of this CIB until it has settled. */
     public Plan planFor(Element cib) {
-        ClusterAccess.Snapshot now = snapshot();
-        return surroundings.forecast().plan(now, now.withDerivedStatus(cib, secrets.values()));
+        return forecast().after(snapshot(), scenarioOf(cib)).plan();
     }
 
     /** Who asks, for a verb. */

@@ -113,12 +113,9 @@ class ChangeReviewTest {
     }
 
     @Test
-    void aRunningResourceDoesNotGetAMissingAgentAndThePreviewPlansNoStart() {
+    void aRunningResourceDoesNotGetAMissingAgent() {
         String yaml = "resources: [{primitive: app, agent: 'ocf:site:Printer'}]";
         assertThat(execute("apply -f - --yes", yaml)).isEqualTo(ExitCode.NO_SUCH_OBJECT);
-
-        assertThat(execute("apply -f - --force --dry-run", yaml)).isEqualTo(ExitCode.OK);
-        assertThat(terminal.out()).contains("app on node1 stops", "add --yes").doesNotContain("start app", "restarts");
     }
 
     @Test

@@ -15,7 +15,6 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
-import org.systole.cib.Xml;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.request.Verb;
@@ -26,11 +25,10 @@ import org.systole.policy.SnapshotInput;
 class PlanForecastTest {
     private final FakeCluster cluster = FakeCluster.of(FakeCluster.document("/commands/five.xml"));
 
-    /** A planner that always cleans the table, and moves mail to node1 when node5 is in standby or gone. */
+    /** A planner that always cleans the table, and moves mail to node1 when node5 is in standby. */
     private static Plan planner(SnapshotInput input) {
         String text = input.cib().toString();
-        boolean away = text.contains("name=\"standby\" value=\"true\"")
-                || !input.cib().childOrEmpty("status").toString().contains("mail");
+        boolean away = text.contains("name=\"standby\" value=\"true\"");
         Plan.Step anyway = step(0, Action.Operation.STOP, "fs1", "node4", new TreeSet<>());
         Plan.Step stop = step(1, Action.Operation.STOP, "mail", "node5", new TreeSet<>());
         Plan.Step start = step(2, Action.Operation.START, "mail", "node1", new TreeSet<>(List.of(1)));
@@ -57,20 +55,6 @@ class PlanForecastTest {
     }
 
     @Test
-    void withoutFencingAConfirmationShowsTheStepsThatWerePlannedBeforeIt() throws Refusal {
-        Element pair = Element.of("nvpair", "id", "off", "name", "stonith-enabled", "value", "false");
-        Element options = Element.of("crm_config")
-                .and(Element.of("cluster_property_set", "id", "options").and(pair));
-        Element cib = cluster.snapshot().cib();
-        FakeCluster unfenced =
-                FakeCluster.of(cib.replacing(cib.childOrEmpty("configuration").replacing(options)));
-
-        assertThat(new PlanForecast(PlanForecastTest::planner, FakeCluster.CLOCK)
-                        .of(unfenced.snapshot(), new Verb.ConfirmDown(new NodeId("node5"), "ana systole")))
-                .contains("stop fs1 on node4");
-    }
-
-    @Test
     void showsOnlyWhatTheChangeCausesInTheOrderItWouldHappen() throws Refusal {
         Element payload = Element.of("node", "id", "5")
                 .and(Element.of("instance_attributes", "id", "nodes-5")
@@ -90,34 +74,11 @@ class PlanForecastTest {
     }
 
     @Test
-    void movingWhatANodeHasLeftRunningAnnouncesItsFencing() throws Refusal, Xml.Malformed {
-        String document = FakeCluster.document("/commands/five.xml").toString();
-        FakeCluster left = FakeCluster.of(Xml.parse(
-                "left",
-                document.replaceFirst("<node_state ([^>]*uname=\"node5\")", "<node_state drained=\"true\" $1")));
-        Element payload = Element.of("node", "id", "5")
-                .and(Element.of("instance_attributes", "id", "nodes-5")
-                        .and(Element.of("nvpair", "id", "nodes-5-standby", "name", "standby", "value", "true")));
-        CibRequest request = new CibRequest(
-                CibRequest.Operation.MODIFY_OR_CREATE, "", Optional.of(payload), "ana", "crm_standby", "");
-
-        assertThat(new PlanForecast(PlanForecastTest::planner, FakeCluster.CLOCK)
-                        .of(left.snapshot(), new Verb.ChangeConfiguration(request, "ana crm_standby")))
-                .contains("node5 has shut down and left resources running", "would be fenced");
-    }
-
-    @Test
     void aChangeThatTouchesNothingSaysSo() throws Refusal {
         CibRequest bump = new CibRequest(CibRequest.Operation.BUMP, "", Optional.empty(), "ana", "cibadmin", "");
 
         assertThat(forecast(new Verb.ChangeConfiguration(bump, "ana cibadmin")))
                 .contains("No resource would be affected.");
-    }
-
-    @Test
-    void fencingShowsWhereThingsWouldGo() throws Refusal {
-        assertThat(forecast(new Verb.Fence(new NodeId("node5"), "reboot", "", "ana stonith_admin")))
-                .contains("Node node5 would be fenced (reboot)", "start mail on node1", "mail: node5 -> node1");
     }
 
     @Test

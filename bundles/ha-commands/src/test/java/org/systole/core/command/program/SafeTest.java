@@ -2,13 +2,7 @@ package org.systole.core.command.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.systole.api.model.NodeId;
-import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
@@ -51,41 +45,6 @@ class SafeTest {
                         "--safe"))
                 .as("others of its group stop with it")
                 .isEqualTo(ExitCode.UNSAFE);
-        assertThat(cluster.asked()).isEmpty();
-    }
-
-    private void loseNode4() {
-        Snapshot all = cluster.snapshot();
-        cluster.with(new Snapshot(
-                all.self(),
-                all.cib(),
-                all.leadership(),
-                true,
-                all.present().headSet(new NodeId("node4")),
-                all.plan(),
-                new TreeMap<>(),
-                List.of(),
-                List.of()));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, false", "-1, true"})
-    void theDryRunOfADrainThatEndsTheQuorumWarnsOfWatchdogs(String timeout, boolean warns) {
-        assertThat(run("systole", "property", "set", "stonith-watchdog-timeout=" + timeout, "--force"))
-                .isEqualTo(ExitCode.OK);
-        loseNode4();
-
-        assertThat(run("systole", "drain", "node3", "--dry-run")).isEqualTo(ExitCode.OK);
-        assertThat(terminal.out()).contains("would have no quorum");
-        assertThat(terminal.out().contains("watchdogs would reset")).isEqualTo(warns);
-    }
-
-    @Test
-    void aDrainThatWouldEndTheQuorumIsRefused() {
-        loseNode4();
-
-        assertThat(run("systole", "drain", "node3", "--safe")).isEqualTo(ExitCode.UNSAFE);
-        assertThat(terminal.err()).contains("would have no quorum");
         assertThat(cluster.asked()).isEmpty();
     }
 

@@ -5,8 +5,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.controller.forecast.Forecast;
+import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Verb;
 import org.systole.policy.Plan;
 import org.systole.policy.reason.Explanation;
@@ -35,13 +36,18 @@ public final class FakeForecast implements Session.Forecast {
     }
 
     @Override
-    public Plan plan(Snapshot now, Element cib) {
+    public Forecast after(Snapshot now, Scenario scenario) {
+        return Forecast.of(plan(now), true);
+    }
+
+    @Override
+    public Plan plan(Snapshot now) {
         return new Plan(List.of(), new TreeMap<>(), List.of(), List.of());
     }
 
     @Override
     public Explanation why(Snapshot now, ResourceId resource) {
-        Fate fate = Fate.of(plan(now, now.cib()), resource);
+        Fate fate = Fate.of(plan(now), resource);
         return new Explanation(List.of(), fate, fate);
     }
 }

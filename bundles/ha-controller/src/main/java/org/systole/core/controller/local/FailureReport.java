@@ -26,6 +26,11 @@ public final class FailureReport {
 
     /** Empty if the resource is not active on that node. */
     public static Optional<Entry> of(ClusterState state, Verb.Fail verb, long at) {
+        return of(state, verb, RC_ERROR, at);
+    }
+
+    /** The same with this exit code of the monitor. */
+    public static Optional<Entry> of(ClusterState state, Verb.Fail verb, int rc, long at) {
         NodeRecord node = state.node(verb.node());
         ResourceRecord record = node.resources().get(verb.resource());
         if (record == null || record.certainlyInactive() || node.incarnation().isEmpty()) {
@@ -45,7 +50,7 @@ public final class FailureReport {
                 record.last(),
                 false,
                 Ended.DONE,
-                RC_ERROR,
+                rc,
                 "marked as failed by " + verb.origin(),
                 "",
                 0);

@@ -215,7 +215,7 @@ public final class Participant {
         return List.copyOf(unsettled.values());
     }
 
-    private static Entry.Result result(ResourceRecord.Pending pending, Event.Execution x) {
+    public static Entry.Result result(ResourceRecord.Pending pending, Event.Execution x) {
         return new Entry.Result(
                 pending.intent().resource(),
                 pending.intent().operation(),

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.systole.core.command.ExitCode;
-import org.systole.core.controller.DryRun;
+import org.systole.core.controller.forecast.Forecaster;
 import org.systole.core.node.rpc.RequestTextCheck;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
@@ -36,6 +36,9 @@ public record DryRuns(ChangeCheck agents) {
         // A dry run does not distribute a jar, which the coordinator would require.
         return verb instanceof Verb.ChangePlugin
                 ? new Answer.Done("")
-                : DryRun.refusal(verb, now.state(), now.view(), now.time()).orElse(new Answer.Done(""));
+                : new Forecaster(now.state(), now.view(), now.time())
+                        .refusal(verb)
+                        .map(Answer.class::cast)
+                        .orElse(new Answer.Done(""));
     }
 }

@@ -1,0 +1,165 @@
+package org.systole.core.controller.forecast;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.systole.api.agent.AgentTemplate;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.cib.view.resource.Definition;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.core.controller.event.Event;
+import org.systole.core.state.AttributeWriters;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.Entry;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.Intent;
+import org.systole.core.state.operation.Known;
+import org.systole.core.state.operation.OperationRecord;
+import org.systole.core.state.operation.ResourceRecord;
+import org.systole.policy.simulate.OperationSpec;
+
+/**
+ * What a forecast assumes of agents. An operation succeeds if its node has the agent, and a probe finds what is known
+ * to run. An agent withdraws its attributes when it stops, and otherwise writes what it has written in that role.
+ */
+final class AssumedAgents {
+    private static final int NOT_RUNNING = 7;
+    private static final int PROMOTED = 8;
+    private static final int MAX_NAMED = 5;
+
+    private final ClusterState initial;
+    private final Map<List<Object>, Integer> expected = new LinkedHashMap<>();
+    private final Map<List<Object>, Known> changed = new LinkedHashMap<>();
+    private final Map<List<Object>, Entry.SetAttribute> written = new LinkedHashMap<>();
+
+    /** The resources that have started although no node has recorded what they write. */
+    private final SortedSet<ResourceId> unobserved = new TreeSet<>();
+
+    AssumedAgents(ClusterState initial) {
+        this.initial = initial;
+    }
+
+    static ResourceId primitive(ResourceId instance) {
+        int number = instance.value().indexOf(':');
+        return number < 0 ? instance : new ResourceId(instance.value().substring(0, number));
+    }
+
+    void expect(OperationSpec result) {
+        expected.put(
+                List.of(result.node(), primitive(new ResourceId(result.resource())), result.operation()), result.rc());
+    }
+
+    Optional<SortedSet<String>> ofJoining(NodeId node) {
+        boolean witness = initial.layout().isWitness(node);
+        return initial.nodes().values().stream()
+                .filter(other -> !other.agents().isEmpty() && other.witness() == witness)
+                .min(Comparator.comparing(other -> initial.isWorker(other.node()) != initial.isWorker(node)))
+                .map(NodeRecord::agents);
+    }
+
+    Event.Execution execute(ClusterState state, Intent intent, Optional<Definition> definition) {
+        NodeRecord node = state.node(intent.node());
+        if (definition
+                .filter(used -> !AgentTemplate.covers(node.agents(), used.agent()))
+                .isPresent()) {
+            return new Event.Execution(true, OperationRecord.Ended.NOT_INSTALLED, 0, "", 0);
+        }
+        Integer given =
+                expected.remove(List.of(intent.node().value(), primitive(intent.resource()), intent.operation()));
+        if (given != null && given != intent.targetRc()) {
+            return new Event.Execution(false, OperationRecord.Ended.DONE, given, "", 0);
+        }
+        List<Object> key = List.of(intent.node(), intent.resource());
+        Known before = changed.getOrDefault(key, initialRole(initial.node(intent.node()), intent.resource()));
+        Known after = switch (intent.operation()) {
+            case "start", "demote", "migrate_from" -> Known.STARTED;
+            case "promote" -> Known.PROMOTED;
+            case "stop", "migrate_to" -> Known.STOPPED;
+            default -> before;
+        };
+        changed.put(key, after);
+        if (after != before || intent.operation().equals("stop")) {
+            write(node, intent.resource(), after);
+        }
+        int found = after == Known.STOPPED ? NOT_RUNNING : after == Known.PROMOTED ? PROMOTED : 0;
+        return new Event.Execution(false, OperationRecord.Ended.DONE, intent.isProbe() ? found : 0, "", 0);
+    }
+
+    private static Known initialRole(NodeRecord node, ResourceId resource) {
+        ResourceRecord record = node.resources().get(resource);
+        if (record == null || !record.mayRun() || record.known().failed()) {
+            return Known.STOPPED;
+        }
+        return record.known() == Known.PROMOTED ? Known.PROMOTED : Known.STARTED;
+    }
+
+    private void write(NodeRecord node, ResourceId resource, Known role) {
+        if (role == Known.STOPPED) {
+            AttributeWriters.of(node, primitive(resource)).keySet().forEach(name -> set(node, name, Optional.empty()));
+            return;
+        }
+        // What it has written on this node is the best guide, and then what it writes in that role.
+        Optional<SortedMap<String, String>> values = initial.nodes().values().stream()
+                .sorted(Comparator.comparing((NodeRecord other) -> initialRole(other, resource) != role)
+                        .thenComparing(other -> !other.node().equals(node.node())))
+                .map(other -> AttributeWriters.of(other, primitive(resource)))
+                .filter(attributes -> !attributes.isEmpty())
+                .findFirst();
+        values.ifPresentOrElse(
+                attributes -> attributes.forEach((name, value) -> set(node, name, Optional.of(value))),
+                () -> unobserved.add(resource));
+    }
+
+    private void set(NodeRecord node, String name, Optional<String> value) {
+        written.put(List.of(node.node(), name), new Entry.SetAttribute(node.node(), name, value, 0));
+    }
+
+    /** What the agents have written since the last call. */
+    List<Entry.SetAttribute> takeAttributes(long at) {
+        List<Entry.SetAttribute> all = written.values().stream()
+                .map(entry -> new Entry.SetAttribute(entry.node(), entry.name(), entry.value(), at))
+                .toList();
+        written.clear();
+        return all;
+    }
+
+    /** A first promotion score, or an attribute that rules read and no node has yet, cannot be predicted. */
+    List<String> unknown(ClusterState state) {
+        boolean awaited = !unobserved.isEmpty()
+                && state.configuration()
+                        .descendants()
+                        .filter(element -> element.name().equals("expression")
+                                || element.name().equals("rule"))
+                        .map(rule -> rule.attribute("attribute", rule.attribute("score-attribute", "#")))
+                        .filter(name -> !name.startsWith("#"))
+                        .distinct()
+                        .anyMatch(name -> !isDefined(state, name));
+        List<String> writers = unobserved.stream()
+                .filter(id -> awaited
+                        || state.facts()
+                                .primitive(id)
+                                .filter(Primitive::promotable)
+                                .isPresent())
+                .map(ResourceId::value)
+                .limit(MAX_NAMED)
+                .toList();
+        return writers.isEmpty()
+                ? List.of()
+                : List.of("it depends on the attributes that the agent of " + String.join(" or ", writers)
+                        + " writes once it runs");
+    }
+
+    private static boolean isDefined(ClusterState state, String attribute) {
+        return state.nodes().values().stream()
+                        .anyMatch(node -> node.attributes().containsKey(attribute))
+                || state.configuration()
+                        .childOrEmpty("nodes")
+                        .anyMatch(pair -> pair.attribute("name", "").equals(attribute));
+    }
+}

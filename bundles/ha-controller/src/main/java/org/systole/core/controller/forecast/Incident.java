@@ -1,0 +1,19 @@
+package org.systole.core.controller.forecast;
+
+import org.systole.api.model.NodeId;
+import org.systole.core.request.Verb;
+import org.systole.policy.simulate.OperationSpec;
+
+/** One event of a {@link Scenario}. */
+public sealed interface Incident {
+    record Request(Verb verb) implements Incident {}
+
+    /** The node loses power, and stays off. */
+    record Loss(NodeId node) implements Incident {}
+
+    /** The node boots, and has the same agents as the others. */
+    record Boot(NodeId node) implements Incident {}
+
+    /** A recurring monitor has this result now, or another operation when it is executed next. */
+    record Result(OperationSpec operation) implements Incident {}
+}

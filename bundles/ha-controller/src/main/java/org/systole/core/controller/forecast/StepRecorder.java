@@ -1,0 +1,143 @@
+package org.systole.core.controller.forecast;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.model.Wait;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.Intent;
+import org.systole.policy.Action;
+import org.systole.policy.Plan;
+
+/** Joins what a forecast has executed of its plans into one plan. */
+final class StepRecorder {
+    private final List<Plan.Step> executed = new ArrayList<>();
+
+    /** The steps of all plans so far, by what an intent says of them. */
+    private final Map<List<Object>, Plan.Step> planned = new LinkedHashMap<>();
+
+    private Plan latest = new Plan(List.of(), new TreeMap<>(), List.of(), List.of());
+
+    private int beforeLatest;
+
+    void planned(Plan plan) {
+        latest = plan;
+        beforeLatest = executed.size();
+        for (Plan.Step step : plan.steps()) {
+            switch (step.action()) {
+                case Action.ResourceAction action
+                when !action.operation().byItself() ->
+                    planned.put(List.of(action.operation().key(), action.resource(), action.node()), step);
+                case Action.Notify notice ->
+                    planned.put(List.of(notice.when() + notice.about(), notice.resource(), notice.node()), step);
+                default -> {
+                    // It is no operation.
+                }
+            }
+        }
+    }
+
+    /** An operation that was in progress at the beginning is in no plan. */
+    void executed(List<Intent> intents) {
+        for (Intent intent : intents) {
+            String operation = intent.notice()
+                    .map(notice -> notice.when() + notice.about())
+                    .orElse(intent.operation());
+            Plan.Step step = planned.get(List.of(operation, intent.resource(), intent.node()));
+            if (step != null) {
+                add(executed, step.action(), "", step.reason());
+            }
+        }
+    }
+
+    void fenced(NodeId node, String how) {
+        add(executed, new Action.Fence(node, how), "", "");
+    }
+
+    private static void add(List<Plan.Step> steps, Action action, String blocked, String reason) {
+        steps.add(new Plan.Step(steps.size(), action, new TreeSet<>(), false, blocked, reason));
+    }
+
+    /** For a forecast that has reached its limit: assumes that the latest plan is executed as it is. */
+    Plan unfinished() {
+        List<Plan.Step> steps = new ArrayList<>(executed.subList(0, beforeLatest));
+        for (Plan.Step step : latest.steps()) {
+            SortedSet<Integer> after = new TreeSet<>();
+            step.after().forEach(id -> after.add(beforeLatest + id));
+            steps.add(new Plan.Step(steps.size(), step.action(), after, false, step.blocked(), step.reason()));
+        }
+        return new Plan(steps, latest.withAttainablePlacement().placement(), latest.reasons(), latest.warnings());
+    }
+
+    /**
+     * @param nodes those that may still run resources
+     * @param waits those of the coordinator; empty without one
+     * @param initial the state before the forecast
+     */
+    Plan plan(List<NodeRecord> nodes, Optional<List<Wait>> waits, ClusterState initial) {
+        List<Plan.Step> steps = new ArrayList<>(executed);
+        SortedMap<ResourceId, SortedSet<NodeId>> placement = placement(nodes);
+        for (Plan.Step step : waits.isPresent() ? latest.steps() : List.<Plan.Step>of()) {
+            switch (step.action()) {
+                case Action.ResourceAction action
+                when action.operation().byItself() -> {
+                    if (placement
+                            .getOrDefault(action.instance(), new TreeSet<>())
+                            .contains(action.node())) {
+                        add(steps, action, "", step.reason());
+                    }
+                }
+                case Action.ResourceAction action -> add(steps, action, obstacle(step, waits.get()), step.reason());
+                case Action.Fence fence
+                when initial.nodes().containsKey(fence.node()) ->
+                    add(steps, fence, obstacle(step, waits.get()), step.reason());
+                default -> {
+                    // It does nothing to a service.
+                }
+            }
+        }
+        return new Plan(steps, placement, latest.reasons(), latest.warnings());
+    }
+
+    private static String obstacle(Plan.Step step, List<Wait> waits) {
+        if (!step.blocked().isEmpty()) {
+            return step.blocked();
+        }
+        return waits.stream().map(Wait::reason).findFirst().orElse("it waits for a step that cannot be completed");
+    }
+
+    /** The records say where a resource runs. The latest plan only numbers the instances of clones. */
+    private SortedMap<ResourceId, SortedSet<NodeId>> placement(List<NodeRecord> nodes) {
+        SortedMap<ResourceId, SortedSet<NodeId>> active = new TreeMap<>();
+        nodes.forEach(node -> node.resources().forEach((id, record) -> {
+            if (record.mayRun()) {
+                active.computeIfAbsent(id, _ -> new TreeSet<>()).add(node.node());
+            }
+        }));
+        Function<ResourceId, SortedSet<NodeId>> unassigned = instance -> active.getOrDefault(
+                active.containsKey(instance) ? instance : AssumedAgents.primitive(instance), new TreeSet<>());
+        SortedMap<ResourceId, SortedSet<NodeId>> placement = new TreeMap<>();
+        latest.placement().forEach((instance, wanted) -> {
+            SortedSet<NodeId> places = new TreeSet<>(wanted);
+            places.retainAll(unassigned.apply(instance));
+            unassigned.apply(instance).removeAll(places);
+            placement.put(instance, places);
+        });
+        placement.forEach((instance, places) -> {
+            if (places.isEmpty() && !unassigned.apply(instance).isEmpty()) {
+                places.add(unassigned.apply(instance).removeFirst());
+            }
+        });
+        return placement;
+    }
+}

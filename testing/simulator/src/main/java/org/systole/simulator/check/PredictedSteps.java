@@ -1,0 +1,92 @@
+package org.systole.simulator.check;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.systole.simulator.cluster.Machine;
+import org.systole.simulator.cluster.Observation;
+
+/** Compares the steps that a forecast prints with what then happens on the machines. */
+final class PredictedSteps {
+    private static final Pattern PLANNED = Pattern.compile(
+            "(?m)^  (start|stop|promote|demote|migrate_to|migrate_from) ([\\w-]+?)(?::\\d+)? on (\\w+)");
+    private static final Pattern PLACE = Pattern.compile("(?m)^([\\w-]+?)(?::\\d+)?: .* -> (node\\d+)$");
+
+    private static final String STARTED = "started";
+    private static final String PROMOTED = "promoted";
+    private static final String NOT_KNOWN = "is not known";
+
+    private final Facts facts;
+    private final SortedMap<String, String> initialRoles;
+
+    /** Takes the machines as they are at the time of the forecast. */
+    PredictedSteps(Facts facts) {
+        this.facts = facts;
+        this.initialRoles = roles();
+    }
+
+    /** The role of each service on each machine that runs it. */
+    private SortedMap<String, String> roles() {
+        SortedMap<String, String> roles = new TreeMap<>();
+        for (Machine machine : facts.cluster.machines()) {
+            machine.services
+                    .keySet()
+                    .forEach(id -> roles.put(key(id, machine.node), machine.isPromoted(id) ? PROMOTED : STARTED));
+        }
+        return roles;
+    }
+
+    private static String key(String resource, Object node) {
+        return resource + " on " + node;
+    }
+
+    /** A forecast ends before a fenced node returns. */
+    Optional<String> difference(String text) {
+        if (text.contains(NOT_KNOWN)) {
+            return Optional.empty();
+        }
+        List<Observation> seen = facts.episode().observations.stream()
+                .takeWhile(observation -> observation.kind() != Observation.Kind.PROCESS_STARTED)
+                .toList();
+        boolean whole = seen.size() == facts.episode().observations.size();
+        SortedMap<String, String> predicted = new TreeMap<>(initialRoles);
+        Set<String> stops = new TreeSet<>();
+        PLANNED.matcher(text).results().filter(step -> isService(step.group(2))).forEach(step -> {
+            String key = key(step.group(2), step.group(3));
+            if (step.group(1).matches("stop|migrate_to")) {
+                stops.add(key);
+                predicted.remove(key);
+            } else {
+                predicted.put(key, step.group(1).equals("promote") ? PROMOTED : STARTED);
+            }
+        });
+        seen.stream()
+                .filter(observation -> observation.kind() == Observation.Kind.DIED)
+                .forEach(death -> predicted.remove(key(death.resource(), death.node())));
+        SortedMap<String, String> actual = roles();
+        return seen.stream()
+                .filter(stop -> stop.kind() == Observation.Kind.STOPPED)
+                .filter(stop -> initialRoles.containsKey(key(stop.resource(), stop.node())))
+                .filter(stop -> !stops.contains(key(stop.resource(), stop.node())))
+                .findFirst()
+                .map(stop -> stop + " unannounced")
+                .or(() -> Optional.of("its steps lead to " + predicted + ", but the machines have " + actual)
+                        .filter(_ -> whole && !predicted.equals(actual)))
+                .or(() -> PLACE.matcher(text)
+                        .results()
+                        .filter(place -> whole && isService(place.group(1)))
+                        .filter(place -> !actual.containsKey(key(place.group(1), place.group(2))))
+                        .findFirst()
+                        .map(place -> "'" + place.group() + "' is not so"));
+    }
+
+    private boolean isService(String id) {
+        return facts.episode().configurations.stream()
+                .flatMap(configured -> configured.resource(id).stream())
+                .anyMatch(resource -> resource.isPrimitive() && !resource.isDevice());
+    }
+}

@@ -1,0 +1,139 @@
+package org.systole.simulator.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.systole.simulator.story.Story;
+
+/** What previews print in a simulated cluster. The checks of the search compare them with what then happens. */
+class ForecastCommandsTest {
+    private static final String WEB = """
+            seed 1
+            configure stonith create power simulated pcmk_host_check=none
+            configure resource create web ocf:sim:Service op monitor interval=4s
+            configure constraint location web prefers node2=50
+            """;
+    private static final String PING = """
+            configure resource create ping ocf:sim:Ping op monitor interval=4s clone
+            configure constraint location web rule score=-INFINITY not_defined pingd
+            """;
+
+    /** Plays the story, and returns the exit code and the output of the command that follows it. */
+    private static String output(String story, String command) {
+        List<String> trace = new ArrayList<>();
+        Run.Outcome outcome = Run.of(
+                Story.parse((story + "idle: root@node1$ " + command).lines().toList()), Optional.of(trace::add));
+        assertThat(outcome.violations()).isEmpty();
+        return trace.stream()
+                .filter(text -> text.matches("(?s)[\\d .]*exit \\d+ of \\Q" + command + "\\E(\n.*)?"))
+                .toList()
+                .getLast();
+    }
+
+    @Test
+    void theLossOfANodeLeadsToItsFencingAndTheFailover() {
+        assertThat(output(WEB, "systole simulate --node-fail node2"))
+                .containsSubsequence("fence node2 (reboot)", "start web on ", "web: node2 -> node")
+                .doesNotContain("quorum");
+    }
+
+    @Test
+    void theLossOfASecondNodeEndsQuorumAndStopsEverything() {
+        assertThat(output(WEB + "idle: power-cut node3\n", "systole simulate --node-fail node1"))
+                .contains("would have no quorum", "stop web on node2", "web: node2 -> stopped")
+                .doesNotContain("start web");
+    }
+
+    @Test
+    void theSurvivorOfAPairTakesOver() {
+        assertThat(output(WEB + "setup voters 2\n", "systole simulate --node-fail node2"))
+                .contains("web: node2 -> node1")
+                .doesNotContain("quorum");
+    }
+
+    @Test
+    void aNodeThatBootsGetsItsServiceBack() {
+        String story = WEB + "configure resource defaults resource-stickiness=0\nidle: shut-down node2\n";
+
+        assertThat(output(story, "systole simulate --node-up node2")).contains("start web on node2");
+    }
+
+    @Test
+    void anInjectedFailureIsRecovered() {
+        assertThat(output(WEB, "systole simulate --op-inject web_monitor_4000@node2=7 --op-inject web_start_0@node2=1"))
+                .containsSubsequence(
+                        "stop web on node2", "start web on node2", "stop web on node2", "web: node2 -> node");
+    }
+
+    @Test
+    void safeSeesTheAttributesThatAStopWithdraws() {
+        assertThat(output(WEB + PING, "systole resource disable ping-clone --safe"))
+                .contains("exit 107", "web on node2 stops");
+    }
+
+    @Test
+    void aStartRestoresTheAttributesThatItsAgentHasWritten() {
+        String story = WEB + PING + "idle: root@node1$ systole resource disable ping-clone\n";
+
+        assertThat(output(story, "systole resource enable ping-clone --dry-run"))
+                .contains("web: stopped -> node");
+    }
+
+    @Test
+    void theFirstPromotionIsNotKnown() {
+        assertThat(output(WEB, "systole resource create db ocf:sim:Stateful promotable --dry-run"))
+                .contains("start db:0", "is not known", "the agent of db")
+                .doesNotContain("promote db");
+    }
+
+    @Test
+    void nothingStartsOnANodeThatLacksTheAgent() {
+        assertThat(output(WEB, "systole resource create app ocf:site:Printer --force --dry-run"))
+                .contains("exit 0")
+                .doesNotContain("  start app");
+    }
+
+    @Test
+    void aFencingShowsWhereTheServicesGo() {
+        assertThat(output(WEB, "systole fence node2 --dry-run"))
+                .containsSubsequence("Node node2 would be fenced (reboot)", "start web on ", "web: node2 -> node");
+    }
+
+    @Test
+    void aConfirmationShowsTheStepsThatWaitForIt() {
+        String story = WEB + "idle: break-devices\nidle: power-cut node2\n";
+
+        assertThat(output(story, "systole fence confirm node2 --dry-run")).contains("  start web on ");
+    }
+
+    @Test
+    void managingWhatANodeHasLeftRunningAnnouncesItsFencing() {
+        String story = WEB + "idle: root@node1$ systole resource unmanage web\nidle: shut-down node2\n";
+
+        assertThat(output(story, "systole resource manage web --dry-run"))
+                .containsSubsequence("fence node2", "start web on ", "gets node2 fenced");
+    }
+
+    @Test
+    void safeRefusesADrainThatEndsQuorum() {
+        assertThat(output(WEB + "idle: shut-down node3\n", "systole drain node2 --safe"))
+                .contains("exit 107", "would have no quorum");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "-1, true"})
+    void theDryRunOfSuchADrainWarnsOfWatchdogs(String timeout, boolean resets) {
+        String story = WEB + "setup watchdog-s 10\nconfigure property set stonith-watchdog-timeout=" + timeout
+                + "\nidle: shut-down node3\n";
+
+        String text = output(story, "systole drain node2 --dry-run");
+
+        assertThat(text).contains("would have no quorum");
+        assertThat(text.contains("would reset themselves: node1.")).isEqualTo(resets);
+    }
+}
