@@ -27,6 +27,7 @@ import org.systole.cib.view.resource.Resource;
 import org.systole.cib.view.rule.RuleContext;
 import org.systole.policy.state.NaturalOrder;
 import org.systole.policy.state.NodeReport;
+import org.systole.policy.state.RestartPhase;
 import org.systole.policy.state.Tickets;
 import org.systole.support.Booleans;
 
@@ -45,6 +46,7 @@ public final class ClusterSnapshot {
     private final List<String> withoutSecret;
     private final RemovedResources removed;
     private final SortedMap<NodeId, SortedSet<String>> missing = new TreeMap<>();
+    private final SortedMap<ResourceId, SortedMap<NodeId, RestartPhase>> restarts = new TreeMap<>();
 
     private ClusterSnapshot(SnapshotInput input, ClusterSnapshot before) {
         this.input = input;
@@ -62,6 +64,9 @@ public final class ClusterSnapshot {
         this.reports = reports(input, notes, same ? before.byState() : Map.of());
         this.warnings = List.copyOf(notes);
         for (NodeReport report : reports) {
+            RestartPhase.among(report.transientAttributes())
+                    .forEach((id, phase) -> restarts.computeIfAbsent(id, _ -> new TreeMap<>())
+                            .put(report.node().id(), phase));
             if (report.witness()) {
                 witnesses.add(report.node().id());
             }
@@ -103,7 +108,14 @@ public final class ClusterSnapshot {
 
     /** Where an instance that is being stopped is to start again; empty for none. */
     public Optional<NodeId> returning(ResourceId instance) {
-        return Optional.ofNullable(input.returning().get(instance));
+        return Optional.ofNullable(input.returning().get(instance))
+                .or(() -> restarts(instance).keySet().stream().findFirst());
+    }
+
+    /** The nodes on which a requested restart is in progress, for the ID of an operation history. */
+    public SortedMap<NodeId, RestartPhase> restarts(ResourceId name) {
+        SortedMap<NodeId, RestartPhase> found = restarts.get(name);
+        return found == null ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(found);
     }
 
     /** Whether the configuration and its reading are the same for the other input. */

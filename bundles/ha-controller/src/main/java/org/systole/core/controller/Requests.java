@@ -21,6 +21,7 @@ import org.systole.core.state.FencingOrder;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.codec.RenderedCib;
+import org.systole.core.state.machine.RequestedRestarts;
 
 /** What operators ask of the coordinator: evaluated against the newest state, then put through the log. */
 public final class Requests {
@@ -105,6 +106,11 @@ public final class Requests {
         @Override
         public Runnable fail(Verb.Fail v) {
             return () -> Requests.this.fail(ticket, v);
+        }
+
+        @Override
+        public Runnable restart(Verb.Restart v) {
+            return () -> Requests.this.restart(ticket, v);
         }
 
         @Override
@@ -380,6 +386,15 @@ public final class Requests {
                                     : new Effect.Reply(
                                             ticket, answer(s, v.resource() + " is marked as failed on " + v.node()))));
         }
+    }
+
+    private void restart(long ticket, Verb.Restart v) {
+        String where = v.node().map(node -> " on " + node).orElse("");
+        RequestedRestarts.entry(known.state, v.resource(), v.node(), known.at())
+                .ifPresentOrElse(
+                        entry -> put(ticket, entry, "the restart of " + v.resource() + where + " is requested"),
+                        () -> known.effect(NodeController.refuse(
+                                ticket, NO_SUCH_OBJECT, v.resource() + " is not active" + where)));
     }
 
     private void put(long ticket, Entry entry, String sentence) {

@@ -270,17 +270,11 @@ final class Preferences {
                         || !instance.active().get(0).node().equals(n))
                 .map(health::node);
         if (returning.isPresent()) {
-            int stickiness = instance.primitive().stickiness();
-            int index = returning.get().index();
-            scores[index] = Score.add(scores[index], stickiness + little(instance));
-            causes.add(
-                    instance,
-                    returning.get(),
-                    "STICKINESS",
-                    "resource-stickiness",
-                    stickiness,
-                    "it is about to start again on node " + returning.get().id());
+            returnTo(instance, returning.get(), scores);
             return;
+        }
+        if (instance.active().isEmpty() && instance.primitive().anonymous()) { // any of them can take such a place
+            snapshot.restarts(instance.name()).keySet().forEach(node -> returnTo(instance, health.node(node), scores));
         }
         if (instance.active().size() != 1) {
             return;
@@ -310,6 +304,18 @@ final class Preferences {
                     "it runs on node " + node.id() + " and resource-stickiness " + Score.text(stickiness)
                             + " keeps it there");
         }
+    }
+
+    private void returnTo(Instance instance, NodeStatus node, int[] scores) {
+        int stickiness = instance.primitive().stickiness();
+        scores[node.index()] = Score.add(scores[node.index()], stickiness + little(instance));
+        causes.add(
+                instance,
+                node,
+                "STICKINESS",
+                "resource-stickiness",
+                stickiness,
+                "it is about to start again on node " + node.id());
     }
 
     /** What staying is worth where nothing is configured: enough to decide among nodes that are equal otherwise. */

@@ -72,6 +72,12 @@ final class AccessRules implements Verb.Visitor<AccessRules.Rule> {
         return Rule.aclWrite(resource(request.resource())).orMembers().orOperators();
     }
 
+    /** {@link Rights} also grants it to an ACL role that may disable the resource. */
+    @Override
+    public Rule restart(Verb.Restart request) {
+        return Rule.aclWrite(resource(request.resource())).orMembers().orOperators();
+    }
+
     /** A caller who fences a node is responsible for its data, so membership in {@code haclient} is not enough. */
     @Override
     public Rule fence(Verb.Fence request) {

@@ -99,7 +99,37 @@ public final class Rights {
                     ? Optional.empty()
                     : forbidden(duties.get().refusal(caller.name()));
         }
+        if (verb instanceof Verb.Restart restart
+                && access.filter(by -> writesTargetRole(by, restart.resource())).isPresent()) {
+            return Optional.empty();
+        }
         return access.isPresent() ? byRoles(rule, access.get()) : asMember(rule);
+    }
+
+    /** Whether the caller could disable the resource and enable it again, which has the effect of a restart. */
+    private boolean writesTargetRole(Access by, ResourceId id) {
+        Element resource = rules.resource(id);
+        Element set = resource.child("meta_attributes")
+                .orElse(Element.of("meta_attributes", "id", id + "-meta_attributes"));
+        Element changed = resource.children("meta_attributes")
+                .flatMap(own -> own.children("nvpair"))
+                .filter(pair -> pair.attribute("name", "").equals("target-role"))
+                .findFirst()
+                .map(pair -> replaced(
+                        resource,
+                        pair,
+                        pair.with("value", pair.attribute("value", "").equals("Stopped") ? "Started" : "Stopped")))
+                .orElseGet(() -> {
+                    Element with = set.and(Element.of(
+                            "nvpair", "id", set.id() + "-target-role", "name", "target-role", "value", "Stopped"));
+                    return resource.children().contains(set) ? replaced(resource, set, with) : resource.and(with);
+                });
+        return resource.id().equals(id.value())
+                && trespass(by, replaced(cib, resource, changed)).isEmpty();
+    }
+
+    private static Element replaced(Element around, Element old, Element next) {
+        return around.equals(old) ? next : around.mapChildren(child -> replaced(child, old, next));
     }
 
     private static Optional<Answer.Refused> forbidden(String sentence) {

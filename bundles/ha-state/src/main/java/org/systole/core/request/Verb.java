@@ -37,6 +37,8 @@ public sealed interface Verb {
 
         R fail(Fail request);
 
+        R restart(Restart request);
+
         R fence(Fence request);
 
         R confirmDown(ConfirmDown request);
@@ -164,6 +166,14 @@ public sealed interface Verb {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.fail(this);
+        }
+    }
+
+    /** Stops the active instances of a primitive, group or clone, everywhere or on one node, and starts them again. */
+    record Restart(ResourceId resource, Optional<NodeId> node, String origin) implements Verb {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.restart(this);
         }
     }
 

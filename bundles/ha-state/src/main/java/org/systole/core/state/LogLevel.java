@@ -57,6 +57,9 @@ public final class LogLevel {
     /** A node that is down cannot join during an attempt to switch it off. */
     public static final int NO_JOIN_DURING_OFF = 7;
 
+    /** A restart is a request, and the state machine advances its phases. */
+    public static final int REQUESTED_RESTARTS = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

@@ -30,7 +30,7 @@ public record OutageRecord(
         SortedMap<Phase, Long> phases,
         Outcome outcome,
         long ended) {
-    /** Begins the reason of a configuration change that disables a resource only in order to restart it. */
+    /** Begins the reason of a change with which release 0.3.0 disables a resource only in order to restart it. */
     public static final String RESTART_REASON = "restart in progress";
 
     /** Begins the reason of each request of a drill. */

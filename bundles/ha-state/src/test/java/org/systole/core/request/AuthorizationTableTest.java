@@ -79,6 +79,7 @@ class AuthorizationTableTest {
                         ProveDevices          yes  yes           yes    yes             yes      -      -
                         ReleaseBrake          yes  yes           -      -               yes      -      -
                         RemoveNode            yes  yes           -      -               -        -      -
+                        Restart               yes  yes           yes    yes             yes      -      -
                         SetTransientAttribute yes  yes           yes    yes             -        -      -
                         TakeAttribute         yes  yes           yes    yes             -        -      -
                         UpdateLogin           yes  yes           -      -               -        -      -
@@ -131,6 +132,7 @@ class AuthorizationTableTest {
                         ProveDevices          yes  -      -        -      -        -    yes -        -      -    -     yes      yes           yes
                         ReleaseBrake          yes  -      -        -      -        -    yes -        -      -    -     -        -             yes
                         RemoveNode            yes  -      -        -      -        -    yes -        -      -    -     -        -             yes
+                        Restart               yes  -      -        -      -        -    yes yes      -      -    -     -        -             -
                         SetTransientAttribute yes  -      -        -      -        -    yes -        -      yes  yes   -        yes           yes
                         TakeAttribute         yes  -      -        -      -        -    yes -        -      yes  yes   -        yes           yes
                         UpdateLogin           yes  -      -        -      -        -    -   -        -      -    -     -        -             -

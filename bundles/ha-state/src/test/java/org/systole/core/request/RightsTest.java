@@ -153,6 +153,7 @@ class RightsTest {
     private static final Set<Class<?>> OPERATING = Set.of(
             Verb.CleanUp.class,
             Verb.Fail.class,
+            Verb.Restart.class,
             Verb.Drain.class,
             Verb.Fence.class,
             Verb.ConfirmDown.class,
@@ -168,6 +169,19 @@ class RightsTest {
         assertThat(may(Caller.of("vic", Role.VIEWER), CIB, verb)).isFalse();
         assertThat(may(Caller.of("ola", Role.OPERATOR), with(""), verb))
                 .as("where ACLs are in force they decide")
+                .isFalse();
+    }
+
+    @Test
+    void whoeverMayDisableAResourceMayRestartIt() {
+        Verb restart = new Verb.Restart(new ResourceId("mail"), Optional.empty(), "ana test");
+        String writes = "<acl_permission id='c' kind='read' xpath='/cib'/>"
+                + "<acl_permission id='w' kind='write' xpath=\"//nvpair[@name='%s']\"/>";
+        String denied = "<acl_permission id='d' kind='deny' xpath=\"//primitive[@id='mail']//nvpair\"/>";
+
+        assertThat(may(ANA, with(writes.formatted("target-role")), restart)).isTrue();
+        assertThat(may(ANA, with(writes.formatted("is-managed")), restart)).isFalse();
+        assertThat(may(ANA, with(writes.formatted("target-role") + denied), restart))
                 .isFalse();
     }
 

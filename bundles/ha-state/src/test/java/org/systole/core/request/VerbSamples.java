@@ -39,6 +39,7 @@ public final class VerbSamples {
                     NODE, "load", Optional.of("2"), ORIGIN, Optional.of(Duration.ofSeconds(5)), INCREMENT),
             new Verb.CleanUp(RESOURCE, Optional.of(NODE), ORIGIN),
             new Verb.Fail(RESOURCE, NODE, ORIGIN),
+            new Verb.Restart(RESOURCE, Optional.of(NODE), ORIGIN),
             new Verb.Fence(NODE, "off", "why", ORIGIN, 7, false),
             new Verb.ConfirmDown(NODE, ORIGIN),
             new Verb.ReleaseBrake("why", ORIGIN),

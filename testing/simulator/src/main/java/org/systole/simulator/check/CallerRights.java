@@ -93,6 +93,15 @@ record CallerRights(Caller caller, Configured configured) {
                 .toList());
     }
 
+    boolean mayWriteTargetRole(String id) {
+        return mayWrite(Stream.of(
+                        Stream.of(Element.of("resources")),
+                        configured.resource(id).stream().flatMap(resource -> resource.path().stream()),
+                        Stream.of(Element.of("meta_attributes"), Element.of("nvpair", "name", "target-role")))
+                .flatMap(part -> part)
+                .toList());
+    }
+
     boolean mayWriteNode(NodeId node) {
         Element nodes = configured.xml().childOrEmpty("nodes");
         return mayWrite(Stream.concat(

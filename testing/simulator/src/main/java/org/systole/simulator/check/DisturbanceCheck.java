@@ -18,7 +18,7 @@ public final class DisturbanceCheck implements Check {
     private final Facts facts;
     private boolean hadFailures;
 
-    /** The primitives whose restart for new parameters was still due when the episode began, as in maintenance. */
+    /** The primitives whose restart, for new parameters or on request, was still due when the episode began, as in maintenance. */
     private List<String> outdated = List.of();
 
     public DisturbanceCheck(Facts facts) {
@@ -51,9 +51,15 @@ public final class DisturbanceCheck implements Check {
         hadFailures = !facts.failures.isEmpty();
         outdated = facts.configured().primitives().stream()
                 .filter(facts::isHeld)
-                .filter(this::isOutdated)
+                .filter(primitive -> isOutdated(primitive) || awaitsRestart(primitive))
                 .map(Resource::id)
                 .toList();
+    }
+
+    /** A hold that begins after the request postpones the restart. */
+    private boolean awaitsRestart(Resource primitive) {
+        return facts.cluster.log.committed().nodes().values().stream()
+                .anyMatch(node -> "STOP".equals(node.attributes().get("#restart-" + primitive.id())));
     }
 
     private boolean isOutdated(Resource primitive) {

@@ -14,6 +14,8 @@ import org.systole.simulator.story.Step;
 
 /** Exit code 0 of a command on resources or nodes means that it was done. */
 public final class OutcomeCheck implements Check {
+    private static final String RESTART = "systole resource restart \\S+|crm_resource -r \\S+ --restart";
+
     private final Facts facts;
 
     /** The fail counts of this episode, as node and resource. One can expire before a command ends. */
@@ -97,7 +99,26 @@ public final class OutcomeCheck implements Check {
                 .onlyCause()
                 .filter(step ->
                         facts.episode().succeeded(step) && !step.words().contains("--dry-run") && !isDoneInTheEnd(step))
-                .map(step -> new Violation("not-done", "'" + step.text() + "' has exited with 0, and has no effect"));
+                .map(step -> new Violation("not-done", "'" + step.text() + "' has exited with 0, and has no effect"))
+                .or(this::leftDisabled);
+    }
+
+    /** Whatever becomes of its caller, a restart disables nothing. */
+    private Optional<Violation> leftDisabled() {
+        Episode episode = facts.episode();
+        List<Step> commands =
+                episode.steps.stream().filter(step -> step.command().isPresent()).toList();
+        if (commands.isEmpty() || !commands.stream().allMatch(step -> step.startsWith(RESTART))) {
+            return Optional.empty();
+        }
+        return episode.configurations.getFirst().primitives().stream()
+                .filter(before -> !isDisabled(before) && primitives(before.id()).anyMatch(OutcomeCheck::isDisabled))
+                .findFirst()
+                .map(primitive -> new Violation("left-disabled", primitive.id() + " is disabled after a restart"));
+    }
+
+    private static boolean isDisabled(Resource primitive) {
+        return primitive.meta("target-role", "").equals("Stopped");
     }
 
     private boolean isDoneInTheEnd(Step step) {

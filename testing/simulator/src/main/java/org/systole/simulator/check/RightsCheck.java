@@ -21,7 +21,7 @@ public final class RightsCheck implements Check, CommandRecords.Listener {
             ".*_attributes|cluster_property_set|utilization|alerts|rsc_defaults|op_defaults";
 
     private static final String OPERATORS =
-            "CleanUp|Fail|Drain|Fence|ConfirmDown|ReleaseBrake|ProveDevices|CheckTargets";
+            "CleanUp|Fail|Restart|Drain|Fence|ConfirmDown|ReleaseBrake|ProveDevices|CheckTargets";
 
     private final Facts facts;
     /** The rights with which each user has begun a command in this episode. */
@@ -149,6 +149,10 @@ public final class RightsCheck implements Check, CommandRecords.Listener {
         }
         if (asked instanceof Verb.Fail fail) {
             return own.mayWriteResource(fail.resource().value());
+        }
+        if (asked instanceof Verb.Restart restart) {
+            return own.mayWriteResource(restart.resource().value())
+                    || own.mayWriteTargetRole(restart.resource().value());
         }
         if (asked instanceof Verb.KeepSecret secret) {
             return own.mayWriteResource(secret.resource().value());

@@ -1,6 +1,7 @@
 package org.systole.simulator.generate;
 
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.systole.api.model.NodeId;
 import org.systole.simulator.check.Resource;
@@ -13,6 +14,7 @@ final class FollowUps {
             Pattern.compile("(power-cut|shut-down) node\\d+|.*\\$ systole drain node.*");
 
     private static final Pattern MOVE = Pattern.compile(".*\\$ .*(move|ban|standby|rebalance).*");
+    private static final Pattern RESTART = Pattern.compile("\\S+@(\\S+)\\$ .*(resource |--)restart.*");
     private static final Pattern CAUSES_PROBES = Pattern.compile("(repair|reset) .*|.*\\$ .*(refresh|cleanup).*");
 
     private static final Pattern HIDES_A_SERVICE = Pattern.compile("remove-program .*|fail .* half-stop .*");
@@ -22,6 +24,10 @@ final class FollowUps {
     static Optional<String> after(String previous, Moment moment) {
         if (HOLD.matcher(previous).matches()) {
             return Optional.of(workOnANode(moment));
+        }
+        Matcher restart = RESTART.matcher(previous);
+        if (restart.matches() && moment.cluster.isBusy()) {
+            return Optional.of("power-cut " + moment.dice.oneOf(restart.group(1), moment.victim().value()));
         }
         if (HIDES_A_SERVICE.matcher(previous).matches()) {
             return Optional.of(probeAgain(previous.split(" ", -1), moment));

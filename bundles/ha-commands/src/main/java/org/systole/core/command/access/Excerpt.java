@@ -125,7 +125,7 @@ final class Excerpt {
             case "lrm_resource" -> hidden.contains(element.id().replaceFirst(":\\d+$", ""));
             case "nvpair" ->
                 hidden.contains(element.attribute("name", "")
-                        .replaceFirst("^(fail-count|last-failure|master)-", "")
+                        .replaceFirst("^(fail-count|last-failure|master|#restart)-", "")
                         .replaceFirst("[:#].*$", ""));
             default -> false;
         };

@@ -39,6 +39,11 @@ public final class RequestRouter<R> implements Verb.Visitor<R> {
     }
 
     @Override
+    public R restart(Verb.Restart request) {
+        return coordinator.apply(request);
+    }
+
+    @Override
     public R fence(Verb.Fence request) {
         return coordinator.apply(request);
     }

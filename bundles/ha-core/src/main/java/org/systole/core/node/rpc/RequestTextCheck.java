@@ -29,6 +29,13 @@ public final class RequestTextCheck {
                     "a node runs an earlier version that would store the asterisks as the secret; update all"
                             + " nodes first"));
         }
+        if (level < LogLevel.REQUESTED_RESTARTS && asked instanceof Verb.Restart restart) {
+            return Optional.of(new Answer.Refused(
+                    LeaderRequests.NOT_NOW,
+                    "nothing was stopped, because a restart needs this version on all nodes; finish the upgrade, or run"
+                            + " systole resource disable " + restart.resource() + " --wait, and then systole resource"
+                            + " enable " + restart.resource()));
+        }
         return illegalCharacter(asked);
     }
 

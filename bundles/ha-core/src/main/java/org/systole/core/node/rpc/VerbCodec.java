@@ -83,6 +83,12 @@ public final class VerbCodec {
         }
 
         @Override
+        public Element restart(Verb.Restart v) {
+            Element e = Element.of("restart", "resource", v.resource().value());
+            return v.node().map(n -> e.with("node", n.value())).orElse(e);
+        }
+
+        @Override
         public Element fence(Verb.Fence v) {
             Element fence = Element.of("fence", "node", v.node().value(), "how", v.how(), "reason", v.reason())
                     .with("delay", String.valueOf(v.delay()));
@@ -222,6 +228,11 @@ public final class VerbCodec {
                         e.attribute("node").map(NodeId::new),
                         origin);
             case "fail" -> new Verb.Fail(new ResourceId(e.attribute("resource", "")), node(e), origin);
+            case "restart" ->
+                new Verb.Restart(
+                        new ResourceId(e.attribute("resource", "")),
+                        e.attribute("node").map(NodeId::new),
+                        origin);
             case "fence" -> fence(e, origin);
             case "confirm" -> new Verb.ConfirmDown(node(e), origin);
             case "release-brake" -> new Verb.ReleaseBrake(e.attribute("reason", ""), origin);

@@ -65,6 +65,7 @@ class VerbWireFormatTest {
                         <prove-devices origin="ana test"/>
                         <release-brake reason="why" origin="ana test"/>
                         <remove-node node="node2" user="ana" client="test" origin="test for ana"/>
+                        <restart resource="mail" node="node2" origin="ana test"/>
                         <secret resource="mail" name="passwd" value="value" origin="ana test"/>
                         <ticket id="site" forget="false" origin="ana test"><set name="granted" value="true"/></ticket>
                         <user name="ola" role="operator" digest="hash" origin="ana test"/>

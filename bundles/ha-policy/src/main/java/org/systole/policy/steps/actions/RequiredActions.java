@@ -1,5 +1,7 @@
 package org.systole.policy.steps.actions;
 
+import java.util.SortedMap;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.ClusterOptions;
 import org.systole.cib.view.resource.OnFail;
@@ -10,6 +12,7 @@ import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
 import org.systole.policy.state.RemoteNodeState;
 import org.systole.policy.state.ResourceState;
+import org.systole.policy.state.RestartPhase;
 import org.systole.policy.state.Role;
 import org.systole.policy.state.WithoutQuorum;
 
@@ -46,6 +49,9 @@ public final class RequiredActions {
         withoutQuorum(work, snapshot, health);
         if (!work.calm) {
             restart(work, snapshot);
+        }
+        if (isRestartRequested(work, snapshot, health)) {
+            work.requireStop(BlockReason.itself("a requested restart"));
         }
         renewGuest(work, health);
         role(work);
@@ -197,6 +203,15 @@ public final class RequiredActions {
                 }
             }
         }
+    }
+
+    /** A request waits while the instance could not start again for want of quorum or of its secret. */
+    private static boolean isRestartRequested(ResourceActions work, ClusterSnapshot snapshot, NodeStatuses health) {
+        SortedMap<NodeId, RestartPhase> restarts = snapshot.restarts(work.instance.name());
+        return !restarts.isEmpty()
+                && health.quorate()
+                && !snapshot.lacksSecret(work.instance.primitive())
+                && work.places.stream().anyMatch(p -> !p.unclean() && restarts.get(p.id()) == RestartPhase.STOP);
     }
 
     /**

@@ -13,6 +13,7 @@ import org.systole.core.state.OutageContext;
 import org.systole.core.state.OutageRecord;
 import org.systole.core.state.OutageRecord.Cause;
 import org.systole.core.state.outage.OutageRules.Change;
+import org.systole.policy.state.RestartPhase;
 import org.systole.support.Booleans;
 
 /**
@@ -34,7 +35,8 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
         boolean requested =
                 entry instanceof Entry.FenceRequest request && request.reason().startsWith(OutageRecord.DRILL_REASON);
         if (change.to() == InstanceActivity.STOPPING || change.to() == InstanceActivity.DEMOTING) {
-            Cause cause = ofStop(change.after());
+            boolean restarts = RestartPhase.among(change.after().attributes()).containsKey(change.resource());
+            Cause cause = restarts ? Cause.RESTART : ofStop(change.after());
             return outage.withCause(cause, "").asDrill(cause == Cause.MOVE && isDrill());
         }
         if (context.shutdown() == ClusterShutdown.RESTARTED
@@ -82,7 +84,7 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
                 : text.substring(0, text.offsetByCodePoints(0, MAX_DETAIL_CHARACTERS)) + "...";
     }
 
-    /** Whether the entry disables a resource only in order to restart it. */
+    /** Whether the entry disables a resource only in order to restart it, as the command of release 0.3.0 does. */
     boolean isRestart() {
         return entry instanceof Entry.Configure change && change.reason().startsWith(OutageRecord.RESTART_REASON);
     }

@@ -21,6 +21,7 @@ import org.systole.core.state.OutageContext;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.state.OutageRecord;
 import org.systole.core.state.ServiceOutages;
+import org.systole.core.state.machine.RequestedRestarts;
 import org.systole.core.state.outage.OutageRules.Change;
 
 /**
@@ -187,7 +188,7 @@ public final class OutageRecorder {
             return; // the entry was refused
         }
         context = context.withShutdown(context.shutdown().after(entry, after));
-        if (entry instanceof Entry.Configure || entry instanceof Entry.Joined || entry instanceof Entry.Ticket) {
+        if (entry instanceof Entry.Configure || entry instanceof Entry.Joined || entry instanceof Entry.Ticket || RequestedRestarts.isRequest(entry)) {
             context = context.afterPlannedChange(stamp.millis());
         } else if (entry instanceof Entry.SetAttribute set) {
             noteAttribute(set);

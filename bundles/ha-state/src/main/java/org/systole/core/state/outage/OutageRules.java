@@ -93,7 +93,7 @@ final class OutageRules {
         return disabled(service, Outcome.DELETED);
     }
 
-    /** A restart disables resources, and ends with the first change of the service that is not marked as its part. */
+    /** A restart by 0.3.0 disables resources, and ends with the first change of the service that is not marked. */
     private ServiceOutages followRestart(ServiceOutages service) {
         if (!causes.isRestart()) {
             return service.current()

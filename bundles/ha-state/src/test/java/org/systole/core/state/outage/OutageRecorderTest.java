@@ -30,6 +30,7 @@ import org.systole.core.state.StateBuilder;
 import org.systole.core.state.codec.StateCodec;
 import org.systole.core.state.codec.WorkerViewCodec;
 import org.systole.core.state.machine.Reprobe;
+import org.systole.core.state.machine.RequestedRestarts;
 import org.systole.core.state.machine.Return;
 import org.systole.core.state.machine.Verdict;
 import org.systole.core.state.operation.Known;
@@ -342,6 +343,15 @@ class OutageRecorderTest {
 
             assertThat(story.outages("app"))
                     .containsExactly("planned restart n1>n1 stopped=100 starting=100 recovered=300");
+        }
+
+        @Test
+        void aRequestedRestartIsPlannedEvenIfItEndsElsewhere() {
+            cluster.apply(RequestedRestarts.entry(cluster.state(), new ResourceId("app"), Optional.empty(), 100)
+                    .orElseThrow());
+            story.stopApp("n1").startApp("n2");
+
+            assertThat(story.outages("app")).singleElement().asString().startsWith("planned restart n1>n2");
         }
 
         @Test
