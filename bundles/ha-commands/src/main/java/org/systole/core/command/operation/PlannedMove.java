@@ -10,6 +10,7 @@ import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.report.ClusterReport.Failure;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -61,12 +62,13 @@ public final class PlannedMove {
         }
         warnOfMissingAgents();
         warnIfNotPlanned();
+        List<Failure> earlier = failuresThere();
         ResourceMoves.allow(session, id, node);
         ResourceMoves.put(session, preference(id, node));
         if (session.isDryRun()) {
             return ExitCode.OK;
         }
-        waitUntilThere();
+        waitUntilThere(earlier);
         session.println(id + " is on " + node + ".");
         Optional<String> effect = effectOfRemoval();
         if (effect.isPresent()) {
@@ -95,13 +97,8 @@ public final class PlannedMove {
         Plan plan = planWith(constraints -> constraints
                 .mapChildren(c -> c.id().equals(constraint) || c.id().equals(ban) ? null : c)
                 .and(preference(id, node)));
-        List<String> members = ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id));
-        boolean banned = plan.reasons().stream()
-                .filter(reason ->
-                        reason.rule().equals("FAIL-COUNT") && reason.node().equals(node))
-                .anyMatch(reason -> members.contains(reason.resource().value()));
         SortedSet<String> places = places(plan);
-        if (banned) {
+        if (isBannedByFailures(plan)) {
             session.warn("Warning: " + id + " cannot run on " + node + " because of earlier failures. Fix their cause,"
                     + " then run: systole resource cleanup " + id);
         } else if (!places.isEmpty() && !places.contains(node)) {
@@ -110,13 +107,31 @@ public final class PlannedMove {
         }
     }
 
-    private void waitUntilThere() throws Refusal, UsageError {
-        Duration patience = session.patience(PATIENCE);
+    private boolean isBannedByFailures(Plan plan) throws Refusal {
+        List<String> members = ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id));
+        return plan.reasons().stream()
+                .filter(reason ->
+                        reason.rule().equals("FAIL-COUNT") && reason.node().equals(node))
+                .anyMatch(reason -> members.contains(reason.resource().value()));
+    }
+
+    private List<Failure> failuresThere() throws Refusal {
+        List<String> members = ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id));
+        return FailedActions.unrecovered(session.snapshot()).stream()
+                .filter(failure -> failure.node().equals(node) && members.contains(failure.resource()))
+                .toList();
+    }
+
+    /** @param earlier the failures on the target before the move, which an operator may still clean up */
+    private void waitUntilThere(List<Failure> earlier) throws Refusal, UsageError {
+        Duration patience = session.waitLimit(PATIENCE);
         long end = session.nanoTime() + patience.toNanos();
-        List<String> members = List.copyOf(ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id)));
         boolean arrived = session.await(end, () -> {
-            failedThere |= FailedActions.unrecovered(session.snapshot()).stream()
-                    .anyMatch(failure -> failure.node().equals(node) && members.contains(failure.resource()));
+            List<Failure> failures = failuresThere();
+            failedThere |= !failures.isEmpty();
+            if (!earlier.containsAll(failures) && isBannedByFailures(planWith(kept -> kept))) {
+                cancelIfFailedThere(); // the cluster does not try again there
+            }
             return there();
         });
         if (!arrived) {

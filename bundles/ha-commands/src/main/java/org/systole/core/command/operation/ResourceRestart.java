@@ -32,7 +32,7 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
 
     private ExitCode run() throws Refusal, UsageError {
         String id = resource.id();
-        Duration patience = session.patience(PATIENCE);
+        Duration patience = session.waitLimit(PATIENCE);
         long end = session.nanoTime() + patience.toNanos();
         requirePossible();
         String before = places();

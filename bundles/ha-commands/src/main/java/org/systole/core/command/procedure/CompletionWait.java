@@ -45,8 +45,7 @@ public record CompletionWait(Session session) {
 
     public ExitCode run(Command command) throws Refusal, UsageError {
         Parsed arguments = session.words();
-        Duration timeout =
-                arguments.seconds(arguments.value("wait").orElse("").isEmpty() ? "timeout" : "wait", DEFAULT_TIMEOUT);
+        Duration timeout = session.waitLimit(DEFAULT_TIMEOUT);
         Snapshot before = session.snapshot();
         ExitCode code = command.run(session);
         if (arguments.has("dry-run")

@@ -483,6 +483,11 @@ public final class Session {
         return words.seconds("timeout", otherwise);
     }
 
+    /** How long to wait for the effect of a change: the value of {@code --wait}, or else as {@link #patience}. */
+    public Duration waitLimit(Duration otherwise) throws UsageError {
+        return words.value("wait").orElse("").isEmpty() ? patience(otherwise) : words.seconds("wait", otherwise);
+    }
+
     /** Writes an audit record of this command. {@link #submit} does that itself. */
     public void record(String outcome) {
         surroundings

@@ -6,7 +6,9 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
@@ -114,6 +116,13 @@ class PlannedMoveTest {
                 .contains("server0 is not on node5 after 1s", "systole why server0", "systole resource clear server0");
     }
 
+    @Test
+    void theValueOfWaitLimitsAMoveThatCannotArrive() {
+        assertThat(run("systole", "move", "server0", "node5", "--wait=1")).isEqualTo(ExitCode.TIMEOUT);
+
+        assertThat(terminal.err()).contains("server0 is not on node5 after 1s");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"standby node5", "constraint update home0 score=INFINITY"})
     void saysAtOnceThatTheMoveIsNotPossible(String obstacle) {
@@ -126,8 +135,15 @@ class PlannedMoveTest {
         assertThat(terminal.err()).contains("server0 cannot move to node5 now", "systole why server0 node5");
     }
 
-    @Test
-    void aMoveToANodeWhereTheResourceFailsIsCancelled() {
+    /** With the fail count, the node is banned, and the command must not wait. */
+    @ParameterizedTest
+    @CsvSource({"0, 1", "INFINITY, 600"})
+    @Timeout(60)
+    void aMoveToANodeWhereTheResourceFailsIsCancelled(String failCount, String seconds) {
+        Element count = Element.of("transient_attributes", "id", "t")
+                .and(Element.of("instance_attributes", "id", "i")
+                        .and(Element.of("nvpair", "id", "c", "name", "fail-count-server0_fs#start_0")
+                                .with("value", failCount)));
         Element failure = Element.of(
                 "lrm_rsc_op",
                 "id",
@@ -147,10 +163,10 @@ class PlannedMoveTest {
         cluster.then(cib -> cib.replacing(cib.childOrEmpty("status")
                 .mapChildren(state -> state.attribute("uname", "").equals("node5")
                         ? state.mapChildren(lrm -> lrm.mapChildren(all -> all.mapChildren(
-                                history -> history.id().startsWith("server0") ? history.and(failure) : history)))
+                                history -> history.id().startsWith("server0") ? history.and(failure) : history))).and(count)
                         : state)));
 
-        assertThat(run("systole", "move", "server0", "node5", "--timeout", "1")).isEqualTo(ExitCode.TIMEOUT);
+        assertThat(run("systole", "move", "server0", "node5", "--timeout", seconds)).isEqualTo(ExitCode.TIMEOUT);
         assertThat(terminal.err()).contains("the move was cancelled");
         assertThat(constraint("cli-prefer-server0")).isEmpty();
     }
