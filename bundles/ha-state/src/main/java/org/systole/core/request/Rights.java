@@ -109,8 +109,8 @@ public final class Rights {
     /** Whether the caller could disable the resource and enable it again, which has the effect of a restart. */
     private boolean writesTargetRole(Access by, ResourceId id) {
         Element resource = rules.resource(id);
-        Element set = resource.child("meta_attributes")
-                .orElse(Element.of("meta_attributes", "id", id + "-meta_attributes"));
+        Element set =
+                resource.child("meta_attributes").orElse(Element.of("meta_attributes", "id", id + "-meta_attributes"));
         Element changed = resource.children("meta_attributes")
                 .flatMap(own -> own.children("nvpair"))
                 .filter(pair -> pair.attribute("name", "").equals("target-role"))

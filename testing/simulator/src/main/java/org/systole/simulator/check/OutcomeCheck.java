@@ -106,8 +106,9 @@ public final class OutcomeCheck implements Check {
     /** Whatever becomes of its caller, a restart disables nothing. */
     private Optional<Violation> leftDisabled() {
         Episode episode = facts.episode();
-        List<Step> commands =
-                episode.steps.stream().filter(step -> step.command().isPresent()).toList();
+        List<Step> commands = episode.steps.stream()
+                .filter(step -> step.command().isPresent())
+                .toList();
         if (commands.isEmpty() || !commands.stream().allMatch(step -> step.startsWith(RESTART))) {
             return Optional.empty();
         }

@@ -27,7 +27,8 @@ final class FollowUps {
         }
         Matcher restart = RESTART.matcher(previous);
         if (restart.matches() && moment.cluster.isBusy()) {
-            return Optional.of("power-cut " + moment.dice.oneOf(restart.group(1), moment.victim().value()));
+            return Optional.of("power-cut "
+                    + moment.dice.oneOf(restart.group(1), moment.victim().value()));
         }
         if (HIDES_A_SERVICE.matcher(previous).matches()) {
             return Optional.of(probeAgain(previous.split(" ", -1), moment));

@@ -26,8 +26,9 @@ final class ResourceEvents {
                         "systole resource cleanup",
                         "crm_resource -r " + id + " --cleanup",
                         "crm_failcount -r " + id + " -D")),
-                onResource((moment, id) ->
-                        moment.dice.oneOf("systole resource restart " + id, "crm_resource -r " + id + " --restart" + moment.dice.maybe(0.5, " -N " + moment.node()))),
+                onResource((moment, id) -> moment.dice.oneOf(
+                        "systole resource restart " + id,
+                        "crm_resource -r " + id + " --restart" + moment.dice.maybe(0.5, " -N " + moment.node()))),
                 EventKind.ifPossible(moment -> moment.running()
                         .map(instance -> moment.change(
                                 "systole resource fail " + instance.resource() + " " + instance.node()))));

@@ -162,11 +162,13 @@ class PlannedMoveTest {
                 "0");
         cluster.then(cib -> cib.replacing(cib.childOrEmpty("status")
                 .mapChildren(state -> state.attribute("uname", "").equals("node5")
-                        ? state.mapChildren(lrm -> lrm.mapChildren(all -> all.mapChildren(
-                                history -> history.id().startsWith("server0") ? history.and(failure) : history))).and(count)
+                        ? state.mapChildren(lrm -> lrm.mapChildren(all -> all.mapChildren(history ->
+                                        history.id().startsWith("server0") ? history.and(failure) : history)))
+                                .and(count)
                         : state)));
 
-        assertThat(run("systole", "move", "server0", "node5", "--timeout", seconds)).isEqualTo(ExitCode.TIMEOUT);
+        assertThat(run("systole", "move", "server0", "node5", "--timeout", seconds))
+                .isEqualTo(ExitCode.TIMEOUT);
         assertThat(terminal.err()).contains("the move was cancelled");
         assertThat(constraint("cli-prefer-server0")).isEmpty();
     }

@@ -32,7 +32,8 @@ class ResourceRestartTest {
 
     /** The cluster after the request, while server0_fs has not stopped. */
     private static Element marked(Element element) {
-        if (element.name().equals("node_state") && element.attribute("uname", "").equals("node1")) {
+        if (element.name().equals("node_state")
+                && element.attribute("uname", "").equals("node1")) {
             Element pair = Element.of("nvpair", "id", "r", "name", "#restart-server0_fs", "value", "STOP");
             return element.and(Element.of("transient_attributes", "id", "t")
                     .and(Element.of("instance_attributes", "id", "i").and(pair)));

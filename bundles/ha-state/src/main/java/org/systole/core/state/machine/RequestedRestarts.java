@@ -32,8 +32,8 @@ public final class RequestedRestarts {
                 .filter(node -> node.online() && only.map(node.node()::equals).orElse(true))
                 .flatMap(node -> node.resources().keySet().stream()
                         .filter(id -> isActive(node.resources().get(id)))
-                        .filter(id ->
-                                members.stream().anyMatch(member -> state.facts().sameResource(member, id)))
+                        .filter(id -> members.stream()
+                                .anyMatch(member -> state.facts().sameResource(member, id)))
                         .map(id -> new Entry.SetAttribute(
                                 node.node(), RestartPhase.attribute(id), Optional.of(RestartPhase.STOP.name()), at)))
                 .toList();
@@ -82,10 +82,7 @@ public final class RequestedRestarts {
 
     private static boolean hasFailedToStop(ResourceId id, ResourceRecord record) {
         OperationRecord last = record.history().get(id + "_last_0");
-        return record.pending().isEmpty()
-                && last != null
-                && last.operation().equals("stop")
-                && !last.asExpected();
+        return record.pending().isEmpty() && last != null && last.operation().equals("stop") && !last.asExpected();
     }
 
     /** The instances of an anonymous clone share their ID, so nothing shows that one has replaced another. */

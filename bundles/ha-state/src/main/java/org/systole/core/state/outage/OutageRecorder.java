@@ -188,7 +188,10 @@ public final class OutageRecorder {
             return; // the entry was refused
         }
         context = context.withShutdown(context.shutdown().after(entry, after));
-        if (entry instanceof Entry.Configure || entry instanceof Entry.Joined || entry instanceof Entry.Ticket || RequestedRestarts.isRequest(entry)) {
+        if (entry instanceof Entry.Configure
+                || entry instanceof Entry.Joined
+                || entry instanceof Entry.Ticket
+                || RequestedRestarts.isRequest(entry)) {
             context = context.afterPlannedChange(stamp.millis());
         } else if (entry instanceof Entry.SetAttribute set) {
             noteAttribute(set);
