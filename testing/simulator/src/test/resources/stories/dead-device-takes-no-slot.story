@@ -7,3 +7,4 @@ configure resource create r0 ocf:sim:Service op monitor interval=4s clone interl
 configure resource create r1 ocf:sim:Stateful op monitor interval=4s op monitor interval=3s role=Promoted promotable interleave=true ordered=true clone-max=1
 configure resource create r2 ocf:sim:Service op monitor interval=4s meta migration-threshold=3 clone clone-max=1
 configure constraint location r2-clone prefers node2=50
+idle: root@node1$ systole status

@@ -84,6 +84,9 @@ public final class SecretLifeCheck implements Check {
                 facts.cluster.report(
                         "secret-inherited", "the new " + resource.id() + " has the deleted one's password");
             }
+            if (password(after, resource).equals(old)) {
+                ended.remove(resource.id()); // it is this resource's own from now on
+            }
             boolean isRollback = steps.stream().allMatch(step -> step.startsWith("systole config rollback"));
             if (!isRollback && SecretCheck.isLost(after, resource)) {
                 reused.add(resource.id());
