@@ -63,8 +63,7 @@ public final class PlannedMove {
         warnOfMissingAgents();
         warnIfNotPlanned();
         List<Failure> earlier = failuresThere();
-        ResourceMoves.allow(session, id, node);
-        ResourceMoves.put(session, preference(id, node));
+        ResourceMoves.putForMove(session, ResourceMoves.banId(id, node), List.of(preference(id, node)));
         if (session.isDryRun()) {
             return ExitCode.OK;
         }

@@ -6,8 +6,11 @@ import java.time.Instant;
 import java.time.Period;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.systole.cib.CibRequest.Operation;
@@ -65,18 +68,31 @@ public record ResourceMoves(Session session, String id, boolean promoted, Option
                                     "; use --force to pin it there.",
                                     "; use systole constraint location to pin it there."));
         }
-        Element constraint = location(preferenceId(id), node, "INFINITY");
-        allow(session, id, node);
-        put(session, constraint);
+        Optional<String> left = now.stream().filter(old -> force && now.size() == 1 && !old.equals(node)).findFirst();
+        List<Element> constraints = new ArrayList<>(List.of(location(preferenceId(id), node, "INFINITY")));
+        if (left.isPresent()) {
+            constraints.add(location(banId(id, left.get()), left.get(), "-INFINITY"));
+        }
+        putForMove(session, banId(id, node), constraints);
         notice("It prefers " + node + " with score INFINITY");
-        return force && now.size() == 1 && !now.contains(node) ? ban(Optional.of(now.get(0))) : ExitCode.OK;
+        left.ifPresent(this::noticeBan);
+        return ExitCode.OK;
     }
 
-    /** Removes an earlier ban from the node, which would prevent a move there. */
-    static void allow(Session session, String id, String node) throws Refusal {
-        if (!session.isDryRun() && leftBy(session.cib(), id, Optional.of(node)).contains(banId(id, node))) {
-            session.delete("rsc_location", banId(id, node));
+    /** Adds the constraints of a move and deletes an earlier ban from its target, in one change. */
+    static void putForMove(Session session, String ban, List<Element> constraints) throws Refusal {
+        Element cib = session.cib();
+        Element configuration = cib.childOrEmpty("configuration");
+        Element existing = configuration.childOrEmpty("constraints");
+        if (constraints.size() == 1 && existing.children().stream().noneMatch(c -> c.id().equals(ban))) {
+            put(session, constraints.getFirst()); // unlike a patch, this cannot conflict with another move
+            return;
         }
+        SequencedMap<String, Element> next = new LinkedHashMap<>();
+        Stream.concat(existing.children().stream(), constraints.stream()).forEach(c -> next.put(c.id(), c));
+        next.remove(ban);
+        Element edited = cib.replacing(configuration.replacing(existing.withChildren(List.copyOf(next.values()))));
+        session.change(Operation.PATCH, ConfigurationEdit.patch(cib, edited));
     }
 
     /** Keeps the resource off a node; by default, off its current one. */
@@ -93,8 +109,12 @@ public record ResourceMoves(Session session, String id, boolean promoted, Option
         }
         String node = nodes.get(0);
         put(session, location(banId(id, node), node, "-INFINITY"));
-        notice("It cannot run on " + node + ", even if that is the last node,");
+        noticeBan(node);
         return ExitCode.OK;
+    }
+
+    private void noticeBan(String node) {
+        notice("It cannot run on " + node + ", even if that is the last node,");
     }
 
     /** Adds the constraint, or puts it in place of the one an earlier call left under the same id. */
