@@ -17,6 +17,10 @@ public final class AttributeWriters {
 
     private AttributeWriters() {}
 
+    public static boolean isScore(String name) {
+        return name.startsWith(SCORE);
+    }
+
     /**
      * The name and the value of the record that must change when an attribute is set or deleted.
      *
@@ -28,7 +32,7 @@ public final class AttributeWriters {
         String last = attributes.get(name);
         boolean current =
                 value.isPresent() ? last != null && recorded != null && !recorded.contains(" ") : last == null;
-        if (current || name.startsWith(SCORE) || name.startsWith(NodeRecord.PRIVATE)) {
+        if (current || isScore(name) || name.startsWith(NodeRecord.PRIVATE)) {
             return Optional.empty();
         }
         return caller.get()

@@ -57,7 +57,8 @@ public final class PreviewCheck implements Check {
 
     @Override
     public void settled() {
-        Optional<Step> step = facts.episode().onlyCause();
+        // The end of a lease is a later event.
+        Optional<Step> step = facts.episode().onlyCause().filter(cause -> !cause.words().contains("expires"));
         Optional<Shell.Result> result = step.flatMap(facts.episode()::result);
         if (result.isPresent() && preview.isPresent()) {
             compare(step.get(), preview.get(), result.get());

@@ -85,6 +85,26 @@ class ForecastCommandsTest {
     }
 
     @Test
+    void whatAnAgentWritesWithOtherParametersIsNotKnown() {
+        assertThat(output(WEB + PING, "systole resource update ping size=2 --dry-run"))
+                .contains("is not known", "the agent of ping");
+    }
+
+    @Test
+    void theLossOfAllNodesStopsEverything() {
+        assertThat(output(WEB, "systole simulate --node-fail node1 --node-fail node2 --node-fail node3"))
+                .contains("web: node2 -> stopped")
+                .doesNotContain("No resource");
+    }
+
+    @Test
+    void aMoveShowsTheEndOfAnEarlierBan() {
+        String story = WEB + "idle: root@node1$ systole resource ban web node3\n";
+
+        assertThat(output(story, "systole resource move web node3 --dry-run")).contains("web: node2 -> node3");
+    }
+
+    @Test
     void theFirstPromotionIsNotKnown() {
         assertThat(output(WEB, "systole resource create db ocf:sim:Stateful promotable --dry-run"))
                 .contains("start db:0", "is not known", "the agent of db")

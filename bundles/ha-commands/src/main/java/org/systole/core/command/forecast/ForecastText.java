@@ -5,6 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -78,11 +80,16 @@ record ForecastText(Forecast before, Forecast after) {
         List<String> out = new ArrayList<>();
         Map<String, List<NodeId>> nodesBefore = nodesByPrimitive(before.plan());
         Map<String, List<NodeId>> nodesAfter = nodesByPrimitive(after.plan());
-        after.plan().placement().forEach((id, nodes) -> {
+        SortedMap<ResourceId, SortedSet<NodeId>> placement = new TreeMap<>(after.plan().placement());
+        // No plan has a deleted resource in the end, and none is made once all nodes are gone.
+        before.plan().placement().keySet().stream()
+                .filter(id -> !nodesAfter.containsKey(primitive(id)))
+                .forEach(id -> placement.put(id, new TreeSet<>()));
+        placement.forEach((id, nodes) -> {
             Set<NodeId> earlier = before.plan().placement().getOrDefault(id, new TreeSet<>());
             // The instances of a clone can get other numbers, although each stays on its node.
             if (!earlier.equals(nodes)
-                    && !nodesAfter.get(primitive(id)).equals(nodesBefore.getOrDefault(primitive(id), List.of()))) {
+                    && !nodesAfter.getOrDefault(primitive(id), List.of()).equals(nodesBefore.getOrDefault(primitive(id), List.of()))) {
                 out.add(id + ": " + places(earlier) + " -> " + places(nodes));
             }
         });

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -40,6 +41,9 @@ final class AssumedAgents {
 
     /** The resources that have started although no node has recorded what they write. */
     private final SortedSet<ResourceId> unobserved = new TreeSet<>();
+
+    /** Those that have written attributes, and have got other parameters since. */
+    private final SortedSet<ResourceId> reconfigured = new TreeSet<>();
 
     AssumedAgents(ClusterState initial) {
         this.initial = initial;
@@ -84,11 +88,21 @@ final class AssumedAgents {
             default -> before;
         };
         changed.put(key, after);
+        if (intent.renews() && writesWithOtherParameters(state, intent.resource())) {
+            reconfigured.add(intent.resource());
+        }
         if (after != before || intent.operation().equals("stop")) {
             write(node, intent.resource(), after);
         }
         int found = after == Known.STOPPED ? NOT_RUNNING : after == Known.PROMOTED ? PROMOTED : 0;
         return new Event.Execution(false, OperationRecord.Ended.DONE, intent.isProbe() ? found : 0, "", 0);
+    }
+
+    private boolean writesWithOtherParameters(ClusterState state, ResourceId resource) {
+        return !state.facts().definition(resource).equals(initial.facts().definition(resource))
+                && initial.nodes().values().stream()
+                        .flatMap(node -> AttributeWriters.of(node, primitive(resource)).keySet().stream())
+                        .anyMatch(name -> !AttributeWriters.isScore(name));
     }
 
     private static Known initialRole(NodeRecord node, ResourceId resource) {
@@ -140,19 +154,17 @@ final class AssumedAgents {
                         .filter(name -> !name.startsWith("#"))
                         .distinct()
                         .anyMatch(name -> !isDefined(state, name));
-        List<String> writers = unobserved.stream()
-                .filter(id -> awaited
-                        || state.facts()
-                                .primitive(id)
-                                .filter(Primitive::promotable)
-                                .isPresent())
+        Stream<ResourceId> firstStarts = unobserved.stream()
+                .filter(id -> awaited || state.facts().primitive(id).filter(Primitive::promotable).isPresent());
+        List<String> writers = Stream.concat(firstStarts, reconfigured.stream())
+                .distinct()
                 .map(ResourceId::value)
                 .limit(MAX_NAMED)
                 .toList();
         return writers.isEmpty()
                 ? List.of()
                 : List.of("it depends on the attributes that the agent of " + String.join(" or ", writers)
-                        + " writes once it runs");
+                        + " will write");
     }
 
     private static boolean isDefined(ClusterState state, String attribute) {
