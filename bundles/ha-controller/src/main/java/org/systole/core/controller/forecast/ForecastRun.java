@@ -119,7 +119,7 @@ final class ForecastRun {
             if (endJoins() || endOperations() || endFencings() || endShutdowns()) {
                 pauseMillis = FIRST_PAUSE_MILLIS;
             } else {
-                settled = !makePlan() && !pause();
+                settled = events.isEmpty() && !makePlan() && !pause();
             }
             deliver();
         }
