@@ -19,8 +19,8 @@ import org.systole.core.request.Verb;
 
 /**
  * Node attributes as the agents of this node set them. Each is put to the cluster until it is written, however long
- * nobody leads; what is said meanwhile takes its place, and is seen here at once. One request at a time is on its way
- * for an attribute, so that the newest value is written last.
+ * nobody leads; what is said meanwhile takes its place, and is seen here at once. The newest value is sent again unless
+ * its request ends last, so that it is written last.
  */
 public final class AgentAttributes implements NodeServices.Service, AutoCloseable {
     /** What an agent waits for the cluster at most, while there is one. */
@@ -57,7 +57,7 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
     /** What one attribute of one node is to be; guarded by the outer object. */
     private static final class Wanted {
         private Verb.SetTransientAttribute newest;
-        private boolean underWay;
+        private int underWay;
         private CompletableFuture<Answer> written = new CompletableFuture<>();
         private long writtenAt;
     }
@@ -83,12 +83,14 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
                 .map(i -> i.applyTo(unwritten.orElseThrow().newest.value()))
                 .or(verb::value);
         Wanted one = ofNode.computeIfAbsent(verb.name(), n -> new Wanted());
+        // The coordinator must learn within the delay that a value is outdated, or it would write that value.
+        boolean supersedes = one.newest != null && one.newest.delayMillis() > 0 && !one.newest.value().equals(value);
         one.newest = new Verb.SetTransientAttribute(verb.node(), verb.name(), value, verb.origin(), delay.toMillis());
         if (one.written.isDone()) {
             one.written = new CompletableFuture<>();
         }
         CompletableFuture<Answer> written = one.written;
-        if (!one.underWay) {
+        if (one.underWay == 0 || supersedes) {
             send(one);
         }
         Answer taken = new Answer.Done(verb.name() + " of " + verb.node() + " was accepted and will be written");
@@ -114,7 +116,7 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
     }
 
     private void send(Wanted one) {
-        one.underWay = true;
+        one.underWay++;
         Verb.SetTransientAttribute sent = one.newest;
         Duration limit = sent.node().equals(now.get().self()) ? TRY : TRY_OF_OTHERS;
         cluster.submit(sent, limit.plusMillis(sent.delayMillis()))
@@ -123,7 +125,9 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
     }
 
     private synchronized void ended(Wanted one, Verb.SetTransientAttribute sent, Answer answer) {
-        one.underWay = false;
+        if (--one.underWay > 0) {
+            return;
+        }
         boolean hopeless = !now.get().state().nodes().containsKey(sent.node())
                 || !maySpeakOf(sent.node())
                 || (answer instanceof Answer.Refused refused && refused.code() == Rights.FORBIDDEN);
@@ -138,7 +142,7 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
     }
 
     private synchronized void sendAgain(Wanted one) {
-        if (!closed && !one.underWay) {
+        if (!closed && one.underWay == 0) {
             send(one);
         }
     }

@@ -118,6 +118,30 @@ class AgentAttributesTest {
         assertThat(asked).hasSize(2);
     }
 
+    @Test
+    void aDelayedValueIsSupersededWithinItsDelay() {
+        take("0", Duration.ofSeconds(5));
+        take("0", null);
+        take("1", null);
+        assertThat(asked).extracting(one -> one.verb().value().orElseThrow()).containsExactly("0", "1");
+
+        asked.get(0).answer().complete(new Answer.Done("superseded"));
+        asked.get(1).answer().complete(new Answer.Done("unchanged"));
+
+        assertThat(asked).hasSize(2);
+    }
+
+    @Test
+    void theNewestValueIsRepeatedIfADelayedOneWasWrittenAfterIt() {
+        take("0", Duration.ofSeconds(5));
+        take("1", null);
+
+        asked.get(1).answer().complete(new Answer.Done("unchanged"));
+        asked.get(0).answer().complete(new Answer.Done("written"));
+
+        assertThat(asked).extracting(one -> one.verb().value().orElseThrow()).containsExactly("0", "1", "1");
+    }
+
     /** Else the one that was promoted meanwhile could be demoted when this node is back. */
     @Test
     void whatANodeOutsideTheMajoritySaysOfOthersDoesNotCount() {
@@ -195,8 +219,7 @@ class AgentAttributesTest {
         increment();
         asked.get(0).answer().complete(new Answer.Done("5"));
 
-        assertThat(asked).hasSize(2);
-        assertThat(asked.get(1).verb().value()).contains("7");
-        assertThat(asked.get(1).verb().increment()).isEmpty();
+        assertThat(asked.getLast().verb().value()).contains("7");
+        assertThat(asked).allMatch(one -> one.verb().increment().isEmpty());
     }
 }
