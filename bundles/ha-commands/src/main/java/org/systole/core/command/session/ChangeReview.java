@@ -11,16 +11,19 @@ import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.cib.change.Alterations;
 import org.systole.cib.change.CibChanges;
+import org.systole.cib.patch.CibPatch;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.access.GuardedCluster;
 import org.systole.core.command.check.Mistakes;
 import org.systole.core.command.check.Outage;
 import org.systole.core.command.check.ProposedChange;
 import org.systole.core.command.check.ServiceImpact;
 import org.systole.core.model.Problem;
 import org.systole.core.request.NotAllowed;
+import org.systole.core.request.Verb;
 import org.systole.core.state.KeptSecrets;
 
 /**
@@ -98,11 +101,19 @@ public record ChangeReview(Session session, Policy policy) {
             printDifference(change);
         }
         // A form has no --safe, and its user may not know what a constraint does.
-        if (impact.isPresent() && isForm() && change.findings().stream().noneMatch(Finding::isError)) {
+        if (impact.isPresent() && isForm() && isPermitted(change) && change.findings().stream().noneMatch(Finding::isError)) {
             confirm(impact.get(), impact.get().lastingOutages());
         }
         // No plan is made for a configuration that the cluster has not found valid.
         return session.reviewed(() -> warnings(mistakes, impact, true));
+    }
+
+    /** A caller without the right is told so when the change is submitted, and is not asked to confirm it. */
+    private boolean isPermitted(ProposedChange change) {
+        CibRequest request = session.request(
+                CibRequest.Operation.PATCH, "", Optional.of(CibPatch.changes(change.before(), change.after())), "");
+        return !(session.cluster() instanceof GuardedCluster guarded)
+                || guarded.refusal(new Verb.ChangeConfiguration(request, session.origin())).isEmpty();
     }
 
     private boolean isForm() {
