@@ -80,7 +80,7 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
                     "Nothing was stopped, because " + missing.get().cause());
         }
         Optional<Instance> held =
-                affected.stream().filter(instance -> !instance.managed()).findFirst();
+                affected.stream().filter(instance -> !instance.managed() || instance.blocked()).findFirst();
         if (held.isPresent()) {
             throw new Refusal(
                     ExitCode.UNSAFE,
