@@ -46,7 +46,7 @@ final class PredictedSteps {
 
     /** A forecast ends before a fenced node returns. */
     Optional<String> difference(String text) {
-        if (text.contains(NOT_KNOWN)) {
+        if (text.contains(NOT_KNOWN) || text.contains("although it is invalid")) {
             return Optional.empty();
         }
         List<Observation> seen = facts.episode().observations.stream()

@@ -57,6 +57,20 @@ class ForecastCommandsTest {
     }
 
     @Test
+    void whatASurvivorStopsBeforeItsTakeoverIsNotBlockedAfterwards() {
+        assertThat(output(WEB + "setup voters 2\n", "systole simulate --node-fail node1 --node-standby node2"))
+                .contains("stop web on node2")
+                .doesNotContain("could not");
+    }
+
+    @Test
+    void aCloneOnlyLosesTheInstanceOfTheLostNode() {
+        assertThat(output(WEB + PING, "systole simulate --node-fail node1"))
+                .containsPattern("ping:\\d: node1 -> stopped")
+                .doesNotContainPattern("ping:\\d: node[23]");
+    }
+
+    @Test
     void aNodeThatBootsGetsItsServiceBack() {
         String story = WEB + "configure resource defaults resource-stickiness=0\nidle: shut-down node2\n";
 

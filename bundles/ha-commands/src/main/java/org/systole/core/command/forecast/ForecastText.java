@@ -1,9 +1,7 @@
 package org.systole.core.command.forecast;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -75,34 +73,34 @@ record ForecastText(Forecast before, Forecast after) {
                 .toList();
     }
 
-    /** Where instances end up, for those whose place differs. */
+    /** The instances of a clone can get other numbers, so only the nodes that a primitive leaves or gains count. */
     private List<String> moves() {
-        List<String> out = new ArrayList<>();
-        Map<String, List<NodeId>> nodesBefore = nodesByPrimitive(before.plan());
-        Map<String, List<NodeId>> nodesAfter = nodesByPrimitive(after.plan());
-        SortedMap<ResourceId, SortedSet<NodeId>> placement = new TreeMap<>(after.plan().placement());
-        // No plan has a deleted resource in the end, and none is made once all nodes are gone.
-        before.plan().placement().keySet().stream()
-                .filter(id -> !nodesAfter.containsKey(primitive(id)))
-                .forEach(id -> placement.put(id, new TreeSet<>()));
-        placement.forEach((id, nodes) -> {
-            Set<NodeId> earlier = before.plan().placement().getOrDefault(id, new TreeSet<>());
-            // The instances of a clone can get other numbers, although each stays on its node.
-            if (!earlier.equals(nodes)
-                    && !nodesAfter.getOrDefault(primitive(id), List.of()).equals(nodesBefore.getOrDefault(primitive(id), List.of()))) {
-                out.add(id + ": " + places(earlier) + " -> " + places(nodes));
-            }
-        });
-        return out;
+        SortedMap<String, SortedMap<NodeId, ResourceId>> earlier = instancesByPrimitive(before.plan());
+        SortedMap<String, SortedMap<NodeId, ResourceId>> later = instancesByPrimitive(after.plan());
+        SortedSet<String> primitives = new TreeSet<>(earlier.keySet());
+        primitives.addAll(later.keySet());
+        List<String> lines = new ArrayList<>();
+        for (String primitive : primitives) {
+            SortedMap<NodeId, ResourceId> left = new TreeMap<>(earlier.getOrDefault(primitive, new TreeMap<>()));
+            SortedMap<NodeId, ResourceId> gained = new TreeMap<>(later.getOrDefault(primitive, new TreeMap<>()));
+            List<NodeId> kept = left.keySet().stream().filter(gained::containsKey).toList();
+            kept.forEach(left::remove);
+            kept.forEach(gained::remove);
+            left.forEach((node, instance) -> lines.add(instance + ": " + node + " -> "
+                    + (gained.isEmpty() ? "stopped" : gained.pollFirstEntry().getKey())));
+            gained.forEach((node, instance) -> lines.add(instance + ": stopped -> " + node));
+        }
+        return lines;
     }
 
-    private static Map<String, List<NodeId>> nodesByPrimitive(Plan plan) {
-        Map<String, List<NodeId>> nodes = new TreeMap<>();
-        plan.placement()
-                .forEach((id, placed) -> nodes.computeIfAbsent(primitive(id), _ -> new ArrayList<>())
-                        .addAll(placed));
-        nodes.values().forEach(Collections::sort);
-        return nodes;
+    private static SortedMap<String, SortedMap<NodeId, ResourceId>> instancesByPrimitive(Plan plan) {
+        SortedMap<String, SortedMap<NodeId, ResourceId>> all = new TreeMap<>();
+        plan.placement().forEach((instance, nodes) -> nodes.forEach(node -> {
+            // Several unique instances can share a node.
+            String key = all.getOrDefault(primitive(instance), new TreeMap<>()).containsKey(node) ? instance.value() : primitive(instance);
+            all.computeIfAbsent(key, _ -> new TreeMap<>()).put(node, instance);
+        }));
+        return all;
     }
 
     private static String primitive(ResourceId instance) {
@@ -110,6 +108,6 @@ record ForecastText(Forecast before, Forecast after) {
     }
 
     private static String places(Set<NodeId> nodes) {
-        return nodes.isEmpty() ? "stopped" : nodes.stream().map(NodeId::value).collect(Collectors.joining(" "));
+        return nodes.stream().map(NodeId::value).collect(Collectors.joining(" "));
     }
 }

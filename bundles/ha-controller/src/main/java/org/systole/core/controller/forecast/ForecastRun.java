@@ -67,6 +67,9 @@ final class ForecastRun {
     /** A round takes longer than the coordinator gathers changes for a plan. */
     private static final long ROUND_MILLIS = 110;
 
+    /** Above every real index, and within the 18 digits that a request for a reprobe can name. */
+    private static final long FIRST_INDEX = 100_000_000_000_000_000L;
+
     private static final long FIRST_PAUSE_MILLIS = 1000;
     private static final long REQUEST_TICKET = 1;
 
@@ -98,8 +101,7 @@ final class ForecastRun {
         this.at = at;
         this.planner = planner;
         this.agents = new AssumedAgents(state);
-        // Above every real index, and below those that a node without quorum uses.
-        this.position = new Position(state.coordinatorTerm(), Long.MAX_VALUE / 4);
+        this.position = new Position(state.coordinatorTerm(), FIRST_INDEX);
         this.leader = state.coordinator();
     }
 
@@ -423,6 +425,7 @@ final class ForecastRun {
     /** Lets time pass if the cluster may be waiting for that, and returns whether it did. */
     private boolean pause() {
         boolean waiting = leader.isEmpty()
+                || controllers.values().stream().anyMatch(ForecastRun::hasActedWithoutQuorum)
                 || waits().stream().anyMatch(wait -> wait.deadline().isPresent())
                 || state.nodes().values().stream().anyMatch(node -> node.online() && node.draining());
         if (!waiting || waitedMillis >= HORIZON_MILLIS) {
@@ -433,6 +436,11 @@ final class ForecastRun {
         pauseMillis *= 2;
         tellAll(new Event.Tick());
         return true;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // states are immutable
+    private static boolean hasActedWithoutQuorum(NodeController controller) {
+        return controller.displayedState() != controller.state();
     }
 
     private List<Wait> waits() {
