@@ -130,6 +130,10 @@ final class AssumedAgents {
                 () -> unobserved.add(resource));
     }
 
+    private boolean ranAtFirst(ResourceId resource) {
+        return initial.nodes().values().stream().anyMatch(node -> initialRole(node, resource) == Known.STARTED);
+    }
+
     private void set(NodeRecord node, String name, Optional<String> value) {
         written.put(List.of(node.node(), name), new Entry.SetAttribute(node.node(), name, value, 0));
     }
@@ -155,7 +159,7 @@ final class AssumedAgents {
                         .distinct()
                         .anyMatch(name -> !isDefined(state, name));
         Stream<ResourceId> firstStarts = unobserved.stream()
-                .filter(id -> awaited || state.facts().primitive(id).filter(Primitive::promotable).isPresent());
+                .filter(id -> (awaited && !ranAtFirst(id)) || state.facts().primitive(id).filter(Primitive::promotable).isPresent());
         List<String> writers = Stream.concat(firstStarts, reconfigured.stream())
                 .distinct()
                 .map(ResourceId::value)
