@@ -90,6 +90,7 @@ public final class SecretLifeCheck implements Check {
             boolean isRollback = steps.stream().allMatch(step -> step.startsWith("systole config rollback"));
             if (!isRollback && SecretCheck.isLost(after, resource)) {
                 reused.add(resource.id());
+                bySize.remove(resource.id()); // those passwords were its predecessor's
             }
             if (old.isPresent() && SecretCheck.isLost(after, resource) && !reused.contains(resource.id())) {
                 facts.cluster.report("secret-lost/rollback", resource.id() + " is back without its password");
