@@ -11,6 +11,7 @@ import org.systole.cib.view.Colocation;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.Instances;
+import org.systole.policy.state.Role;
 import org.systole.policy.state.RuntimeResource;
 
 /**
@@ -26,6 +27,7 @@ public final class MandatoryDependents {
      *
      * @param constraint id of the colocation
      * @param promoted whether only while it is promoted
+     * @param primaryPromoted whether only a promoted instance of the other one counts
      * @param label what the other one is called
      * @param primary all that the other one consists of, if several: it is there as long as any of it is
      * @param local whether only the instances on its own node count
@@ -34,6 +36,7 @@ public final class MandatoryDependents {
             ResourceActions work,
             String constraint,
             boolean promoted,
+            boolean primaryPromoted,
             String label,
             List<ResourceActions> primary,
             boolean local) {
@@ -56,12 +59,19 @@ public final class MandatoryDependents {
 
         /** Whether nothing of the primary will be there. */
         boolean deserted() {
-            return primary.stream().noneMatch(ResourceActions::willRun);
+            return primary.stream().noneMatch(this::counts);
+        }
+
+        /** Whether that instance will be there in the required role. */
+        private boolean counts(ResourceActions other) {
+            // An asymmetrical order forbids a promotion, but does not demote.
+            return other.willRun()
+                    && (!primaryPromoted || other.assignment.role() == Role.PROMOTED && !isUnpromotable(other));
         }
 
         /** Whether that instance, which cannot start, is on this one's node, and no other instance will be there. */
         boolean desertedBy(ResourceActions stuck) {
-            return local && isBeside(stuck) && primary.stream().noneMatch(other -> other.willRun() && isBeside(other));
+            return local && isBeside(stuck) && primary.stream().noneMatch(other -> counts(other) && isBeside(other));
         }
 
         private boolean isBeside(ResourceActions other) {
@@ -77,9 +87,8 @@ public final class MandatoryDependents {
             ClusterSnapshot snapshot, Instances instances, Map<ResourceId, ResourceActions> works) {
         MandatoryDependents followers = new MandatoryDependents();
         for (Colocation c : snapshot.configuration().colocations()) {
-            RuntimeResource primary = c.mandatory() && !c.primaryPromoted()
-                    ? instances.unit(c.primary()).orElse(null)
-                    : null;
+            RuntimeResource primary =
+                    c.mandatory() ? instances.unit(c.primary()).orElse(null) : null;
             RuntimeResource dependent = instances.unit(c.dependent()).orElse(null);
             if (primary != null && dependent != null && !bundled(primary)) {
                 followers.bind(
@@ -111,6 +120,7 @@ public final class MandatoryDependents {
                         works.get(i.id()),
                         c.id(),
                         c.dependentPromoted(),
+                        c.primaryPromoted(),
                         primary.id().value(),
                         shared.needed(),
                         local))
@@ -163,14 +173,22 @@ public final class MandatoryDependents {
     private List<ResourceActions> tell(ResourceActions work, Predicate<Follower> now) {
         List<ResourceActions> news = new ArrayList<>();
         boolean stuck = work.unseated || (work.managed() && work.start && !work.startable && !work.unstartable.none());
-        for (Primary primary : stuck ? byPrimary.getOrDefault(work, List.of()) : List.<Primary>of()) {
+        boolean affects = stuck || isUnpromotable(work);
+        for (Primary primary : affects ? byPrimary.getOrDefault(work, List.of()) : List.<Primary>of()) {
             for (Follower follower : primary.followers()) {
-                if (now.test(follower) && (follower.deserted() || follower.desertedBy(work)) && held(follower, work)) {
+                if ((stuck || follower.primaryPromoted())
+                        && now.test(follower)
+                        && (follower.deserted() || follower.desertedBy(work))
+                        && held(follower, work)) {
                     news.add(follower.work());
                 }
             }
         }
         return news;
+    }
+
+    private static boolean isUnpromotable(ResourceActions work) {
+        return work.promote && !work.promotable;
     }
 
     /** Nothing that it must be with will be there; returns whether that is news. */
@@ -190,7 +208,7 @@ public final class MandatoryDependents {
                 "COLOCATION",
                 follower.constraint(),
                 dependent + " must be colocated with " + follower.label() + " (" + follower.constraint()
-                        + "), which cannot start");
+                        + "), which cannot " + (follower.primaryPromoted() ? "be promoted" : "start"));
         return dependent.makeStartUnrunnable(reason) | dependent.requireStop(reason);
     }
 
