@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.Resource;
@@ -19,6 +20,7 @@ import org.systole.policy.state.Instance;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
+import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.RuntimeResource;
 
 /**
@@ -49,7 +51,7 @@ final class Capacity {
     private final ClusterSnapshot snapshot;
     private final NodeStatuses health;
 
-    /** By node, the healthy instances that need capacity there. Empty if a start may displace them. */
+    /** By node, the healthy instances that use capacity there, or are moving there. Empty if a start may displace them. */
     private final Map<NodeId, List<Instance>> running = new TreeMap<>();
 
     /** By node name, the instances that are migrating there. No step could free their capacity before they arrive. */
@@ -73,11 +75,10 @@ final class Capacity {
         if (counts() && snapshot.origin().staysWithoutStickiness()) {
             instances
                     .all()
-                    .filter(one ->
-                            one.active().size() == 1 && !one.active().get(0).failed())
                     .filter(one -> !need(one).isEmpty())
-                    .forEach(one -> running.computeIfAbsent(one.active().get(0).node(), node -> new ArrayList<>())
-                            .add(one));
+                    .forEach(one -> homes(one)
+                            .forEach(home -> running.computeIfAbsent(home, node -> new ArrayList<>())
+                                    .add(one)));
             instances
                     .all()
                     .forEach(one -> one.active().stream()
@@ -85,6 +86,16 @@ final class Capacity {
                             .forEach(target -> arriving.computeIfAbsent(target, node -> new ArrayList<>())
                                     .add(one)));
         }
+    }
+
+    /** The node on which the instance runs without a failure, and the one to which a move that has begun leads. */
+    private Stream<NodeId> homes(Instance instance) {
+        List<ResourceState> active = instance.active();
+        if (active.size() > 1 || active.stream().anyMatch(ResourceState::failed)) {
+            return Stream.empty();
+        }
+        return Stream.concat(active.stream().map(ResourceState::node), snapshot.returning(instance.id()).stream())
+                .distinct();
     }
 
     /** What runs inside a container takes its room where the container is, and none in it. */
