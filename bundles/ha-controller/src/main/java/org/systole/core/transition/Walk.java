@@ -166,7 +166,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
 
     /** Whether the step is done once its inputs are: a bracket, or what nodes see to by themselves. */
     private static boolean passes(Plan.Step step) {
-        return step.action() instanceof Action.Pseudo
+        return step.action() instanceof Action.Pseudo && !step.inFlight()
                 || step.action() instanceof Action.ClusterAction
                 || step.action() instanceof Action.ResourceAction o
                         && o.operation().byItself();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Colocation;
 import org.systole.cib.view.resource.RemoteNode;
@@ -15,8 +16,10 @@ import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatuses;
+import org.systole.policy.state.ResourceState;
 import org.systole.policy.state.RuntimeResource;
 import org.systole.policy.steps.actions.Act;
+import org.systole.policy.steps.actions.BlockReason;
 import org.systole.policy.steps.actions.Ordering;
 import org.systole.policy.steps.actions.ResourceActions;
 
@@ -130,6 +133,11 @@ public final class Sequence {
                     then.starts.forEach(t -> draft.waiveDuringFencing(f, t));
                 }
             }
+            if (relation.mandatory()
+                    && relation.firstAct().up()
+                    && relation.thenAct().up()) {
+                awaitDeparture(work, relation.then(), then.of(relation.thenAct()));
+            }
             if (hasWorkers && relation.renewsWith(work)) {
                 stopBeforeRenewal(then.of(relation.thenAct().opposite()), first.of(relation.firstAct()));
             }
@@ -144,6 +152,27 @@ public final class Sequence {
                             .forEach(f -> tie(relation, t, f));
                 }
             }
+        }
+    }
+
+    /**
+     * A plan can keep an anonymous clone's instance on a node that is sending it away. Nothing that needs it may start
+     * there; the plan after the migration decides again.
+     */
+    private void awaitDeparture(ResourceActions first, ResourceActions then, List<Integer> steps) {
+        if (steps.isEmpty() || !snapshot.origin().systole() || !first.managed() || !first.atHome() || first.start) {
+            return;
+        }
+        NodeId source = first.assignment.node().id();
+        if (then.assignment.assigned()
+                && then.assignment.node().id().equals(source)
+                && first.instance
+                        .on(source)
+                        .flatMap(ResourceState::migrationTarget)
+                        .isPresent()) {
+            int migration = draft.add(
+                    new Action.Pseudo("migrate_to", first.instance.id(), source.value()), true, BlockReason.NONE, "");
+            steps.forEach(step -> draft.orderMandatory(migration, step));
         }
     }
 
