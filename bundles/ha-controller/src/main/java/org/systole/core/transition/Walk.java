@@ -87,22 +87,35 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
             step.action().accept(collector.at(step));
         }
         collector.requiredProbes.outsideScopes().forEach(collector::operate);
-        SentCopies.nextSteps(state).stream()
-                .filter(next -> !stopsSender(plan, next))
-                .map(Walk::action)
-                .forEach(collector::operate);
+        for (SentCopies.NextStep next : SentCopies.nextSteps(state)) {
+            if (stopsSender(plan, next)) {
+                stopOnTarget(next, collector.intents).ifPresent(collector::operate);
+            } else {
+                Action.Operation operation = next.node().equals(next.sender()) ? Action.Operation.STOP : MIGRATE_FROM;
+                collector.operate(action(operation, next, next.timeout()));
+            }
+        }
         return new Walk(collector.intents, collector.fences, collector.waiting);
     }
 
-    private static Action.ResourceAction action(SentCopies.NextStep next) {
+    /**
+     * A migration that is given up before its {@code migrate_from} stops on both nodes. The plan does not see the
+     * instance on the target, so it would stop the prerequisites while the instance still runs there.
+     */
+    private static Optional<Action.ResourceAction> stopOnTarget(SentCopies.NextStep next, List<Intent> intents) {
+        return intents.stream()
+                .filter(intent -> !next.node().equals(next.sender())
+                        && intent.operation().equals("stop")
+                        && intent.resource().equals(next.resource())
+                        && intent.node().equals(next.sender()))
+                .findFirst()
+                .map(stop -> action(Action.Operation.STOP, next, Duration.ofMillis(stop.timeoutMillis())));
+    }
+
+    private static Action.ResourceAction action(
+            Action.Operation operation, SentCopies.NextStep next, Duration timeout) {
         return new Action.ResourceAction(
-                next.node().equals(next.sender()) ? Action.Operation.STOP : MIGRATE_FROM,
-                next.resource(),
-                next.resource(),
-                next.node(),
-                Duration.ZERO,
-                next.timeout(),
-                Optional.empty());
+                operation, next.resource(), next.resource(), next.node(), Duration.ZERO, timeout, Optional.empty());
     }
 
     private static boolean stopsSender(Plan plan, SentCopies.NextStep next) {
