@@ -343,13 +343,23 @@ public final class Run {
                 }
                 pause = Math.min(2 * pause, 16_000);
             }
-            if (waited > LIMIT_MILLIS || (complete && cluster.log.size() - entries > MOST_ENTRIES)) {
+            if (cluster.agenda.now() - Math.max(begun, lastCrash()) > LIMIT_MILLIS
+                    || (complete && cluster.log.size() - entries > MOST_ENTRIES)) {
                 Violation last =
                         unmet.orElse(new Violation("never-settles", "the last entries are " + cluster.log.newest()));
                 cluster.report(last.kind(), last.text());
                 cluster.halt();
             }
         }
+    }
+
+    /** A fault can make a service crash after each start. Each crash can cost another wait for the circuit breaker. */
+    private long lastCrash() {
+        return facts.episode().observations.stream()
+                .filter(seen -> seen.is(Observation.Kind.DIED, "crashed"))
+                .mapToLong(Observation::at)
+                .max()
+                .orElse(0);
     }
 
     private boolean machinesRest() {
