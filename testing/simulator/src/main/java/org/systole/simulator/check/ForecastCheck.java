@@ -94,9 +94,7 @@ public final class ForecastCheck implements Check {
             if (said.survived() || (said.healthy() && facts.cluster.nodes().size() > 1)) {
                 compareStatus(said);
             }
-            said.steps()
-                    .difference(said.simulation())
-                    .ifPresent(what -> report("preview/simulate", what + "; the forecast was:\n" + said.simulation()));
+            said.steps().compare("preview/simulate", said.simulation());
         });
         prediction = Optional.empty();
     }

@@ -45,9 +45,9 @@ final class PredictedSteps {
     }
 
     /** A forecast ends before a fenced node returns. */
-    Optional<String> difference(String text) {
+    void compare(String kind, String text) {
         if (text.contains(NOT_KNOWN) || text.contains("although it is invalid")) {
-            return Optional.empty();
+            return;
         }
         List<Observation> seen = facts.episode().observations.stream()
                 .takeWhile(observation -> observation.kind() != Observation.Kind.PROCESS_STARTED)
@@ -68,20 +68,38 @@ final class PredictedSteps {
                 .filter(observation -> observation.kind() == Observation.Kind.DIED)
                 .forEach(death -> predicted.remove(key(death.resource(), death.node())));
         SortedMap<String, String> actual = roles();
-        return seen.stream()
+        Optional<String> unannounced = seen.stream()
                 .filter(stop -> stop.kind() == Observation.Kind.STOPPED)
                 .filter(stop -> initialRoles.containsKey(key(stop.resource(), stop.node())))
                 .filter(stop -> !stops.contains(key(stop.resource(), stop.node())))
                 .findFirst()
-                .map(stop -> stop + " unannounced")
-                .or(() -> Optional.of("its steps lead to " + predicted + ", but the machines have " + actual)
-                        .filter(_ -> whole && !predicted.equals(actual)))
-                .or(() -> PLACE.matcher(text)
-                        .results()
-                        .filter(place -> whole && isService(place.group(1)))
-                        .filter(place -> !actual.containsKey(key(place.group(1), place.group(2))))
-                        .findFirst()
-                        .map(place -> "'" + place.group() + "' is not so"));
+                .map(stop -> stop + " unannounced");
+        if (unannounced.isPresent()) {
+            report(kind, unannounced.get(), text);
+        } else if (whole && !predicted.equals(actual)) {
+            report(
+                    withoutNodes(predicted).equals(withoutNodes(actual)) ? "preview/other-node" : kind,
+                    "its steps lead to " + predicted + ", but the machines have " + actual,
+                    text);
+        } else if (whole) {
+            PLACE.matcher(text)
+                    .results()
+                    .filter(place ->
+                            isService(place.group(1)) && !actual.containsKey(key(place.group(1), place.group(2))))
+                    .findFirst()
+                    .ifPresent(place -> report(kind, "'" + place.group() + "' is not so", text));
+        }
+    }
+
+    private static List<String> withoutNodes(SortedMap<String, String> roles) {
+        return roles.entrySet().stream()
+                .map(role -> role.getKey().replaceFirst(" on .*", " ") + role.getValue())
+                .sorted()
+                .toList();
+    }
+
+    private void report(String kind, String difference, String text) {
+        facts.cluster.report(kind + Circumstances.of(facts), difference + "; the forecast was:\n" + text);
     }
 
     private boolean isService(String id) {

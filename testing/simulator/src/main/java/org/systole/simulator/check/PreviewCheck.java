@@ -58,7 +58,8 @@ public final class PreviewCheck implements Check {
     @Override
     public void settled() {
         // The end of a lease is a later event.
-        Optional<Step> step = facts.episode().onlyCause().filter(cause -> !cause.words().contains("expires"));
+        Optional<Step> step =
+                facts.episode().onlyCause().filter(cause -> !cause.words().contains("expires"));
         Optional<Shell.Result> result = step.flatMap(facts.episode()::result);
         if (result.isPresent() && preview.isPresent()) {
             compare(step.get(), preview.get(), result.get());
@@ -102,10 +103,7 @@ public final class PreviewCheck implements Check {
                 .ifPresent(
                         lost -> facts.cluster.report("dry-run-omits-reset", lost + ", but the dry run said: " + text));
         if (!step.startsWith("systole (drill|rebalance|reboot)")) {
-            String circumstances = Circumstances.of(facts);
-            steps.difference(text)
-                    .ifPresent(what -> facts.cluster.report(
-                            "preview/dry-run" + circumstances, what + "; the dry run said:\n" + text));
+            steps.compare("preview/dry-run", text);
         }
     }
 

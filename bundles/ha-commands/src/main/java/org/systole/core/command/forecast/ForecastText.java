@@ -34,7 +34,7 @@ record ForecastText(Forecast before, Forecast after) {
         if (!caused.isEmpty()) {
             lines.add(Session.Forecast.STEPS);
             caused.forEach(step -> lines.add("  " + step));
-        } else if (moves.isEmpty() && after.complete()) {
+        } else if (moves.isEmpty() && after.unknown().isEmpty()) {
             lines.add("No resource would be affected.");
         }
         Stream.of(blocked(), moves, unknown()).forEach(lines::addAll);
@@ -83,7 +83,8 @@ record ForecastText(Forecast before, Forecast after) {
         for (String primitive : primitives) {
             SortedMap<NodeId, ResourceId> left = new TreeMap<>(earlier.getOrDefault(primitive, new TreeMap<>()));
             SortedMap<NodeId, ResourceId> gained = new TreeMap<>(later.getOrDefault(primitive, new TreeMap<>()));
-            List<NodeId> kept = left.keySet().stream().filter(gained::containsKey).toList();
+            List<NodeId> kept =
+                    left.keySet().stream().filter(gained::containsKey).toList();
             kept.forEach(left::remove);
             kept.forEach(gained::remove);
             left.forEach((node, instance) -> lines.add(instance + ": " + node + " -> "
@@ -95,11 +96,15 @@ record ForecastText(Forecast before, Forecast after) {
 
     private static SortedMap<String, SortedMap<NodeId, ResourceId>> instancesByPrimitive(Plan plan) {
         SortedMap<String, SortedMap<NodeId, ResourceId>> all = new TreeMap<>();
-        plan.placement().forEach((instance, nodes) -> nodes.forEach(node -> {
-            // Several unique instances can share a node.
-            String key = all.getOrDefault(primitive(instance), new TreeMap<>()).containsKey(node) ? instance.value() : primitive(instance);
-            all.computeIfAbsent(key, _ -> new TreeMap<>()).put(node, instance);
-        }));
+        plan.placement()
+                .forEach((instance, nodes) -> nodes.forEach(node -> {
+                    // Several unique instances can share a node.
+                    String key = all.getOrDefault(primitive(instance), new TreeMap<>())
+                                    .containsKey(node)
+                            ? instance.value()
+                            : primitive(instance);
+                    all.computeIfAbsent(key, _ -> new TreeMap<>()).put(node, instance);
+                }));
         return all;
     }
 

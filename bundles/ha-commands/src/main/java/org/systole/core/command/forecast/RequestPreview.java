@@ -40,8 +40,10 @@ record RequestPreview(String sentence, Optional<Scenario> scenario) {
             case Verb.Fail request ->
                 forecast(verb, request.resource() + " would be marked as failed on " + request.node() + ".");
             case Verb.Restart request ->
-                forecast(verb, request.resource() + " would be restarted"
-                        + request.node().map(node -> " on " + node).orElse("") + ".");
+                forecast(
+                        verb,
+                        request.resource() + " would be restarted"
+                                + request.node().map(node -> " on " + node).orElse("") + ".");
             case Verb.Fence request -> forecast(verb, fencing(request));
             case Verb.ConfirmDown request ->
                 forecast(verb, "Node " + request.node() + " would be marked as safely down.");

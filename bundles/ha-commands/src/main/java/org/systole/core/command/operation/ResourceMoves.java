@@ -68,7 +68,9 @@ public record ResourceMoves(Session session, String id, boolean promoted, Option
                                     "; use --force to pin it there.",
                                     "; use systole constraint location to pin it there."));
         }
-        Optional<String> left = now.stream().filter(old -> force && now.size() == 1 && !old.equals(node)).findFirst();
+        Optional<String> left = now.stream()
+                .filter(old -> force && now.size() == 1 && !old.equals(node))
+                .findFirst();
         List<Element> constraints = new ArrayList<>(List.of(location(preferenceId(id), node, "INFINITY")));
         if (left.isPresent()) {
             constraints.add(location(banId(id, left.get()), left.get(), "-INFINITY"));

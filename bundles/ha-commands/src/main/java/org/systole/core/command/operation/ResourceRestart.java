@@ -79,8 +79,9 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
                     ExitCode.UNSAFE,
                     "Nothing was stopped, because " + missing.get().cause());
         }
-        Optional<Instance> held =
-                affected.stream().filter(instance -> !instance.managed() || instance.blocked()).findFirst();
+        Optional<Instance> held = affected.stream()
+                .filter(instance -> !instance.managed() || instance.blocked())
+                .findFirst();
         if (held.isPresent()) {
             throw new Refusal(
                     ExitCode.UNSAFE,

@@ -101,7 +101,10 @@ public record ChangeReview(Session session, Policy policy) {
             printDifference(change);
         }
         // A form has no --safe, and its user may not know what a constraint does.
-        if (impact.isPresent() && isForm() && isPermitted(change) && change.findings().stream().noneMatch(Finding::isError)) {
+        if (impact.isPresent()
+                && isForm()
+                && isPermitted(change)
+                && change.findings().stream().noneMatch(Finding::isError)) {
             confirm(impact.get(), impact.get().lastingOutages());
         }
         // No plan is made for a configuration that the cluster has not found valid.
@@ -113,7 +116,8 @@ public record ChangeReview(Session session, Policy policy) {
         CibRequest request = session.request(
                 CibRequest.Operation.PATCH, "", Optional.of(CibPatch.changes(change.before(), change.after())), "");
         return !(session.cluster() instanceof GuardedCluster guarded)
-                || guarded.refusal(new Verb.ChangeConfiguration(request, session.origin())).isEmpty();
+                || guarded.refusal(new Verb.ChangeConfiguration(request, session.origin()))
+                        .isEmpty();
     }
 
     private boolean isForm() {

@@ -1,5 +1,6 @@
 package org.systole.core.controller.forecast;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -159,16 +160,29 @@ final class AssumedAgents {
                         .distinct()
                         .anyMatch(name -> !isDefined(state, name));
         Stream<ResourceId> firstStarts = unobserved.stream()
-                .filter(id -> (awaited && !ranAtFirst(id)) || state.facts().primitive(id).filter(Primitive::promotable).isPresent());
+                .filter(id -> (awaited && !ranAtFirst(id))
+                        || state.facts()
+                                .primitive(id)
+                                .filter(Primitive::promotable)
+                                .isPresent());
         List<String> writers = Stream.concat(firstStarts, reconfigured.stream())
                 .distinct()
                 .map(ResourceId::value)
                 .limit(MAX_NAMED)
                 .toList();
-        return writers.isEmpty()
-                ? List.of()
-                : List.of("it depends on the attributes that the agent of " + String.join(" or ", writers)
-                        + " will write");
+        List<String> unknown = new ArrayList<>();
+        if (!writers.isEmpty()) {
+            unknown.add(
+                    "it depends on the attributes that the agent of " + String.join(" or ", writers) + " will write");
+        }
+        state.nodes().values().stream()
+                .filter(NodeRecord::online)
+                .flatMap(node -> node.resources().keySet().stream()
+                        .filter(node.capabilities()::isInconclusive)
+                        .map(id -> "the agent of " + id + " cannot tell yet whether it runs on " + node.node()))
+                .limit(MAX_NAMED)
+                .forEach(unknown::add);
+        return unknown;
     }
 
     private static boolean isDefined(ClusterState state, String attribute) {

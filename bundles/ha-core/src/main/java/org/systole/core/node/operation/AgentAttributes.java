@@ -84,7 +84,9 @@ public final class AgentAttributes implements NodeServices.Service, AutoCloseabl
                 .or(verb::value);
         Wanted one = ofNode.computeIfAbsent(verb.name(), n -> new Wanted());
         // The coordinator must learn within the delay that a value is outdated, or it would write that value.
-        boolean supersedes = one.newest != null && one.newest.delayMillis() > 0 && !one.newest.value().equals(value);
+        boolean supersedes = one.newest != null
+                && one.newest.delayMillis() > 0
+                && !one.newest.value().equals(value);
         one.newest = new Verb.SetTransientAttribute(verb.node(), verb.name(), value, verb.origin(), delay.toMillis());
         if (one.written.isDone()) {
             one.written = new CompletableFuture<>();
