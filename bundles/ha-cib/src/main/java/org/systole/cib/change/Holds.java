@@ -129,8 +129,8 @@ final class Holds {
     }
 
     /**
-     * Gives a primitive its own hold where it would lose one by a new name, other parents or a member's value. All elements are {@code
-     * <configuration>}s.
+     * Gives a primitive its own hold where it would lose one by a new name, other parents or a member's value. All
+     * elements are {@code <configuration>}s.
      *
      * @param stated has the values that end a hold
      * @param listener gets each primitive, and the hold that it keeps

@@ -22,7 +22,8 @@ import org.systole.core.state.operation.OperationRecord;
  *
  * <p>The limits cannot deadlock. Only an operation that a reachable node is executing takes a slot, and it ends without
  * waiting for another one; when nothing is in flight, at least one operation is admitted. Neither fencing nor the
- * operations of fence devices are limited, because a dead device would hold a slot until its timeout. This must be the last filter, or a slot could go to an operation that is then held back.
+ * operations of fence devices are limited, because a dead device would hold a slot until its timeout. This must be
+ * the last filter, or a slot could go to an operation that is then held back.
  *
  * @param batch the most operations in flight in the cluster; 0 or less for no limit
  * @param migrations the most migration steps in flight that involve one node; 0 or less for no limit

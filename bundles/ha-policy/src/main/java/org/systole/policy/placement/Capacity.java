@@ -51,7 +51,7 @@ final class Capacity {
     private final ClusterSnapshot snapshot;
     private final NodeStatuses health;
 
-    /** By node, the healthy instances that use capacity there, or are moving there. Empty if a start may displace them. */
+    /** By node, the healthy instances that are there or moving there. Empty if a start may displace them. */
     private final Map<NodeId, List<Instance>> running = new TreeMap<>();
 
     /** By node name, the instances that are migrating there. No step could free their capacity before they arrive. */

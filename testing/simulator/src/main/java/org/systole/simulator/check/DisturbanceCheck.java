@@ -18,7 +18,7 @@ public final class DisturbanceCheck implements Check {
     private final Facts facts;
     private boolean hadFailures;
 
-    /** The primitives whose restart, for new parameters or on request, was still due when the episode began, as in maintenance. */
+    /** The primitives whose restart, for new parameters or on request, was still due when the episode began. */
     private List<String> outdated = List.of();
 
     public DisturbanceCheck(Facts facts) {

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.systole.core.state.NodeRecord;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.Observation;
 
@@ -23,10 +24,18 @@ final class PredictedSteps {
     private final Facts facts;
     private final SortedMap<String, String> initialRoles;
 
+    /** Whether a service has ended that no monitor has looked at since, as in maintenance. */
+    private final boolean outdated;
+
     /** Takes the machines as they are at the time of the forecast. */
     PredictedSteps(Facts facts) {
         this.facts = facts;
         this.initialRoles = roles();
+        this.outdated = facts.cluster.log.committed().nodes().values().stream()
+                .filter(NodeRecord::online)
+                .anyMatch(node -> node.resources().entrySet().stream()
+                        .filter(entry -> entry.getValue().runs() && !entry.getValue().isFenceDevice())
+                        .anyMatch(entry -> !initialRoles.containsKey(key(entry.getKey().value(), node.node()))));
     }
 
     /** The role of each service on each machine that runs it. */
@@ -46,7 +55,7 @@ final class PredictedSteps {
 
     /** A forecast ends before a fenced node returns. */
     void compare(String kind, String text) {
-        if (text.contains(NOT_KNOWN) || text.contains("although it is invalid")) {
+        if (outdated || text.contains(NOT_KNOWN) || text.contains("although it is invalid")) {
             return;
         }
         List<Observation> seen = facts.episode().observations.stream()

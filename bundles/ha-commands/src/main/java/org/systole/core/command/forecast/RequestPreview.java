@@ -35,8 +35,8 @@ record RequestPreview(String sentence, Optional<Scenario> scenario) {
                         verb,
                         "The recorded state of " + request.resource()
                                 + request.node().map(node -> " on " + node).orElse(" on all nodes")
-                                + " would be cleared, and it would be probed again. This forecast assumes that the probes find"
-                                + " what is running now.");
+                                + " would be cleared, and it would be probed again. This forecast assumes"
+                                + " that the probes find what is running now.");
             case Verb.Fail request ->
                 forecast(verb, request.resource() + " would be marked as failed on " + request.node() + ".");
             case Verb.Restart request ->
