@@ -34,8 +34,10 @@ final class PredictedSteps {
         this.outdated = facts.cluster.log.committed().nodes().values().stream()
                 .filter(NodeRecord::online)
                 .anyMatch(node -> node.resources().entrySet().stream()
-                        .filter(entry -> entry.getValue().runs() && !entry.getValue().isFenceDevice())
-                        .anyMatch(entry -> !initialRoles.containsKey(key(entry.getKey().value(), node.node()))));
+                        .filter(entry ->
+                                entry.getValue().runs() && !entry.getValue().isFenceDevice())
+                        .anyMatch(entry ->
+                                !initialRoles.containsKey(key(entry.getKey().value(), node.node()))));
     }
 
     /** The role of each service on each machine that runs it. */

@@ -427,7 +427,9 @@ final class ForecastRun {
         boolean waiting = leader.isEmpty()
                 || controllers.values().stream().anyMatch(ForecastRun::hasActedWithoutQuorum)
                 || waits().stream().anyMatch(wait -> wait.deadline().isPresent())
-                || state.nodes().values().stream().anyMatch(node -> node.online() && node.draining());
+                || view.members().keySet().stream()
+                        .map(state::node)
+                        .anyMatch(node -> node.draining() || node.drained());
         if (!waiting || waitedMillis >= HORIZON_MILLIS) {
             return false;
         }
