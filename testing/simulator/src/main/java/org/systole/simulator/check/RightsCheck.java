@@ -57,6 +57,13 @@ public final class RightsCheck implements Check, CommandRecords.Listener {
             List<CallerRights> own = rights.computeIfAbsent(command.user(), any -> new ArrayList<>());
             own.add(new CallerRights(
                     Shell.caller(command.user(), local.users()), new Configured(committed.configuration())));
+            // A change is acknowledged only when the coordinator has applied it. Until then, a request may precede it.
+            committed
+                    .coordinator()
+                    .flatMap(facts.cluster::process)
+                    .map(process -> process.controller().state())
+                    .filter(ClusterState::seeded)
+                    .ifPresent(applied -> own.add(of(command.user(), applied)));
             own.add(of(command.user(), committed));
         });
     }
