@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
+import org.systole.core.request.Verb;
 
 /** Takes a site with 16 workers and a clone on all nodes through the loss of several. */
 final class ChassisSimulation {
@@ -93,6 +94,9 @@ final class ChassisSimulation {
             simulation.boot(node);
             cluster.expect("C2 the clone starts on " + node, 1000, () -> runs(node, WorkerLayout.NETWORK));
         }
+        // Its next boot could be a copy, so it joins only after a confirmation.
+        simulation.operators.ask(new Verb.ConfirmDown(WorkerLayout.node(8), "test"));
+        cluster.advance(1000);
     }
 
     private boolean runs(NodeId node, String service) {
