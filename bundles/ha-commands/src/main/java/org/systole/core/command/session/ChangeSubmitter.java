@@ -41,7 +41,7 @@ public record ChangeSubmitter(Session session) {
 
     private ExitCode execute(Verb verb) throws Refusal {
         List<NodeId> fenced = fencings(verb);
-        boolean unconfirmed = !isConfirmed() && !isIntended(verb);
+        boolean unconfirmed = !fenced.isEmpty() && !isConfirmed() && !isIntended(verb);
         refuseFencing(() -> fenced, unconfirmed);
         if (session.words().has("safe")) {
             refuseIfOthersStop(verb);
