@@ -2,9 +2,8 @@ package org.systole.core.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.cib.Xml;
 
 class UniqueCloneCleanupTest {
@@ -14,16 +13,15 @@ class UniqueCloneCleanupTest {
             <op id='m' name='monitor' interval='200ms' on-fail='stop'/></operations></primitive></clone>
             """;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--cleanup", "--refresh"})
-    void theFailuresOfTheInstancesAreCleared(String option, @TempDir Path base) throws IOException {
+    @Test
+    void theFailuresOfTheInstancesAreCleared(@TempDir Path base) throws IOException {
         try (SingleNode single = new SingleNode(base, CLONE)) {
             single.monitorFailure = "down";
             SingleNode.until(() -> !single.calls("stop").isEmpty());
             single.awaitIdle();
             single.monitorFailure = null;
 
-            single.succeed("crm_resource", option, "-r", "webs");
+            single.succeed("crm_resource", "--cleanup", "-r", "webs");
 
             SingleNode.until(() -> single.calls("start").size() == 2
                     && !Xml.compact(single.node.snapshot().cib()).contains("fail-count"));

@@ -21,6 +21,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.controller.forecast.Forecast;
 import org.systole.core.controller.forecast.Forecaster;
+import org.systole.core.controller.forecast.Incident;
 import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Verb;
 import org.systole.policy.ClusterSnapshot;
@@ -50,10 +51,17 @@ public final class PlanForecast implements Session.Forecast {
 
     @Override
     public Forecast after(Snapshot now, Scenario scenario) {
-        return now.live()
-                .map(live -> forecaster(live).of(scenario))
-                .orElseGet(() ->
-                        Forecast.of(planner.apply(input(now, StatusEdits.after(now.cib(), scenario))), now.quorate()));
+        return now.live().map(live -> forecaster(live).of(scenario)).orElseGet(() -> ofDocument(now, scenario));
+    }
+
+    private Forecast ofDocument(Snapshot now, Scenario scenario) {
+        boolean needsCluster = scenario.incidents(Incident.Request.class)
+                .map(Incident.Request::verb)
+                .anyMatch(verb -> !(verb instanceof Verb.SetTransientAttribute || verb instanceof Verb.ChangeTicket));
+        return Forecast.of(
+                planner.apply(input(now, StatusEdits.after(now.cib(), scenario))),
+                now.quorate(),
+                needsCluster ? List.of("only a running cluster can tell what this request causes") : List.of());
     }
 
     private synchronized Forecaster forecaster(FailoverReadiness live) {
@@ -72,12 +80,12 @@ public final class PlanForecast implements Session.Forecast {
         if (request.scenario().isEmpty()) {
             return heading;
         }
-        // What waits for a confirmation would also follow a fencing, which may never succeed.
-        return heading
-                + new ForecastText(
-                                after(now, Scenario.NOTHING),
-                                after(now, request.scenario().get()))
-                        .of(verb instanceof Verb.ConfirmDown);
+        Forecast before = after(now, Scenario.NOTHING);
+        Forecast after = after(now, request.scenario().get());
+        // A fencing that the request makes unnecessary may never succeed, so its later steps are not due anyway.
+        boolean releases = (verb instanceof Verb.ConfirmDown && now.live().isPresent())
+                || !after.fenced().containsAll(before.fenced());
+        return heading + new ForecastText(before, after).of(releases);
     }
 
     private Optional<Forecast> after(Snapshot now, Verb verb) throws Refusal {

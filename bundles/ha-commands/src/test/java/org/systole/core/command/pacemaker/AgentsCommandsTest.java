@@ -98,7 +98,7 @@ class AgentsCommandsTest {
 
         assertThat(cluster.asked())
                 .extracting(verb -> ((Verb.TakeAttribute) verb).name())
-                .containsExactly("systole:private:lsn", "pingd");
+                .containsExactly("systole:private:lsn", "pingd", "systole:private:#writer-pingd");
     }
 
     @Test

@@ -392,7 +392,7 @@ class SubcommandsTest {
             data = data();
         }
         assertThat(fields(data)).containsExactlyInAnyOrderElementsOf(documented(declaration));
-        assertThat(data.isEmpty()).isEqualTo(name.matches("help|simulate|config xml|secret show"));
+        assertThat(data.isEmpty()).isEqualTo(name.matches("help|config xml|secret show"));
     }
 
     /** JSON is YAML. */

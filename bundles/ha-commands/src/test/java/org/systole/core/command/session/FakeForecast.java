@@ -37,7 +37,7 @@ public final class FakeForecast implements Session.Forecast {
 
     @Override
     public Forecast after(Snapshot now, Scenario scenario) {
-        return Forecast.of(plan(now), true);
+        return Forecast.of(plan(now), true, List.of());
     }
 
     @Override

@@ -30,9 +30,8 @@ public record Forecast(
         Optional<Answer.Refused> refusal,
         boolean complete) {
     /** For a document without a cluster, of which only the scheduler's plan is known. */
-    public static Forecast of(Plan plan, boolean quorate) {
-        return new Forecast(
-                plan.withAttainablePlacement(), quorate, new TreeSet<>(), List.of(), Optional.empty(), true);
+    public static Forecast of(Plan plan, boolean quorate, List<String> unknown) {
+        return new Forecast(plan.withAttainablePlacement(), quorate, new TreeSet<>(), unknown, Optional.empty(), true);
     }
 
     /** The nodes whose fencing is executed or due. */
