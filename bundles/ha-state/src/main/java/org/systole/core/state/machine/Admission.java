@@ -180,8 +180,8 @@ public class Admission {
     }
 
     /**
-     * Nor does it count the instance on a lost worker if fencing is disabled, or one whose history was cleaned up on a
-     * node that it does not probe.
+     * Nor does it count the instance on a lost worker if fencing is disabled, or one that is not in the history of
+     * its member.
      */
     private static Optional<String> uncountedInstance(ClusterState state, Intent intent) {
         boolean startsInstance = intent.operation().equals("start")
@@ -195,8 +195,15 @@ public class Admission {
         return reachesCloneMax(state, intent, node -> node.life() == Life.UNCLEAN)
                 .map(lost -> "clone-max is reached with the instance on " + lost + ": that node must be fenced"
                         + " first; if you are certain that it is off, run: systole fence confirm " + lost)
-                .or(() -> reachesCloneMax(state, intent, node -> node.awaitsProbeOf(intent.resource()))
+                .or(() -> reachesCloneMax(state, intent, node -> isUncounted(node, intent.resource()))
                         .map(node -> "clone-max is reached with the instance that may still be active on " + node));
+    }
+
+    /** The history lacks an instance after a cleanup, and one that an abandoned migration has delivered. */
+    private static boolean isUncounted(NodeRecord node, ResourceId resource) {
+        ResourceRecord record = node.resources().get(resource);
+        return node.awaitsProbeOf(resource)
+                || (record.known().brought() && record.pending().isPresent());
     }
 
     /** An uncounted node whose instance counts towards a {@code clone-max} that the other nodes have used up. */
