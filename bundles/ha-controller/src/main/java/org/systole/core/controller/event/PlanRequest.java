@@ -5,13 +5,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.view.resource.Resource;
 import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
@@ -26,6 +30,7 @@ import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.state.operation.Restart;
 import org.systole.policy.SnapshotInput;
 import org.systole.policy.state.WithoutQuorum;
+import org.systole.support.Booleans;
 
 /**
  * Everything a plan is made of. Immutable, so that planning runs beside the controller.
@@ -138,15 +143,29 @@ public record PlanRequest(
             return node;
         }
         Element lost = node.with("in_ccm", "false").with("crmd", "offline").with("join", "down");
-        return seesOnlyItself() ? withoutResources(lost) : lost;
+        return withoutResources(lost, seesOnlyItself() ? _ -> true : dependentsAfterLease()::contains);
     }
 
     /** This node cannot stop what runs elsewhere, so its own stops must not wait for that. */
-    private Element withoutResources(Element status) {
+    private static Element withoutResources(Element status, Predicate<String> ids) {
         return status.withChildren(status.children().stream()
-                .filter(child -> !child.name().equals("lrm_resource"))
-                .map(this::withoutResources)
+                .filter(child -> !child.name().equals("lrm_resource")
+                        || !ids.test(child.id().replaceFirst(":[0-9]+$", "")))
+                .map(child -> withoutResources(child, ids))
                 .toList());
+    }
+
+    /** After a lease, another site may start its resources. Their stops must not wait for absent dependents. */
+    private Set<String> dependentsAfterLease() {
+        boolean ended = state.tickets().children().stream()
+                .anyMatch(ticket ->
+                        ticket.attribute("expires").isPresent() && !Booleans.isTrue(ticket.attribute("granted", "")));
+        return state.view().orders().stream()
+                .filter(_ -> ended)
+                .flatMap(order -> state.view().resource(order.then()).stream())
+                .flatMap(Resource::primitives)
+                .map(primitive -> primitive.id().value())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Element withPolicy(Element cib, String value) {
