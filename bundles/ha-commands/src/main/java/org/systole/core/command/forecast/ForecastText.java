@@ -83,10 +83,10 @@ record ForecastText(Forecast before, Forecast after) {
         for (String primitive : primitives) {
             SortedMap<NodeId, ResourceId> left = new TreeMap<>(earlier.getOrDefault(primitive, new TreeMap<>()));
             SortedMap<NodeId, ResourceId> gained = new TreeMap<>(later.getOrDefault(primitive, new TreeMap<>()));
-            List<NodeId> kept =
-                    left.keySet().stream().filter(gained::containsKey).toList();
-            kept.forEach(left::remove);
-            kept.forEach(gained::remove);
+            Set<NodeId> kept = new TreeSet<>(left.keySet());
+            kept.retainAll(gained.keySet());
+            left.keySet().removeAll(kept);
+            gained.keySet().removeAll(kept);
             left.forEach((node, instance) -> lines.add(instance + ": " + node + " -> "
                     + (gained.isEmpty() ? "stopped" : gained.pollFirstEntry().getKey())));
             gained.forEach((node, instance) -> lines.add(instance + ": stopped -> " + node));

@@ -51,7 +51,8 @@ public final class SimulateCommand {
             Answer.Refused refusal = forecast.refusal().get();
             throw new Refusal(ExitCode.of(refusal.code()).orElse(ExitCode.ERROR), refusal.sentence());
         }
-        ForecastText text = new ForecastText(session.forecast().after(now, Scenario.NOTHING), forecast);
+        Forecast before = session.forecast().after(now, Scenario.NOTHING);
+        ForecastText text = new ForecastText(before, forecast);
         session.print(text.of(true));
         session.data("plan", Steps.inOrder(forecast.plan()));
         session.data("notes", text.notes());
@@ -63,9 +64,9 @@ public final class SimulateCommand {
                     "id before after stopped",
                     service -> List.of(
                             service.id().value(),
-                            nodes(service, text.before().plan()),
+                            nodes(service, before.plan()),
                             nodes(service, forecast.plan()),
-                            stopped(service, text.before().plan(), forecast.plan())));
+                            stopped(service, before.plan(), forecast.plan())));
         }
         return ExitCode.OK;
     }
@@ -110,7 +111,7 @@ public final class SimulateCommand {
                         .takeWhile(instance -> instance.getKey().value().startsWith(primitive + ":"))
                         .map(Map.Entry::getValue);
         return Stream.concat(Stream.ofNullable(plan.placement().get(primitive)), ofInstances)
-                .flatMap(SortedSet::stream)
+                .flatMap(Set::stream)
                 .map(NodeId::value);
     }
 }

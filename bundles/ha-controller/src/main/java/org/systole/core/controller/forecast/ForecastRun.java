@@ -211,7 +211,7 @@ final class ForecastRun {
     private void follow(View next) {
         controllers.keySet().retainAll(next.members().keySet());
         ClusterLayout layout = state.layout();
-        boolean majority = layout.isMajority(next.members()::containsKey);
+        boolean majority = layout.isMajority(next.members().keySet()::contains);
         Optional<NodeId> elected = Stream.concat(leader.stream(), next.members().keySet().stream())
                 .filter(node ->
                         majority && layout.isVoter(node) && next.members().containsKey(node))
@@ -446,7 +446,9 @@ final class ForecastRun {
     }
 
     private List<Wait> waits() {
-        return leader.map(controllers::get).map(NodeController::waits).orElse(List.of());
+        return leader.map(node -> controllers.get(node))
+                .map(NodeController::waits)
+                .orElse(List.of());
     }
 
     private Forecast result(boolean settled) {
