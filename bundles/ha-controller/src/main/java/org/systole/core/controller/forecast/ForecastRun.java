@@ -61,6 +61,9 @@ final class ForecastRun {
     private static final int MAX_PLANS = 64;
     private static final int MAX_ROUNDS = 4000;
 
+    /** A commit takes no time here, so a controller could repeat a refused entry without end. */
+    private static final int MAX_EVENTS = 50_000;
+
     /** How long a forecast waits for deadlines, such as that of a watchdog. */
     private static final long HORIZON_MILLIS = 300_000;
 
@@ -93,6 +96,7 @@ final class ForecastRun {
     private long waitedMillis;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
     private int plansLeft;
+    private int delivered;
 
     ForecastRun(ClusterState state, View view, long at, PlanMaker planner) {
         this.initial = state;
@@ -116,7 +120,7 @@ final class ForecastRun {
                 state.view().resources().stream().flatMap(Resource::primitives).count();
         plansLeft = Math.clamp(MAX_PLANNED_RESOURCES / (resources + 1), MIN_PLANS, MAX_PLANS);
         boolean settled = false;
-        for (int round = 0; !settled && round < MAX_ROUNDS && plansLeft >= 0; round++) {
+        for (int round = 0; !settled && round < MAX_ROUNDS && plansLeft >= 0 && delivered < MAX_EVENTS; round++) {
             nowMillis += ROUND_MILLIS;
             if (endJoins() || endOperations() || endFencings() || endShutdowns()) {
                 pauseMillis = FIRST_PAUSE_MILLIS;
@@ -261,7 +265,8 @@ final class ForecastRun {
     }
 
     private void deliver() {
-        for (int delivered = 0; !events.isEmpty() && delivered < MAX_ROUNDS; delivered++) {
+        while (!events.isEmpty() && delivered < MAX_EVENTS) {
+            delivered++;
             Map.Entry<NodeId, Event> next = events.remove();
             NodeController controller = controllers.get(next.getKey());
             if (controller != null) {
