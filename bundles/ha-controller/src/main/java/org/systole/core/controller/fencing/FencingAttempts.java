@@ -54,7 +54,11 @@ public final class FencingAttempts {
                 level -> executors(target, level, kind),
                 kind,
                 FencingTimes.limited(state.options().fencingTimeout()));
-        Optional<Duration> watchdog = kind == Kind.ON ? Optional.empty() : watchdogWait(target);
+        NodeRecord me = state.node(self);
+        // The state machine refuses the attempt of a coordinator that may not fence.
+        boolean mayWait =
+                kind != Kind.ON && me.incarnation().filter(me::mayFence).isPresent();
+        Optional<Duration> watchdog = mayWait ? watchdogWait(target) : Optional.empty();
         return watchdog.map(w -> devices.thenWatchdog(self, w)).orElse(devices);
     }
 
