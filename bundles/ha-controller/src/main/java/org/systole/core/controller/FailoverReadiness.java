@@ -16,7 +16,6 @@ import org.systole.core.controller.fencing.FencingReadiness.Coverage;
 import org.systole.core.controller.fencing.FencingReport;
 import org.systole.core.controller.fencing.TakeoverFencing;
 import org.systole.core.controller.fencing.WorkerFencingGuard;
-import org.systole.core.controller.planning.Planning;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -25,7 +24,6 @@ import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.report.TargetChecks;
-import org.systole.policy.Plan;
 
 /**
  * Whether the cluster would keep quorum and fence a node that failed now. It applies the controller's own rules to
@@ -89,11 +87,6 @@ public final class FailoverReadiness {
     /** Empty unless the node is a member. */
     public Optional<Incarnation> incarnation(NodeId node) {
         return state.node(node).incarnation().filter(any -> state.node(node).online());
-    }
-
-    /** The plan as the coordinator would execute it: a restart in place does not wait for a fencing. */
-    public Plan asExecuted(Plan plan) {
-        return Planning.withoutNeedlessWaits(state, plan, node -> false);
     }
 
     public List<Problem> blockedResources() {

@@ -18,7 +18,7 @@ import org.systole.cib.view.resource.Resource;
 
 /**
  * Partitions the nodes so that no resource and no constraint spans two domains. A failure affects only its own domain,
- * so one plan can forecast the loss of one node in each. What waits for a fencing is read from that plan. Immutable.
+ * so one forecast can cover the loss of one node in each. Immutable.
  */
 final class FailoverDomains {
     private final Configuration configuration;
@@ -89,8 +89,11 @@ final class FailoverDomains {
     }
 
     private void union(Object one, Object other) {
-        if (!root(one).equals(root(other))) {
-            parents.put(root(other), root(one));
+        Object first = root(one);
+        Object second = root(other);
+        if (!first.equals(second)) {
+            // The first is mostly a new resource, so this keeps the trees flat.
+            parents.put(first, second);
         }
     }
 

@@ -23,6 +23,7 @@ import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.cib.view.rule.RuleContext;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.controller.fencing.FencingReadiness.Coverage;
+import org.systole.core.controller.forecast.AgentElections;
 import org.systole.core.model.ClusterHealth;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -45,7 +46,10 @@ public final class StatusModel {
     private final List<Acknowledgement> acknowledgements;
     private final Optional<FailoverReadiness> live;
     private final ClusterHealth health;
-    private final PlacementForecast placement;
+    private final NodeLossForecasts placement;
+
+    /** The clones whose agent chooses a new primary itself. */
+    private final List<Item> electing;
     /** Computed when it is needed; threads may compute it twice. */
     private volatile SortedMap<String, List<Finding>> failedByService;
     /** Computed in the same way. */
@@ -87,6 +91,7 @@ public final class StatusModel {
      * @param destinations the affected resources with their nodes afterwards, or none
      * @param failedChecks those of the affected resources on their destinations, where they would still be tried
      * @param fileRisk why a shared file on a destination would keep an affected resource from working
+     * @param unknown why the forecast cannot tell the outcome
      */
     public record Forecast(
             Optional<Problem> obstacle,
@@ -94,9 +99,10 @@ public final class StatusModel {
             SortedMap<String, List<String>> destinations,
             List<String> lostServices,
             List<Finding> failedChecks,
-            Optional<String> fileRisk) {
+            Optional<String> fileRisk,
+            Optional<String> unknown) {
         public boolean survived() {
-            return obstacle.isEmpty() && lostServices.isEmpty() && failedChecks.isEmpty() && fileRisk.isEmpty();
+            return obstacle.isEmpty() && lostServices.isEmpty() && failedChecks.isEmpty() && fileRisk.isEmpty() && unknown.isEmpty();
         }
 
         public String summary() {
@@ -107,6 +113,9 @@ public final class StatusModel {
             }
             if (lostServices.isEmpty() && fileRisk.isPresent()) {
                 return "at risk: " + fileRisk.get();
+            }
+            if (lostServices.isEmpty() && unknown.isPresent()) {
+                return "not known: " + unknown.get();
             }
             return obstacle.map(problem -> "not survived: " + problem.cause())
                     .orElseGet(() ->
@@ -119,11 +128,11 @@ public final class StatusModel {
         this.input = input;
         this.report = report;
         this.live = input.readiness().map(Supplier::get);
-        this.placement = new PlacementForecast(
-                input.cib(),
-                input.time(),
-                report,
-                plan -> live.map(readiness -> readiness.asExecuted(plan)).orElse(plan));
+        this.placement = new NodeLossForecasts(input.cib(), input.time(), report, live);
+        this.electing = report.resources().stream()
+                .filter(item -> item instanceof ClusterReport.Clone
+                        && item.instances().stream().anyMatch(instance -> AgentElections.areHeldBy(instance.agent())))
+                .toList();
         this.acknowledgements = Acknowledgement.parse(
                 report.summary().options().getOrDefault(Acknowledgement.OPTION, ""),
                 input.time().instant());
@@ -197,7 +206,7 @@ public final class StatusModel {
         return health;
     }
 
-    /** The same with forecasts of this moment, which cost a plan for each node that is online. */
+    /** The same with forecasts of this moment, which cost one for each node that is online. */
     public ClusterHealth healthWithForecasts() {
         List<Problem> all = new ArrayList<>(
                 health.all().filter(problem -> !needsForecast(problem)).toList());
@@ -215,12 +224,19 @@ public final class StatusModel {
 
     private List<Problem> withoutTarget() {
         return limited(
-                onlineNodes().stream()
-                        .flatMap(node -> ifLost(node).lostServices().stream()
-                                .map(id -> ProblemCode.FAILOVER_NO_TARGET.of(
-                                        id, id + " would not be recovered if " + node + " failed"))),
+                onlineNodes().stream().flatMap(this::withoutTarget),
                 MAX_WITHOUT_TARGET,
                 "further services without a failover target: ");
+    }
+
+    private Stream<Problem> withoutTarget(String node) {
+        Forecast forecast = ifLost(node);
+        if (forecast.unknown().isPresent() && !placement.ifLost(node).complete()) {
+            return Stream.of(ProblemCode.FAILOVER_NO_TARGET.of(
+                    node, "it is not known what would be recovered if " + node + " failed: " + forecast.unknown().get()));
+        }
+        return forecast.lostServices().stream()
+                .map(id -> ProblemCode.FAILOVER_NO_TARGET.of(id, id + " would not be recovered if " + node + " failed"));
     }
 
     private List<Problem> withFailedChecks() {
@@ -231,9 +247,9 @@ public final class StatusModel {
                 "further failed checks on failover targets: ");
     }
 
-    /** An unacknowledged failure on a target of this node's services. Unlike {@link #health}, it is never outdated. */
-    public Optional<Problem> failedCheckOnTargetOf(String node) {
-        return failedCheckProblems(failedChecks(targetsOf(node)))
+    /** An unacknowledged failure on one of these destinations. Unlike {@link #health}, it is never outdated. */
+    public Optional<Problem> failedCheckOn(SortedMap<String, List<String>> destinations) {
+        return failedCheckProblems(failedChecks(destinations))
                 .filter(problem -> !isAcknowledged(problem))
                 .findFirst();
     }
@@ -258,14 +274,14 @@ public final class StatusModel {
         return shown;
     }
 
-    /** Whether the forecasts for all nodes need few enough plans for an interactive command. */
+    /** Whether the forecasts for all nodes are few enough for an interactive command. */
     public boolean areForecastsCheap() {
         return report.nodes().size() <= MAX_INTERACTIVE_PLANS
                 || placement.groups().size() <= MAX_INTERACTIVE_PLANS;
     }
 
     public RebootDomains rebootDomains() {
-        return placement.rebootDomains();
+        return new RebootDomains(placement.configuration());
     }
 
     public List<String> onlineNodes() {
@@ -281,20 +297,14 @@ public final class StatusModel {
                 () -> AssumedCluster.of(input.cib(), input.time().instant().getEpochSecond()));
     }
 
+    /** Only with scopes can a recovery go ahead while another node is unclean. */
     private boolean blocks(String unclean, String lost) {
-        if (!placement.plansWaitsByScope()) {
-            return placement.areInOneDomain(unclean, lost);
-        }
-        return unclean.equals(lost)
-                || (runsResources(lost)
-                        && placement.blocker(lost, isFenced(lost)).equals(Optional.of(unclean)));
+        return placement.configuration().scopes().isEmpty()
+                || unclean.equals(lost)
+                || placement.ifLost(lost).blocker().equals(Optional.of(unclean));
     }
 
-    private boolean runsResources(String node) {
-        return report.node(node).filter(line -> line.running() > 0).isPresent();
-    }
-
-    /** Costs a plan the first time, unless quorum or fencing already prevents the failover. */
+    /** Costs a forecast the first time, unless quorum or fencing already prevents the failover. */
     public Forecast ifLost(String node) {
         Coverage coverage = outage(health.problems(), unclean -> blocks(unclean, node))
                 .or(() -> nothingManaged().filter(any -> isFenced(node)))
@@ -304,14 +314,23 @@ public final class StatusModel {
                         ? new Coverage(
                                 Optional.empty(), false, "if it can be fenced, which only a running cluster knows")
                         : Coverage.none(ProblemCode.FAILOVER_NO_QUORUM.of("", "no quorum would be left")));
-        SortedMap<String, List<String>> destinations = new TreeMap<>();
-        if (coverage.obstacle().isPresent()) {
-            report.resources().stream()
-                    .filter(item -> item.nodes().contains(node))
-                    .forEach(item -> destinations.put(item.id(), List.of()));
-            return new Forecast(coverage.obstacle(), "", destinations, List.of(), List.of(), Optional.empty());
+        if (coverage.obstacle().isEmpty()) {
+            return forecast(node, placement.ifLost(node), coverage.method() + notes(node));
         }
-        destinations.putAll(targetsOf(node));
+        SortedMap<String, List<String>> nowhere = new TreeMap<>();
+        report.resources().stream()
+                .filter(item -> item.nodes().contains(node))
+                .forEach(item -> nowhere.put(item.id(), List.of()));
+        return new Forecast(coverage.obstacle(), "", nowhere, List.of(), List.of(), Optional.empty(), Optional.empty());
+    }
+
+    /** A planned move needs no fencing, so it can work where a failover would not. */
+    public Forecast ifInStandby(String node) {
+        return forecast(node, placement.ifInStandby(node), "");
+    }
+
+    private Forecast forecast(String node, NodeLossForecasts.Result result, String method) {
+        SortedMap<String, List<String>> destinations = result.destinations();
         List<String> lost = (destinations.containsValue(List.of()) ? report.resources() : List.<Item>of())
                 .stream()
                         .filter(item -> List.of().equals(destinations.get(item.id())))
@@ -319,21 +338,28 @@ public final class StatusModel {
                                 .anyMatch(instance -> !instance.agent().startsWith("stonith:")))
                         .map(Item::id)
                         .toList();
-        String method = report.resources().stream()
-                .filter(item -> AgentElections.follow(item, Set.of(node)))
-                .map(item -> "; the agent of " + item.id() + " chooses the new primary")
-                .reduce(coverage.method(), String::concat);
-        List<String> waiting = runsResources(node) ? placement.waitingClones(node, isFenced(node)) : List.of();
-        if (!waiting.isEmpty()) {
-            method += "; until the fencing, no instance of " + String.join(" or ", waiting) + " starts on any node";
-        }
         return new Forecast(
-                Optional.empty(), method, destinations, lost, failedChecks(destinations), fileRisk(node, destinations));
+                Optional.empty(),
+                method,
+                destinations,
+                lost,
+                failedChecks(destinations),
+                fileRisk(node, destinations),
+                result.unknown().stream().findFirst());
     }
 
-    /** Where the node's resources would go. A planned move takes them there even if a failover would not. */
-    public SortedMap<String, List<String>> targetsOf(String node) {
-        return runsResources(node) ? placement.without(node, isFenced(node)) : new TreeMap<>();
+    private String notes(String node) {
+        String elections = electing.stream()
+                .filter(item -> item.instances().stream()
+                        .flatMap(instance -> instance.places().stream())
+                        .anyMatch(place -> Places.isPromoted(place) && place.node().equals(node)))
+                .map(item -> "; the agent of " + item.id() + " chooses the new primary")
+                .collect(Collectors.joining());
+        List<String> waiting = isFenced(node) ? placement.waitingClones(node) : List.of();
+        return waiting.isEmpty()
+                ? elections
+                : elections + "; until the fencing, no instance of " + String.join(" or ", waiting)
+                        + " starts on any node";
     }
 
     private Optional<String> fileRisk(String lost, SortedMap<String, List<String>> destinations) {

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
+import org.systole.cib.report.ClusterReport;
 import org.systole.core.controller.event.Effect;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
@@ -19,6 +20,7 @@ import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.View;
+import org.systole.core.model.Votes;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
@@ -26,10 +28,13 @@ import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.codec.CibRendering;
 import org.systole.core.state.codec.StateCodec;
 import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.OperationRecord.Ended;
 import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.status.StatusModel;
+import org.systole.policy.state.ClusterReports;
 
 /**
  * The real coordinator, scheduler and state machine of three nodes, with agents that answer at once. Fencing attempts
@@ -123,6 +128,18 @@ public final class CoordinatedCluster {
 
     public FailoverReadiness readiness() {
         return new FailoverReadiness(state(), members.known.view, members.known.at());
+    }
+
+    public StatusModel status() {
+        StatusModel.Input input = new StatusModel.Input(
+                CibRendering.cib(state(), true),
+                state().evaluationTime(members.known.at()),
+                new Votes(3, 3),
+                List.of(),
+                new TreeMap<>(),
+                Optional.of(this::readiness));
+        ClusterReport.Surroundings surroundings = new ClusterReport.Surroundings("systole", "", _ -> "", List.of());
+        return new StatusModel(input, ClusterReports.of(input.cib(), surroundings, input.time()));
     }
 
     public ClusterState state() {
@@ -221,16 +238,16 @@ public final class CoordinatedCluster {
     /** The devices confirm every attempt, until none is ordered any more. */
     public CoordinatedCluster confirmFencings() {
         while (!settle().fencings().isEmpty()) {
-            Fencing attempt = fencings().get(0);
-            members.apply(new Entry.FenceResult(
-                    attempt.target(),
-                    attempt.id(),
-                    attempt.executor(),
-                    Fencing.Outcome.CONFIRMED,
-                    "",
-                    members.known.wallSeconds));
+            endFencing(Fencing.Outcome.CONFIRMED);
         }
         return this;
+    }
+
+    /** Ends the first attempt. Nothing is decided yet. */
+    public void endFencing(Fencing.Outcome outcome) {
+        Fencing attempt = fencings().getFirst();
+        members.apply(new Entry.FenceResult(
+                attempt.target(), attempt.id(), attempt.executor(), outcome, "", members.known.wallSeconds));
     }
 
     /** An operator runs {@code stonith_admin --cleanup --history '*'}. */

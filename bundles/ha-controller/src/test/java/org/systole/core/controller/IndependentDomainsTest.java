@@ -3,8 +3,6 @@ package org.systole.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -12,18 +10,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
-import org.systole.cib.report.ClusterReport;
 import org.systole.core.controller.event.PlanRequest;
 import org.systole.core.controller.planning.PlanMaker;
 import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.core.controller.planning.Returning;
-import org.systole.core.model.Votes;
-import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
-import org.systole.core.state.codec.CibRendering;
+import org.systole.core.state.Fencing;
 import org.systole.core.status.StatusModel;
 import org.systole.policy.Plan;
-import org.systole.policy.state.ClusterReports;
 
 /** The pairs w1/w2 and w3/w4 each run a group of two, which needs the clone {@code net} on its node. */
 class IndependentDomainsTest {
@@ -183,6 +177,9 @@ class IndependentDomainsTest {
         assertThat(forecast(cluster(""), 1).summary()).doesNotContain("nets");
 
         cluster.cutOff(worker(1)).attribute(worker(3), "standby", "off").runFor(2);
+        assertThat(forecast(cluster, 4).destinations()).containsEntry("b", List.of("w3"));
+
+        cluster.endFencing(Fencing.Outcome.FAILED);
 
         assertThat(forecast(cluster, 4).summary()).contains("not survived", "w1");
         confirmDown(cluster.cutOff(worker(4)), 4);
@@ -194,17 +191,7 @@ class IndependentDomainsTest {
     }
 
     private static StatusModel.Forecast forecast(CoordinatedCluster cluster, int number) {
-        ClusterState state = cluster.state();
-        StatusModel.Input input = new StatusModel.Input(
-                CibRendering.cib(state, true),
-                state.evaluationTime(cluster.members.known.at()),
-                new Votes(3, 3),
-                List.of(),
-                new TreeMap<>(),
-                Optional.of(cluster::readiness));
-        ClusterReport.Surroundings surroundings = new ClusterReport.Surroundings("systole", "", agent -> "", List.of());
-        return new StatusModel(input, ClusterReports.of(input.cib(), surroundings, input.time()))
-                .ifLost(worker(number).value());
+        return cluster.status().ifLost(worker(number).value());
     }
 
     @Test

@@ -17,6 +17,10 @@ public final class AttributeWriters {
 
     private AttributeWriters() {}
 
+    public static String scoreOf(ResourceId resource) {
+        return SCORE + resource;
+    }
+
     public static boolean isScore(String name) {
         return name.startsWith(SCORE);
     }
@@ -38,6 +42,10 @@ public final class AttributeWriters {
         return caller.get()
                 .map(resource -> resource.replaceFirst(":[0-9]+$", "") + (value.isPresent() ? "" : " " + last))
                 .map(record -> Map.entry(PREFIX + name, record));
+    }
+
+    public static boolean existOn(NodeRecord node) {
+        return node.attributes().keySet().stream().anyMatch(name -> isScore(name) || name.startsWith(PREFIX));
     }
 
     /** What the primitive's agent has written on the node, including what it has deleted since. */

@@ -149,23 +149,37 @@ public final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecor
     /** The resources whose record came, went, or is not the very same one. */
     SortedSet<ResourceId> changedSince(ResourceRecords before) {
         SortedSet<ResourceId> changed = new TreeSet<>();
-        if (before != this) {
-            addUnlike(before, changed);
-            before.addUnlike(this, changed);
+        if (before == this) {
+            return changed;
+        }
+        Iterator<Map.Entry<ResourceId, ResourceRecord>> earlier = before.outside(this);
+        Iterator<Map.Entry<ResourceId, ResourceRecord>> later = outside(before);
+        Map.Entry<ResourceId, ResourceRecord> was = next(earlier);
+        Map.Entry<ResourceId, ResourceRecord> now = next(later);
+        while (was != null || now != null) {
+            int order = was == null ? 1 : now == null ? -1 : was.getKey().compareTo(now.getKey());
+            if (order != 0 || was.getValue() != now.getValue()) {
+                changed.add((order < 0 ? was : now).getKey());
+            }
+            was = order <= 0 ? next(earlier) : was;
+            now = order >= 0 ? next(later) : now;
         }
         return changed;
     }
 
-    private void addUnlike(ResourceRecords other, SortedSet<ResourceId> changed) {
+    private static <T> T next(Iterator<T> iterator) {
+        return iterator.hasNext() ? iterator.next() : null;
+    }
+
+    /** The records on the pages that the other map does not share, in order. */
+    private Iterator<Map.Entry<ResourceId, ResourceRecord>> outside(ResourceRecords other) {
+        List<Map.Entry<ResourceId, ResourceRecord>> records = new ArrayList<>();
         for (Page page : pages) {
             if (other.pages.isEmpty() || other.pages.get(other.place(page.first)) != page) {
-                page.records.forEach((id, record) -> {
-                    if (other.get(id) != record) {
-                        changed.add(id);
-                    }
-                });
+                records.addAll(page.records.entrySet());
             }
         }
+        return records.iterator();
     }
 
     /** The agents of all records, some of them several times. */

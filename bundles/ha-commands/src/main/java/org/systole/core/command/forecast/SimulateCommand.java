@@ -77,8 +77,7 @@ public final class SimulateCommand {
             case NODE_FAIL -> scenario.losing(new NodeId(event.value()));
             case NODE_DOWN -> scenario.with(new Verb.Drain(new NodeId(event.value()), origin));
             case NODE_STANDBY ->
-                scenario.with(new Verb.SetTransientAttribute(
-                        new NodeId(event.value()), "standby", Optional.of("on"), origin));
+                scenario.with(Incident.standby(new NodeId(event.value())));
             case INJECT ->
                 scenario.with(
                         new Incident.Result(OperationSpec.parse(event.value()).orElseThrow()));

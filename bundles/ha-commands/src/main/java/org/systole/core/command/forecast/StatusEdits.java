@@ -1,6 +1,7 @@
 package org.systole.core.command.forecast;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
@@ -9,7 +10,7 @@ import org.systole.cib.verify.Values;
 import org.systole.core.controller.forecast.Incident;
 import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Verb;
-import org.systole.core.status.PlacementForecast;
+import org.systole.core.status.NodeStates;
 
 /** What the status section would look like after something; for files. */
 public final class StatusEdits {
@@ -40,7 +41,7 @@ public final class StatusEdits {
                 case Incident.Request(Verb.SetTransientAttribute set) ->
                     attribute(edited, set.node().value(), set.name(), set.value());
                 case Incident.Request(Verb.ChangeTicket ticket) -> ticket(edited, ticket.change());
-                case Incident.Loss(NodeId node) -> PlacementForecast.withNodeDown(edited, node.value());
+                case Incident.Loss(NodeId node) -> NodeStates.withNodesDown(edited, Set.of(node.value()));
                 default -> edited;
             };
         }

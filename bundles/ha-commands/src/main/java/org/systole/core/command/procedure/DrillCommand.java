@@ -106,7 +106,8 @@ public record DrillCommand(Session session) {
             // Most of the time must remain for the drill itself.
             FailoverCheck.await(
                     session, services, Collections.min(List.of(FailoverCheck.PATIENCE, timeout.dividedBy(4))));
-            List<String> unfinished = FailoverCheck.unfinishedTargets(session.snapshot(), services, plan.source());
+            Snapshot checked = session.snapshot();
+List<String> unfinished = FailoverCheck.unfinishedTargets(checked, services, checked.status().ifLost(plan.source()));
             if (!unfinished.isEmpty()) {
                 throw unsafe("the checks on " + String.join(", ", unfinished) + " have not finished, so the service"
                         + " might not start there. Wait for them with: systole failover check " + id);

@@ -42,11 +42,11 @@ record DrillPlan(
                 .orElseThrow(() -> new Refusal(
                         ExitCode.NOT_RUNNING,
                         service.id() + " is not running on one node; see systole why " + service.id()));
-        Optional<Problem> failedCheck = now.status().failedCheckOnTargetOf(source);
+        StatusModel.Forecast forecast = now.status().ifLost(source);
+        Optional<Problem> failedCheck = now.status().failedCheckOn(forecast.destinations());
         if (failedCheck.isPresent()) {
             throw unhealthy("DEGRADED", failedCheck.get());
         }
-        StatusModel.Forecast forecast = now.status().ifLost(source);
         List<String> targets = forecast.destinations().getOrDefault(service.id(), List.of());
         if (targets.size() != 1) {
             throw unsafe(service.id() + " has no failover target: the loss of " + source + " is " + forecast.summary()

@@ -18,6 +18,7 @@ import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.core.state.report.TargetChecks.Finding;
+import org.systole.core.status.StatusModel;
 
 /** {@code systole failover check}: has the nodes validate the resources that they may take over, and waits for them. */
 public final class FailoverCheck {
@@ -86,9 +87,9 @@ public final class FailoverCheck {
         return result;
     }
 
-    /** The failover targets of the node's services that have not finished their checks, so that they may be unfit. */
-    static List<String> unfinishedTargets(Snapshot now, List<ResourceId> services, String node) {
-        Collection<List<String>> targets = now.status().targetsOf(node).values();
+    /** The destinations that have not finished their checks, so that they may be unfit. */
+    static List<String> unfinishedTargets(Snapshot now, List<ResourceId> services, StatusModel.Forecast forecast) {
+        Collection<List<String>> targets = forecast.destinations().values();
         return names(result(now, services).outstanding()).stream()
                 .filter(name -> targets.stream().anyMatch(nodes -> nodes.contains(name)))
                 .toList();

@@ -126,7 +126,7 @@ final class RebootReadiness {
                 .or(this::unmanaged)
                 .or(this::quorumLoss)
                 .or(this::withoutTarget)
-                .or(() -> status.failedCheckOnTargetOf(self).map(RebootReadiness::unhealthy))
+                .or(() -> status.failedCheckOn(status.ifInStandby(self).destinations()).map(RebootReadiness::unhealthy))
                 .or(this::pendingActions);
     }
 
@@ -249,7 +249,7 @@ final class RebootReadiness {
 
     /** The forecasts in the status can be older than the return of the previous node. */
     private Optional<String> withoutTarget() {
-        return (isSingleNode() ? Stream.<String>empty() : status.ifLost(self).lostServices().stream())
+        return (isSingleNode() ? Stream.<String>empty() : status.ifInStandby(self).lostServices().stream())
                 .filter(service -> !mayStop(service))
                 .findFirst()
                 .map(service -> service + " could run nowhere else [failover-no-target:" + service + "]");

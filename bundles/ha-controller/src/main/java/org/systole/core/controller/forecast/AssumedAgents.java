@@ -36,6 +36,7 @@ final class AssumedAgents {
     private static final int MAX_NAMED = 5;
 
     private final ClusterState initial;
+    private final List<NodeRecord> withWriters;
     private final Map<List<Object>, Integer> expected = new LinkedHashMap<>();
     private final Map<List<Object>, Known> changed = new LinkedHashMap<>();
     private final Map<List<Object>, Entry.SetAttribute> written = new LinkedHashMap<>();
@@ -48,6 +49,7 @@ final class AssumedAgents {
 
     AssumedAgents(ClusterState initial) {
         this.initial = initial;
+        this.withWriters = initial.nodes().values().stream().filter(AttributeWriters::existOn).toList();
     }
 
     static ResourceId primitive(ResourceId instance) {
@@ -120,12 +122,11 @@ final class AssumedAgents {
             return;
         }
         // What it has written on this node is the best guide, and then what it writes in that role.
-        Optional<SortedMap<String, String>> values = initial.nodes().values().stream()
-                .sorted(Comparator.comparing((NodeRecord other) -> initialRole(other, resource) != role)
+        Optional<SortedMap<String, String>> values = withWriters.stream()
+                .filter(other -> !AttributeWriters.of(other, primitive(resource)).isEmpty())
+                .min(Comparator.comparing((NodeRecord other) -> initialRole(other, resource) != role)
                         .thenComparing(other -> !other.node().equals(node.node())))
-                .map(other -> AttributeWriters.of(other, primitive(resource)))
-                .filter(attributes -> !attributes.isEmpty())
-                .findFirst();
+                .map(other -> AttributeWriters.of(other, primitive(resource)));
         values.ifPresentOrElse(
                 attributes -> attributes.forEach((name, value) -> set(node, name, Optional.of(value))),
                 () -> unobserved.add(resource));
@@ -137,6 +138,10 @@ final class AssumedAgents {
 
     private void set(NodeRecord node, String name, Optional<String> value) {
         written.put(List.of(node.node(), name), new Entry.SetAttribute(node.node(), name, value, 0));
+    }
+
+    void writeLater(List<Entry.SetAttribute> attributes) {
+        attributes.forEach(entry -> written.put(List.of(entry.node(), entry.name()), entry));
     }
 
     /** What the agents have written since the last call. */

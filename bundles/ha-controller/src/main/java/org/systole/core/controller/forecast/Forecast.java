@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.request.Answer;
+import org.systole.core.state.NodeRecord;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -16,6 +17,7 @@ import org.systole.policy.Plan;
  *
  * @param plan the steps in the order of their execution, then those that stay blocked, and where everything runs at
  *     the end
+ * @param nodes the records at the end, of the nodes that may still run resources
  * @param quorate whether the remaining nodes have quorum
  * @param reset the nodes that reset themselves
  * @param unknown what the forecast cannot tell, in sentences
@@ -24,6 +26,7 @@ import org.systole.policy.Plan;
  */
 public record Forecast(
         Plan plan,
+        List<NodeRecord> nodes,
         boolean quorate,
         SortedSet<NodeId> reset,
         List<String> unknown,
@@ -31,7 +34,7 @@ public record Forecast(
         boolean complete) {
     /** For a document without a cluster, of which only the scheduler's plan is known. */
     public static Forecast of(Plan plan, boolean quorate, List<String> unknown) {
-        return new Forecast(plan.withAttainablePlacement(), quorate, new TreeSet<>(), unknown, Optional.empty(), true);
+        return new Forecast(plan.withAttainablePlacement(), List.of(), quorate, new TreeSet<>(), unknown, Optional.empty(), true);
     }
 
     /** The nodes whose fencing is executed or due. */

@@ -57,7 +57,7 @@ final class ForecastRun {
     /** A large configuration gets fewer plans, because the cost of each grows with its resources. */
     private static final int MAX_PLANNED_RESOURCES = 20_000;
 
-    private static final int MIN_PLANS = 3;
+    private static final int MIN_PLANS = 6;
     private static final int MAX_PLANS = 64;
     private static final int MAX_ROUNDS = 4000;
 
@@ -142,6 +142,10 @@ final class ForecastRun {
         view = new View(real.number() - 1, recorded);
         follow(view);
         deliver();
+        // Only a controller that has just started waits for these reports, and that would cost a further plan.
+        while (waits().stream().anyMatch(wait -> wait.kind() == Wait.Kind.QUORUM_REPORTS) && pause()) {
+            deliver();
+        }
         follow(real);
         deliver();
         scenario.configuration().ifPresent(configuration -> {
@@ -158,8 +162,27 @@ final class ForecastRun {
         });
         deliver();
         scenario.incidents(Incident.Boot.class).map(Incident.Boot::node).forEach(this::boot);
-        remove(scenario.incidents(Incident.Loss.class).map(Incident.Loss::node).toList());
+        lose(scenario.incidents(Incident.Loss.class).map(Incident.Loss::node).toList());
+        loseFenced(scenario.incidents(Incident.FencedLoss.class).map(Incident.FencedLoss::node).toList());
         deliver();
+    }
+
+    private void lose(List<NodeId> nodes) {
+        nodes.forEach(node -> agents.writeLater(AgentElections.scoresWithout(node, initial, at)));
+        remove(nodes);
+    }
+
+    private void loseFenced(List<NodeId> nodes) {
+        if (nodes.isEmpty()) {
+            return;
+        }
+        ClusterState before = state;
+        for (NodeId node : nodes) {
+            apply(new Entry.Lost(state.coordinatorTerm(), node, state.node(node).incarnation(), "a forecast", at));
+            apply(new Entry.ConfirmDown(node, "forecast", at));
+        }
+        advance(before);
+        lose(nodes);
     }
 
     private void inject(OperationSpec operation) {
@@ -286,6 +309,11 @@ final class ForecastRun {
             case Effect.Operate operate -> operations.add(Map.entry(node, operate));
             case Effect.MakePlan make -> planRequests.add(Map.entry(node, make.request()));
             case Effect.Reply(long _, Answer.Refused refused) -> refusal = Optional.of(refused);
+            case Effect.ReadPower read -> {
+                SortedSet<NodeId> off = new TreeSet<>(read.nodes());
+                off.retainAll(gone);
+                tell(node, new Event.PowerRead(read.device(), off));
+            }
             case Effect.TakeOver step -> takeOver(node, step);
             case Effect.Leave _ -> remove(List.of(node));
             case Effect.ResetMachine _ -> {
@@ -360,15 +388,16 @@ final class ForecastRun {
                 }
             }
         });
-        List<Entry.SetAttribute> attributes = agents.takeAttributes(seconds());
-        if (!attributes.isEmpty() && leader.isPresent()) {
+        List<Entry.SetAttribute> attributes = leader.isPresent() ? agents.takeAttributes(seconds()) : List.of();
+        if (!attributes.isEmpty()) {
             apply(new Entry.SetAttributes(attributes, seconds()));
         }
-        if (!ended.isEmpty()) {
-            steps.executed(ended);
-            advance(before);
+        if (ended.isEmpty() && attributes.isEmpty()) {
+            return false;
         }
-        return !ended.isEmpty();
+        steps.executed(ended);
+        advance(before);
+        return true;
     }
 
     private Entry.Result resultOf(ResourceRecord.Pending pending) {
@@ -476,6 +505,6 @@ final class ForecastRun {
         if (!settled) {
             unknown.add("the forecast has reached its limit, and shows only the first plans");
         }
-        return new Forecast(plan, leader.isPresent(), reset, unknown, refusal, settled);
+        return new Forecast(plan, remaining, leader.isPresent(), reset, unknown, refusal, settled);
     }
 }

@@ -1,5 +1,6 @@
 package org.systole.core.controller.forecast;
 
+import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.request.Verb;
 import org.systole.policy.simulate.OperationSpec;
@@ -11,9 +12,16 @@ public sealed interface Incident {
     /** The node loses power, and stays off. */
     record Loss(NodeId node) implements Incident {}
 
+    /** A {@link Loss} whose fencing succeeds at once. */
+    record FencedLoss(NodeId node) implements Incident {}
+
     /** The node boots, and has the same agents as the others. */
     record Boot(NodeId node) implements Incident {}
 
     /** A recurring monitor has this result now, or another operation when it is executed next. */
     record Result(OperationSpec operation) implements Incident {}
+
+    static Incident standby(NodeId node) {
+        return new Request(new Verb.SetTransientAttribute(node, "standby", Optional.of("on"), "forecast"));
+    }
 }

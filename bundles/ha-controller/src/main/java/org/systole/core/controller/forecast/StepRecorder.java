@@ -1,10 +1,12 @@
 package org.systole.core.controller.forecast;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -87,33 +89,60 @@ final class StepRecorder {
     Plan plan(List<NodeRecord> nodes, Optional<List<Wait>> waits, ClusterState initial) {
         List<Plan.Step> steps = new ArrayList<>(executed);
         SortedMap<ResourceId, SortedSet<NodeId>> placement = placement(nodes);
-        for (Plan.Step step : waits.isPresent() ? latest.steps() : List.<Plan.Step>of()) {
-            switch (step.action()) {
-                case Action.ResourceAction action
-                when action.operation().byItself() -> {
-                    if (placement
-                            .getOrDefault(action.instance(), new TreeSet<>())
-                            .contains(action.node())) {
-                        add(steps, action, "", step.reason());
-                    }
+        List<Plan.Step> left = waits.isPresent() ? latest.steps() : List.of();
+        SortedMap<Integer, Integer> fencings = new TreeMap<>();
+        for (Plan.Step step : left) {
+            if (step.action() instanceof Action.Fence fence && initial.nodes().containsKey(fence.node())) {
+                fencings.put(step.id(), steps.size());
+                add(steps, fence, obstacle(step, waits.get(), fence.node()), step.reason());
+            }
+        }
+        SortedMap<Integer, Integer> awaited = awaitedFencings(fencings.keySet());
+        for (Plan.Step step : left) {
+            if (!(step.action() instanceof Action.ResourceAction action)) {
+                continue;
+            }
+            if (action.operation().byItself()) {
+                if (placement.getOrDefault(action.instance(), new TreeSet<>()).contains(action.node())) {
+                    add(steps, action, "", step.reason());
                 }
-                case Action.ResourceAction action -> add(steps, action, obstacle(step, waits.get()), step.reason());
-                case Action.Fence fence
-                when initial.nodes().containsKey(fence.node()) ->
-                    add(steps, fence, obstacle(step, waits.get()), step.reason());
-                default -> {
-                    // It does nothing to a service.
-                }
+            } else if (step.blocked().isEmpty() && awaited.containsKey(step.id())) {
+                Plan.Step fencing = steps.get(fencings.get(awaited.get(step.id())));
+                SortedSet<Integer> after = new TreeSet<>(Set.of(fencing.id()));
+                steps.add(new Plan.Step(steps.size(), action, after, false, fencing.blocked(), step.reason()));
+            } else {
+                add(steps, action, obstacle(step, waits.get(), action.node()), step.reason());
             }
         }
         return new Plan(steps, placement, latest.reasons(), latest.warnings());
     }
 
-    private static String obstacle(Plan.Step step, List<Wait> waits) {
+    /** For each step of the latest plan that waits for one of these steps, the first of them that is found. */
+    private SortedMap<Integer, Integer> awaitedFencings(Set<Integer> fencings) {
+        SortedMap<Integer, Integer> awaited = new TreeMap<>();
+        fencings.forEach(id -> awaited.put(id, id));
+        for (int count = 0; count != awaited.size(); ) {
+            count = awaited.size();
+            for (Plan.Step step : latest.steps()) {
+                step.after().stream()
+                        .filter(id -> awaited.containsKey(id))
+                        .findFirst()
+                        .ifPresent(id -> awaited.putIfAbsent(step.id(), awaited.get(id)));
+            }
+        }
+        return awaited;
+    }
+
+    /** A wait that names the step's node is preferred to one that holds for all nodes. */
+    private static String obstacle(Plan.Step step, List<Wait> waits, NodeId node) {
         if (!step.blocked().isEmpty()) {
             return step.blocked();
         }
-        return waits.stream().map(Wait::reason).findFirst().orElse("it waits for a step that cannot be completed");
+        return waits.stream()
+                .min(Comparator.comparing((Wait wait) -> !wait.nodes().contains(node.value()))
+                        .thenComparing(wait -> !wait.nodes().isEmpty()))
+                .map(Wait::reason)
+                .orElse("it waits for a step that cannot be completed");
     }
 
     /** The records say where a resource runs. The latest plan only numbers the instances of clones. */
