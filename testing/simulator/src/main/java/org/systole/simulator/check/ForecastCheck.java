@@ -1,5 +1,6 @@
 package org.systole.simulator.check;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,23 +10,24 @@ import org.systole.simulator.cluster.Violation;
 import org.systole.simulator.story.Step;
 import org.yaml.snakeyaml.Yaml;
 
-/** The loss of a node has the result that {@code systole status} and {@code systole simulate} have predicted. */
+/** The loss of one node or several has the result that {@code systole status} and {@code systole simulate} have predicted. */
 public final class ForecastCheck implements Check {
     private final Facts facts;
     private Optional<Prediction> prediction = Optional.empty();
+    private Optional<Runnable> comparison = Optional.empty();
 
     /**
      * @param destinations where each service of the node would go
+     * @param partly whether only some services were said to be lost
      * @param running the services that ran before, on this node or another
      */
     private record Prediction(
             NodeId node,
             boolean healthy,
             boolean survived,
+            boolean partly,
             Map<?, ?> destinations,
-            List<Resource> running,
-            String simulation,
-            PredictedSteps steps) {}
+            List<Resource> running) {}
 
     public ForecastCheck(Facts facts) {
         this.facts = facts;
@@ -34,18 +36,25 @@ public final class ForecastCheck implements Check {
     @Override
     public void beforeStep(Step step) {
         boolean first = facts.episode().beganCalm && facts.episode().steps.isEmpty();
-        prediction = first
-                        && step.text().matches("power-cut \\S+")
-                        && facts.isMember(new NodeId(step.words().get(1)))
-                ? predict(new NodeId(step.words().get(1)))
-                : Optional.empty();
+        List<NodeId> lost = first && step.words().getFirst().equals("power-cut")
+                ? step.words().stream().skip(1).distinct().map(NodeId::new).toList()
+                : List.of();
+        boolean members = !lost.isEmpty() && lost.stream().allMatch(facts::isMember);
+        prediction = members && lost.size() == 1 ? predict(lost.getFirst()) : Optional.empty();
+        comparison = members ? Optional.of(simulate(lost)) : Optional.empty();
+    }
+
+    private Runnable simulate(List<NodeId> lost) {
+        List<String> command = new ArrayList<>(List.of("systole", "simulate"));
+        lost.forEach(node -> command.addAll(List.of("--node-fail", node.value())));
+        String text = new Shell(facts.cluster).run(lost.getFirst(), "root", command, "").output();
+        PredictedSteps steps = new PredictedSteps(facts);
+        return () -> steps.compare("preview/simulate", text);
     }
 
     private Optional<Prediction> predict(NodeId node) {
         Shell shell = new Shell(facts.cluster);
         Shell.Result status = shell.run(node, "root", List.of("systole", "status", "--json"), "");
-        String simulation = shell.run(node, "root", List.of("systole", "simulate", "--node-fail", node.value()), "")
-                .output();
         Map<?, ?> data = (Map<?, ?>) new Yaml().<Map<?, ?>>load(status.output()).get("data");
         List<Resource> running = facts.configured().tops().stream()
                 .filter(top ->
@@ -60,10 +69,8 @@ public final class ForecastCheck implements Check {
                                 node,
                                 status.succeeded() && ((List<?>) data.get("problems")).isEmpty(),
                                 loss.get("survived").equals(true),
-                                (Map<?, ?>) loss.get("destinations"),
-                                running,
-                                simulation,
-                                new PredictedSteps(facts)));
+                                loss.get("summary").toString().startsWith("not survived by"),
+(Map<?, ?>) loss.get("destinations"), running));
     }
 
     @Override
@@ -91,12 +98,13 @@ public final class ForecastCheck implements Check {
     @Override
     public void settled() {
         prediction.ifPresent(said -> {
-            if (said.survived() || (said.healthy() && facts.cluster.nodes().size() > 1)) {
+            if (said.survived() || said.partly() || (said.healthy() && facts.cluster.nodes().size() > 1)) {
                 compareStatus(said);
             }
-            said.steps().compare("preview/simulate", said.simulation());
         });
+        comparison.ifPresent(Runnable::run);
         prediction = Optional.empty();
+        comparison = Optional.empty();
     }
 
     private void compareStatus(Prediction said) {
@@ -105,7 +113,7 @@ public final class ForecastCheck implements Check {
                     .map(NodeId::value)
                     .toList();
             Object predicted = said.destinations().get(service.id());
-            if (places.isEmpty()) {
+            if (places.isEmpty() && !(said.partly() && places.equals(predicted))) {
                 report(
                         "preview/survived",
                         "the status promised to survive the loss of " + said.node() + ", but " + service.id()

@@ -17,12 +17,14 @@ final class PredictedSteps {
             "(?m)^  (start|stop|promote|demote|migrate_to|migrate_from) ([\\w-]+?)(?::\\d+)? on (\\w+)");
     private static final Pattern PLACE = Pattern.compile("(?m)^([\\w-]+?)(?::\\d+)?: .* -> (node\\d+)$");
 
+    private static final Pattern MARKED = Pattern.compile("(?m)^([\\w-]+)(?::\\d+)? would be marked as failed");
     private static final String STARTED = "started";
     private static final String PROMOTED = "promoted";
     private static final String NOT_KNOWN = "is not known";
 
     private final Facts facts;
     private final SortedMap<String, String> initialRoles;
+    private final long madeAt;
 
     /** Whether a service has ended that no monitor has looked at since, as in maintenance. */
     private final boolean outdated;
@@ -31,6 +33,7 @@ final class PredictedSteps {
     PredictedSteps(Facts facts) {
         this.facts = facts;
         this.initialRoles = roles();
+        this.madeAt = facts.cluster.agenda.now();
         this.outdated = facts.cluster.log.committed().nodes().values().stream()
                 .filter(NodeRecord::online)
                 .anyMatch(node -> node.resources().entrySet().stream()
@@ -55,12 +58,25 @@ final class PredictedSteps {
         return resource + " on " + node;
     }
 
-    /** A forecast ends before a fenced node returns. */
+    /** The virtual time at which the failure that the forecast is about can expire. */
+    private long expiry(String text) {
+        return MARKED.matcher(text)
+                .results()
+                .flatMap(marked -> facts.configured().resource(marked.group(1)).stream())
+                .flatMap(resource -> resource.metaValues("failure-timeout").stream())
+                .mapToLong(timeout -> madeAt + 1000 * (Long.parseLong(timeout.replace("s", "")) - 1))
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** A forecast ends before a fenced node returns, or a failure expires. */
     void compare(String kind, String text) {
         if (outdated || text.contains(NOT_KNOWN) || text.contains("although it is invalid")) {
             return;
         }
+        long expiry = expiry(text);
         List<Observation> seen = facts.episode().observations.stream()
+                .takeWhile(observation -> observation.at() < expiry)
                 .takeWhile(observation -> observation.kind() != Observation.Kind.PROCESS_STARTED)
                 .toList();
         boolean whole = seen.size() == facts.episode().observations.size();

@@ -16,6 +16,7 @@ final class FaultEvents {
     static List<EventKind> ofNodes() {
         return List.of(
                 EventKind.of(moment -> "power-cut " + moment.victim()).times(4),
+                EventKind.of(moment -> "power-cut " + moment.victim() + " " + moment.node()),
                 EventKind.of(moment -> "reset " + moment.victim()),
                 EventKind.of(moment -> "reset " + all(moment)),
                 EventKind.of(moment -> "shut-down " + (moment.dice.chance(0.2) ? all(moment) : moment.victim())),
