@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.simulator.cluster.Observation;
@@ -126,17 +127,31 @@ public final class HoldCheck implements Check {
     private void requireRenamedUntouched(Episode episode) {
         List<Resource> deleted = onlyIn(episode.configurations.getFirst(), facts.configured());
         List<Resource> created = onlyIn(facts.configured(), episode.configurations.getFirst());
-        if (deleted.size() == 1
-                && created.size() == 1
-                && deleted.getFirst().agent().equals(created.getFirst().agent())
-                && parameters(deleted.getFirst()).equals(parameters(created.getFirst()))
-                && isUnmanaged(deleted.getFirst())
-                && isUnmanaged(created.getFirst())) {
+        if (deleted.size() != 1
+                || created.size() != 1
+                || !deleted.getFirst().agent().equals(created.getFirst().agent())
+                || !parameters(deleted.getFirst()).equals(parameters(created.getFirst()))) {
+            return;
+        }
+        ResourceId old = new ResourceId(deleted.getFirst().id());
+        facts.cluster.log.committed().nodes().values().stream()
+                .filter(node -> node.resources().containsKey(old)
+                        && node.resources().get(old).runs())
+                .filter(node -> episode.configurations.stream().allMatch(version -> isInMaintenance(version, node)))
+                .findFirst()
+                .ifPresent(node -> facts.cluster.report(
+                        "held-resource-renamed", old + " was renamed during the maintenance of " + node.node()));
+        if (isUnmanaged(deleted.getFirst()) && isUnmanaged(created.getFirst())) {
             episode.seen(Observation.Kind.STOPPED)
                     .filter(stop -> stop.resource().equals(deleted.getFirst().id()))
                     .findFirst()
                     .ifPresent(stop -> facts.cluster.report("held-resource-stopped", stop + " for its rename"));
         }
+    }
+
+    private static boolean isInMaintenance(Configured configured, NodeRecord node) {
+        return configured.is("maintenance-mode")
+                || Resource.isTrue(configured.attributes(node.node()).getOrDefault("maintenance", ""));
     }
 
     private static List<Resource> onlyIn(Configured one, Configured other) {

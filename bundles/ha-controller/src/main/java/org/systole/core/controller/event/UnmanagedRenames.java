@@ -6,8 +6,7 @@ import java.util.Set;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Renames;
-import org.systole.cib.view.resource.Primitive;
-import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.RemovedResources;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.DeletedResources;
 
@@ -20,9 +19,6 @@ final class UnmanagedRenames {
 
     /** Why a change to this {@code <configuration>} is refused. */
     static Optional<String> refusal(ClusterState state, Element configuration) {
-        if (state.view().resources().stream().flatMap(Resource::primitives).noneMatch(UnmanagedRenames::isHeld)) {
-            return Optional.empty();
-        }
         Map<String, String> renames = Renames.between(state.configuration(), configuration);
         if (renames.isEmpty()) {
             return Optional.empty();
@@ -31,23 +27,24 @@ final class UnmanagedRenames {
         Set<String> stopped =
                 next.options().stopOrphans() ? DeletedResources.possiblyActive(state, next.facts()) : Set.of();
         return renames.entrySet().stream()
-                .filter(rename -> stopped.contains(rename.getKey())
-                        && isHeld(state, rename.getKey())
-                        && isHeld(next, rename.getValue()))
+                .filter(rename -> stopped.contains(rename.getKey()) && staysHeld(state, next, rename))
                 .findFirst()
-                .map(rename -> "Nothing was changed: " + rename.getKey() + " is unmanaged or in maintenance, and"
-                        + " renaming it to " + rename.getValue() + " would stop it. First end that hold, or stop it by"
+                .map(rename -> "Nothing was changed: " + rename.getKey()
+                        + " is unmanaged, or it, its node or the cluster is in"
+                        + " maintenance. Renaming it to " + rename.getValue()
+                        + " needs a stop. First end that hold, or stop it by"
                         + " hand and run: systole resource refresh " + rename.getKey());
     }
 
-    private static boolean isHeld(ClusterState state, String id) {
-        return state.view()
-                .primitive(new ResourceId(id))
-                .filter(UnmanagedRenames::isHeld)
-                .isPresent();
-    }
-
-    private static boolean isHeld(Primitive primitive) {
-        return !primitive.managed() || primitive.maintenance();
+    private static boolean staysHeld(ClusterState state, ClusterState next, Map.Entry<String, String> rename) {
+        ResourceId before = new ResourceId(rename.getKey());
+        return state.nodes().values().stream()
+                .filter(node -> node.resources().entrySet().stream()
+                        .anyMatch(entry ->
+                                RemovedResources.primitiveId(entry.getKey().value())
+                                                .equals(before.value())
+                                        && !entry.getValue().certainlyInactive()))
+                .anyMatch(node -> UnmanagedResources.isUnmanaged(state, node.node(), before)
+                        && UnmanagedResources.isUnmanaged(next, node.node(), new ResourceId(rename.getValue())));
     }
 }

@@ -18,6 +18,7 @@ import org.systole.core.controller.event.Effect;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.controller.event.NodeAttributes;
+import org.systole.core.controller.event.UnmanagedResources;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.machine.ActiveResource;
@@ -219,11 +220,7 @@ public final class LocalActivity {
         Duration timeout = primitive
                 .map(found -> found.operation("stop", Duration.ZERO).timeout(DEFAULT_STOP_TIMEOUT))
                 .orElse(DEFAULT_STOP_TIMEOUT);
-        boolean managed = !known.inMaintenance()
-                && !inNodeMaintenance()
-                && primitive
-                        .map(found -> found.managed() && !found.maintenance())
-                        .orElse(true);
+        boolean managed = !UnmanagedResources.isUnmanaged(known.state, known.self(), resource);
         return new ActiveResource(resource, definition, order, timeout.toMillis(), managed);
     }
 

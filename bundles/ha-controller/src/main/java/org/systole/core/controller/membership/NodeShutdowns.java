@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.controller.event.Knowledge;
-import org.systole.core.controller.event.NodeAttributes;
+import org.systole.core.controller.event.UnmanagedResources;
 import org.systole.core.controller.event.WaitList;
 import org.systole.core.controller.fencing.FencingReadiness;
 import org.systole.core.controller.fencing.RebootCompletion;
@@ -118,12 +118,7 @@ public final class NodeShutdowns {
     }
 
     private static boolean isUnmanaged(ClusterState state, NodeId node, ResourceId resource, Plan plan) {
-        return state.options().maintenance()
-                || NodeAttributes.isTrue(state, node, "maintenance")
-                || state.view()
-                        .primitive(resource)
-                        .filter(primitive -> !primitive.managed() || primitive.maintenance())
-                        .isPresent()
+        return UnmanagedResources.isUnmanaged(state, node, resource)
                 || plan.reasons().stream()
                         .anyMatch(reason -> HANDS_OFF.contains(reason.rule())
                                 && reason.node().isEmpty()
