@@ -88,6 +88,12 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
         }
         Completed completed =
                 program.run(Command.of(script.file().toString(), "meta-data"), identity("by_hand"), DESCRIPTION_LIMIT);
+        if (completed.notInstalled()) {
+            // Asking again costs nothing, and a migration may follow as soon as the interpreter is installed.
+            String problem = ExitCodes.result(completed, new Steps(surroundings.ticker()))
+                    .reason();
+            return undescribed(stamp, problem, Duration.ZERO);
+        }
         try {
             ScriptMetadata metadata = ScriptMetadata.parse(completed.out());
             return new Described(stamp, metadata, "", Deadline.in(RETRY, surroundings.ticker()));
@@ -103,11 +109,15 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
     }
 
     private Described undescribed(String stamp, String problem) {
+        return undescribed(stamp, problem, RETRY);
+    }
+
+    private Described undescribed(String stamp, String problem, Duration retry) {
         return new Described(
                 stamp,
                 new ScriptMetadata("", ScriptMetadata.unknown(problem), false),
                 problem,
-                Deadline.in(RETRY, surroundings.ticker()));
+                Deadline.in(retry, surroundings.ticker()));
     }
 
     @Override
@@ -164,9 +174,12 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
         boolean always =
                 Set.of(Operation.START, Operation.STOP, Operation.MONITOR).contains(operation);
         if (!always && !metadata().timeouts().containsKey(operation)) {
+            String problem = described().problem();
             return new Result(
                     Status.UNIMPLEMENTED,
-                    "agent " + script.type() + " does not advertise the action " + operation.key());
+                    problem.isEmpty()
+                            ? "agent " + script.type() + " does not advertise the action " + operation.key()
+                            : problem);
         }
         Steps steps = new Steps(surroundings.ticker());
         boolean older = operation == Operation.RELOAD && described().metadata().oldReload();

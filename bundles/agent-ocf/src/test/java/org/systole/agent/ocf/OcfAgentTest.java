@@ -268,6 +268,16 @@ class OcfAgentTest implements ResourceAgentContract {
     }
 
     @Test
+    void aMigrationWithoutAnInterpreterDoesNotBlameTheMetadata() throws Exception {
+        AgentCalls calls = calls("Lost", "exit 0");
+        Files.writeString(scripts.file("Lost"), "#!/no/such/interpreter\n");
+
+        Result result = calls.run(Operation.MIGRATE_FROM, 0, false);
+
+        assertThat(result.reason()).contains("interpreter is installed").doesNotContain("advertise");
+    }
+
+    @Test
     void bearsAScriptThatPrintsAMegabyteOrNothing() throws Exception {
         Result loud = calls(
                         "Loud",
