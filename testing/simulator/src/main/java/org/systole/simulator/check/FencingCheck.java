@@ -117,6 +117,11 @@ public final class FencingCheck implements Check {
                         && disconnectedIn.getOrDefault(node, 0) < cluster.machine(node).boot) {
                     cluster.report("starts-before-unfencing", seen + " without its storage");
                 }
+                if (seen.kind() == Observation.Kind.MIGRATED
+                        && cluster.machine(node).faults.withoutProgram.contains(seen.resource())
+                        && facts.episode().steps.stream().noneMatch(step -> step.startsWith("remove-program"))) {
+                    cluster.report("migrated-without-program", seen + ", where its stop must fail");
+                }
             }
             default -> {}
         }

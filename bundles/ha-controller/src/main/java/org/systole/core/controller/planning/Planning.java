@@ -59,6 +59,7 @@ public final class Planning {
 
     private final Knowledge known;
     private final CloneNotices notices;
+    private final MigrationProbes migrationProbes;
     private final LeaveRequests leaving;
     private final PlacementCycles cycles;
     private Optional<PlanRequest> underWay = Optional.empty();
@@ -82,6 +83,7 @@ public final class Planning {
     public Planning(Knowledge known) {
         this.known = known;
         this.notices = new CloneNotices(known);
+        this.migrationProbes = new MigrationProbes(known);
         this.leaving = new LeaveRequests(known);
         this.cycles = new PlacementCycles(known);
     }
@@ -227,6 +229,7 @@ public final class Planning {
         returning = returning.after(plan, base);
         known.brain.configuration(known.state.view());
         notices.planned(plan);
+        migrationProbes.planned(base);
         walk = Walk.of(plan, notices.passed(plan), known.state, known.present(), known.brain, known.at());
         if (base == known.state
                 && walk.intents().isEmpty()
@@ -295,7 +298,10 @@ public final class Planning {
         }
         List<Intent> all =
                 ActionLimits.of(known.state.options()).admit(different, known.state, known.present(), known.at());
-        all = all.subList(0, Math.min(all.size(), MAX_INTENTS_PER_ENTRY));
+        all = all.stream()
+                .limit(MAX_INTENTS_PER_ENTRY)
+                .flatMap(intent -> migrationProbes.before(intent).stream())
+                .toList();
         notices.begun(all);
         return all;
     }
