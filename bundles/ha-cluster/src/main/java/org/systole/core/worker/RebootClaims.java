@@ -90,7 +90,7 @@ final class RebootClaims {
         Deque<String> known = copies.get(node.node());
         if ((known != null && known.contains(sender.boot()))
                 || against(node)
-                        .filter(all -> all.isNewBoot(sender) && all.isExhausted())
+                        .filter(all -> all.isNewBoot(sender) && all.isExhausted() && node.life() != Life.DOWN)
                         .isPresent()) {
             refusals.put(node.node(), new Refusal(address, nanoTime.getAsLong()));
             throw new IOException("another machine has joined as " + node.node() + " with the same identifiers,"
@@ -102,7 +102,7 @@ final class RebootClaims {
     private static String remedy(NodeId node) {
         return "If it is a copy, switch it off, or give it its own host name and identifiers. If it is the real " + node
                 + ", first switch off the other machine, which the fence device does not control. Then run on a voter:"
-                + " systole fence " + node;
+                + " systole fence " + node + ". If that cannot reboot it, reboot it yourself";
     }
 
     /**
@@ -190,10 +190,9 @@ final class RebootClaims {
         return COPY_ATTRIBUTE + UUID.nameUUIDFromBytes(boot.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Empty if the node has no boot that may be running. */
+    /** Empty if no boot is recorded. One that counts as down can still be heard, as after a fabric fencing. */
     private Optional<Claims> against(NodeRecord node) {
         return node.incarnation()
-                .filter(recorded -> node.life() != Life.DOWN)
                 .map(recorded -> claims.compute(
                         node.node(),
                         (name, known) ->

@@ -133,10 +133,13 @@ final class VoterConnection implements AutoCloseable {
         if (current != null && current.isOpen() && incarnation.isPresent()) {
             long requested = platform.nanoTime();
             unanswered.incrementAndGet();
+            // A new connection may lead to voters with another Raft log, which this worker has not joined.
+            boolean isKnown =
+                    grant().filter(last -> last.channel().equals(current)).isPresent() && owner.hasJoined();
             Heartbeat heartbeat = new Heartbeat(
                     incarnation.get(),
                     LogLevel.NEWEST,
-                    grant().isPresent() && owner.hasJoined() ? List.of() : owner.activeResources(),
+                    isKnown ? List.of() : owner.activeResources(),
                     owner.condition(),
                     owner.token());
             var _ = current.ask(WorkerProtocol.HEARTBEAT, heartbeat.encode())

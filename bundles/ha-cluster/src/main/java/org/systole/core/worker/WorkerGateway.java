@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -71,6 +72,10 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
     private final RebootClaims reboots;
     private final Map<BudgetKey, RequestBudget> budgets = new ConcurrentHashMap<>();
     private final Map<Holder, WorkerChannel> channels = new ConcurrentHashMap<>();
+
+    /** The holders that report resources from a boot that the Raft log does not have. */
+    private final Set<Holder> unrecorded = ConcurrentHashMap.newKeySet();
+
     private final Map<NodeId, List<String>> addresses = new ConcurrentHashMap<>();
     private final WorkerPlatform platform;
     private final WorkerPlatform.TaskQueue timer;
@@ -201,6 +206,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                                     .isPresent());
             if (ended) {
                 channels.keySet().retainAll(leases.holders());
+                unrecorded.retainAll(leases.holders());
                 owners.retain(leases.holders());
             }
         }
@@ -210,7 +216,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                     .forEach(holder -> workers.merge(
                             holder.node(),
                             holder.incarnation(),
-                            (one, other) -> WorkerLeases.preferred(current.node(holder.node()), one, other)));
+                            (one, other) -> preferred(current.node(holder.node()), one, other)));
             heard = workers;
             membership.heardBy(self, workers);
             var _ = exchangePresence();
@@ -222,6 +228,17 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             listener.closeRevoked();
             conditions.update(membership.view().members().keySet(), listener::addressOfEachNetwork);
         }
+    }
+
+    /** If no boot is recorded, as after a restore, the one that runs resources is the worker. */
+    private Incarnation preferred(NodeRecord node, Incarnation one, Incarnation other) {
+        boolean oneRuns = unrecorded.contains(new Holder(node.node(), one));
+        if (node.incarnation().isPresent()
+                || one.sameBoot(other)
+                || oneRuns == unrecorded.contains(new Holder(node.node(), other))) {
+            return WorkerLeases.preferred(node, one, other);
+        }
+        return oneRuns ? one : other;
     }
 
     /** Tells the other voters which workers this one hears, and returns the addresses of all that have responded. */
@@ -415,10 +432,21 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         }
         Holder holder = new Holder(channel.peer(), heartbeat.incarnation());
         NodeRecord node = state.node(holder.node());
+        String boot = holder.incarnation().boot();
+        boolean isUnrecorded = !heartbeat.resources().isEmpty()
+                && node.incarnation().stream()
+                        .allMatch(recorded ->
+                                recorded.uuid().equals(machine) && !recorded.sameBoot(holder.incarnation()));
+        if (isUnrecorded) {
+            outsiders.heard(new Outsider(holder.node(), machine, channel.address(), heartbeat.resources(), boot));
+        }
         synchronized (leases) {
             reboots.requireNotDisproved(holder.incarnation(), node, channel.address());
             owners.claim(holder, heartbeat.token(), channel.access().restricted(), node, this::isEstablished);
             reboots.heard(holder.incarnation(), node, Optional.ofNullable(member), deadtime);
+            if (isUnrecorded) {
+                unrecorded.add(holder);
+            }
             channels.put(holder, channel);
             membership.workerHeard(holder.node(), holder.incarnation());
             if (leases.renew(holder)) {

@@ -14,6 +14,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
+import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
@@ -133,6 +134,17 @@ class RebootClaimsTest {
         assertThatIOException().isThrownBy(() -> heartbeat(COPY, COPY));
         Incarnation rebooted = new Incarnation("uuid", "third-boot", 2);
         heartbeat(rebooted, rebooted);
+    }
+
+    @Test
+    void aWorkerThatCountsAsDownStillDisprovesACopy() throws IOException {
+        commit(new Entry.Lost(1, WORKER, Optional.of(RECORDED), "is absent", 2));
+        commit(new Entry.ConfirmDown(WORKER, "root", 2));
+        heartbeat(COPY, COPY);
+        heartbeat(RECORDED, COPY);
+
+        assertThatIOException().isThrownBy(() -> heartbeat(COPY, COPY));
+        assertThat(claims.problems(state)).extracting(Problem::code).containsExactly(ProblemCode.DUPLICATE_NAME);
     }
 
     @Test

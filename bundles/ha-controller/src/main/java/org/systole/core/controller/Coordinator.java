@@ -227,6 +227,7 @@ public final class Coordinator {
 
     private boolean isRefused(NodeRecord record, Incarnation incarnation) {
         return fencing.isSwitchingOff(record.node())
+                || workers.awaitsOtherBoots(record)
                 || observed.outsiders().refuses(record.node(), incarnation)
                 || fabricFenced.blocks(record, incarnation);
     }
@@ -246,6 +247,7 @@ public final class Coordinator {
     }
 
     private void seed() {
+        workers.restartLeases(); // no worker can connect yet
         if (!seedAsked) {
             seedAsked = true;
             known.effect(new Effect.FindSeed());

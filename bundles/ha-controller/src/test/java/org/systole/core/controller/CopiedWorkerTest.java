@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange;
 import org.systole.core.model.Incarnation;
+import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 
 class CopiedWorkerTest {
     private static final NodeId WORKER = new NodeId("io1");
@@ -75,6 +77,21 @@ class CopiedWorkerTest {
 
         cluster.members.apply(new Entry.ConfirmDown(WORKER, "test", 200));
         assertThat(cluster.runFor(5).state().node(WORKER).online()).isTrue();
+    }
+
+    @Test
+    void aNewBootDoesNotReleaseWhatTheRaftLogLacks() {
+        CoordinatedCluster cluster =
+                new CoordinatedCluster(options() + "<resources>" + CoordinatedCluster.DEVICE + "</resources>");
+        cluster.members.apply(
+                new Entry.ChangeNodes(new NodesChange.AddWorkers(List.of(WORKER), false), "", "test", 100));
+        cluster.joins(WORKER)
+                .offers(WORKER, LogLevel.NEWEST, Capabilities.UNRECORDED + "web")
+                .runFor(5);
+
+        cluster.members.see(WORKER, new Incarnation(Members.life(WORKER).uuid(), "boot2", 2));
+
+        assertThat(cluster.runFor(5).operations).contains("reboot io1");
     }
 
     @Test

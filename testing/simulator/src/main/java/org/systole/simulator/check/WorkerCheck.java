@@ -135,14 +135,21 @@ public final class WorkerCheck implements Check {
         cluster.halt();
     }
 
-    /** The limits in the manual: disabled or fabric fencing, restored voters, and a wrong confirmation. */
+    /** The limits in the manual: disabled fencing, restored voters that miss the worker, and a wrong confirmation. */
     private boolean isProtected(NodeId worker) {
         return facts.configured().hasFencing()
                 && facts.configured().devices().stream()
                         .allMatch(device -> device.agent().endsWith(FenceDevices.POWER))
-                && cluster.provisioning.restores() == 0
+                && (cluster.provisioning.restores() == 0 || isOnlyRestored())
                 && !confirmedByHand
                 && cluster.machine(worker).power;
+    }
+
+    private boolean isOnlyRestored() {
+        Episode episode = facts.episode();
+        return episode.beganCalm
+                && episode.steps.stream().anyMatch(step -> step.startsWith("restore-voters"))
+                && episode.steps.stream().allMatch(step -> step.startsWith("restore-voters|copy|wait"));
     }
 
     @Override

@@ -35,6 +35,7 @@ public final class Outsiders {
     /** The second machines that may be running resources, by name and machine. One of them may be the real node. */
     private final SortedMap<String, Report> active = new TreeMap<>();
 
+    private final UnrecordedBoots boots;
     private long nextSubmission = Long.MIN_VALUE;
 
     /**
@@ -48,10 +49,15 @@ public final class Outsiders {
 
     public Outsiders(Knowledge known) {
         this.known = known;
+        this.boots = new UnrecordedBoots(known);
     }
 
     public void heard(Outsider outsider) {
         NodeId node = outsider.node();
+        if (!outsider.boot().isEmpty()) {
+            boots.heard(outsider);
+            return;
+        }
         if (!known.state.nodes().containsKey(node)) {
             if (outsider.resources().isEmpty()) {
                 unregistered.remove(node);
@@ -99,6 +105,7 @@ public final class Outsiders {
             sightings.values().stream().filter(this::awaitsLog).findFirst().ifPresent(this::submit);
         }
         active.values().removeIf(this::isOver);
+        boots.forget(known.nowMillis - FORGET_MILLIS);
         unregistered.keySet().removeIf(this::isAccountedFor);
     }
 
@@ -164,6 +171,7 @@ public final class Outsiders {
     public boolean refuses(NodeId node, Incarnation incarnation) {
         Sighting sighting = sightings.get(node + " " + incarnation.uuid());
         return (sighting != null && awaitsLog(sighting))
+                || boots.displaces(node, incarnation)
                 || DuplicateMachines.refusal(known.state, node, incarnation.uuid())
                         .isPresent();
     }
@@ -175,6 +183,15 @@ public final class Outsiders {
                 resources,
                 "the worker " + worker + " is not a member",
                 "Register it: systole worker add " + worker));
+        boots.displaced()
+                .forEach(outsider -> addWait(
+                        waits,
+                        outsider.node(),
+                        outsider.resources(),
+                        "the machine at " + outsider.address() + " has the identifiers of " + outsider.node()
+                                + ", and is not the one that has joined",
+                        "They may already run twice. Reboot that machine or switch it off, and switch off whichever"
+                                + " of the two is the copy."));
         for (Report report : active.values()) {
             Outsider outsider = report.outsider();
             NodeId node = outsider.node();

@@ -4,7 +4,9 @@ import org.systole.api.model.ResourceId;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.View;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.machine.UnrecordedActivity;
 import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.ResourceRecord;
 
@@ -29,8 +31,14 @@ final class UnprovenReboots {
                         .filter(recorded -> recorded.uuid().equals(candidate.uuid()) && !recorded.sameBoot(candidate))
                         .isPresent()
                 && state.fencingEnabled()
-                && node.resources().entrySet().stream()
-                        .anyMatch(entry -> isExclusive(state, entry.getKey(), entry.getValue()));
+                && (mayRunUnrecorded(state, node)
+                        || node.resources().entrySet().stream()
+                                .anyMatch(entry -> isExclusive(state, entry.getKey(), entry.getValue())));
+    }
+
+    /** After a quorum recovery, an unseen worker is one whose recorded boot was already down. */
+    private static boolean mayRunUnrecorded(ClusterState state, NodeRecord node) {
+        return node.life() != Life.UNSEEN && UnrecordedActivity.isPossible(state, node.node());
     }
 
     /** An unmanaged resource can be managed again, and a deleted one can have a successor. */

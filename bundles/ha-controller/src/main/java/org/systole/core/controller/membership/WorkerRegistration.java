@@ -46,6 +46,13 @@ public final class WorkerRegistration {
         reconnectUntil = known.nowMillis + known.me().deadtime().toMillis();
     }
 
+    /** Restored voters know no boot of a worker, so the first to connect may be a copy of one that is about to. */
+    public boolean awaitsOtherBoots(NodeRecord record) {
+        return known.nowMillis < reconnectUntil
+                && record.incarnation().isEmpty()
+                && UnrecordedActivity.isReportDue(known.state, record.node());
+    }
+
     long reconnectUntil() {
         return reconnectUntil;
     }

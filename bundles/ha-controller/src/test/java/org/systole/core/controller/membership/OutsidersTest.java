@@ -138,6 +138,24 @@ class OutsidersTest {
     }
 
     @Test
+    void aBootWhoseNameACopyHasTakenIsAProblemAndBlocksItsResources() {
+        ResourceId disk = new ResourceId("disk");
+        Intent start = new Intent("start", disk, Members.NODE2, Members.life(Members.NODE2), 1000, 0, "", 100);
+        outsiders.heard(new Outsider(NODE1, Members.life(NODE1).uuid(), "10.0.0.9", List.of(disk), "displaced"));
+        outsiders.decide();
+
+        assertThat(members.waits(outsiders::addStartWaits).postpones(start)).isTrue();
+        assertThat(members.waits(outsiders::addStartWaits).all())
+                .singleElement()
+                .satisfies(
+                        wait -> assertThat(wait.problem().orElseThrow().cause()).contains("10.0.0.9", "disk"));
+
+        members.known.nowMillis += 31_000;
+        outsiders.decide();
+        assertThat(members.waits(outsiders::addStartWaits).postpones(start)).isFalse();
+    }
+
+    @Test
     void theResourcesOfASecondMachineThatIsHeardOnlyOnceStayBlocked() {
         ResourceId disk = new ResourceId("disk");
         Intent start = new Intent("start", disk, Members.NODE2, Members.life(Members.NODE2), 1000, 0, "", 100);
