@@ -138,7 +138,7 @@ public sealed interface NodesChange {
         /** Shown when a worker is added, because the cluster cannot detect such a copy in every case. */
         public static final String COPY_NOTE =
                 "Note: if you clone a worker, give the copy its own firmware ID and hardware addresses. Otherwise,"
-                        + " while the worker is cut off, the copy can take its place. Without power fencing, its"
+                        + " while the worker is cut off, the copy can take its place. Without fencing, its"
                         + " resources then run twice.";
 
         private static final String NAME = "add-workers";

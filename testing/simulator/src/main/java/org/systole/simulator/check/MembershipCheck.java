@@ -55,11 +55,11 @@ public final class MembershipCheck implements Check {
                 > voters.size();
     }
 
-    /** A node that was cut off from the storage before its first join cannot prove that it has rebooted since. */
+    /** A node that was cut off from the storage cannot prove its reboot if it is a worker, or had never joined. */
     private boolean needsConfirmation(NodeId node) {
         NodeRecord record = facts.cluster.log.committed().node(node);
         return record.fenced()
-                && record.incarnation().isEmpty()
+                && (record.incarnation().isEmpty() || facts.cluster.isWorker(node))
                 && facts.configured().devices().stream()
                         .anyMatch(device -> !device.agent().endsWith(FenceDevices.POWER));
     }

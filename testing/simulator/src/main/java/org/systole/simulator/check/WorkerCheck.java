@@ -138,8 +138,6 @@ public final class WorkerCheck implements Check {
     /** The limits in the manual: disabled fencing, restored voters that miss the worker, and a wrong confirmation. */
     private boolean isProtected(NodeId worker) {
         return facts.configured().hasFencing()
-                && facts.configured().devices().stream()
-                        .allMatch(device -> device.agent().endsWith(FenceDevices.POWER))
                 && (cluster.provisioning.restores() == 0 || isOnlyRestored())
                 && !confirmedByHand
                 && cluster.machine(worker).power;

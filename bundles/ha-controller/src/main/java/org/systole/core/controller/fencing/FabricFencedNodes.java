@@ -96,10 +96,14 @@ public final class FabricFencedNodes {
         return device.isFabric(known.fencingMethods().traits(device));
     }
 
-    /** Whether the candidate certainly runs on the machine of the recorded incarnation. */
-    static boolean isSameMachine(NodeRecord node, Incarnation candidate) {
+    /**
+     * Whether the candidate certainly runs on the machine of the recorded incarnation. A new boot of a worker may be a
+     * copy with its identifiers.
+     */
+    boolean isSameMachine(NodeRecord node, Incarnation candidate) {
         return node.incarnation()
                 .filter(recorded -> recorded.uuid().equals(candidate.uuid()))
+                .filter(recorded -> recorded.sameBoot(candidate) || !known.state.isWorker(node.node()))
                 .isPresent();
     }
 }

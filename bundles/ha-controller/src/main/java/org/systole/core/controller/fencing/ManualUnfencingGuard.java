@@ -45,8 +45,8 @@ public final class ManualUnfencingGuard {
                             + " probes have finished and no resource is active on two nodes")
                     : Optional.empty();
         }
-        boolean seenInNewBoot = present.filter(now -> FabricFencedNodes.isSameMachine(node, now))
-                .isPresent();
+        boolean seenInNewBoot =
+                present.filter(now -> fenced.isSameMachine(node, now)).isPresent();
         return seenInNewBoot || !fenced.mayStillRun(node)
                 ? Optional.empty()
                 : Optional.of(name + " may still use what other nodes have taken over: its fencing may have left"
