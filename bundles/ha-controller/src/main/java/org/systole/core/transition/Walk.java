@@ -89,27 +89,13 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         collector.requiredProbes.outsideScopes().forEach(collector::operate);
         for (SentCopies.NextStep next : SentCopies.nextSteps(state)) {
             if (stopsSender(plan, next)) {
-                stopOnTarget(next, collector.intents).ifPresent(collector::operate);
+                collector.stopOnTarget(next);
             } else {
                 Action.Operation operation = next.node().equals(next.sender()) ? Action.Operation.STOP : MIGRATE_FROM;
                 collector.operate(action(operation, next, next.timeout()));
             }
         }
         return new Walk(collector.intents, collector.fences, collector.waiting);
-    }
-
-    /**
-     * A migration that is given up before its {@code migrate_from} stops on both nodes. The plan does not see the
-     * instance on the target, so it would stop the prerequisites while the instance still runs there.
-     */
-    private static Optional<Action.ResourceAction> stopOnTarget(SentCopies.NextStep next, List<Intent> intents) {
-        return intents.stream()
-                .filter(intent -> !next.node().equals(next.sender())
-                        && intent.operation().equals("stop")
-                        && intent.resource().equals(next.resource())
-                        && intent.node().equals(next.sender()))
-                .findFirst()
-                .map(stop -> action(Action.Operation.STOP, next, Duration.ofMillis(stop.timeoutMillis())));
     }
 
     private static Action.ResourceAction action(
@@ -219,6 +205,24 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                 requiredProbes.before(operation).forEach(this::operate);
             }
             return null;
+        }
+
+        /**
+         * A migration that is given up before its {@code migrate_from} stops on both nodes. Plans see the instance on
+         * the target only once its stop there is pending, so that stop comes first if a limit admits only one.
+         */
+        void stopOnTarget(SentCopies.NextStep next) {
+            intents.stream()
+                    .filter(intent -> !next.node().equals(next.sender())
+                            && intent.operation().equals("stop")
+                            && intent.resource().equals(next.resource())
+                            && intent.node().equals(next.sender()))
+                    .findFirst()
+                    .ifPresent(onSender -> {
+                        operate(action(Action.Operation.STOP, next, Duration.ofMillis(onSender.timeoutMillis())));
+                        intents.remove(onSender);
+                        intents.add(onSender);
+                    });
         }
 
         private void decide(Intent intent) {

@@ -23,11 +23,7 @@ import org.systole.core.state.ClusterZone;
 import org.systole.core.state.Entry;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.machine.Applier;
-import org.systole.core.state.operation.Known;
-import org.systole.core.state.operation.OperationRecord;
-import org.systole.core.state.operation.OperationRecord.Ended;
 import org.systole.core.state.operation.ResourceRecord;
-import org.systole.core.state.operation.Restart;
 import org.systole.policy.SnapshotInput;
 import org.systole.policy.state.WithoutQuorum;
 import org.systole.support.Booleans;
@@ -102,18 +98,7 @@ public record PlanRequest(
         for (var entry : node.resources().entrySet()) {
             ResourceRecord record = entry.getValue();
             if (record.known().brought()) {
-                var start = new OperationRecord(
-                        "start", 0, 0, 0, Ended.DONE, 0, "", at, 0, "", record.last(), Restart.NONE, "");
-                var history = new TreeMap<>(Map.of(entry.getKey() + "_last_0", start));
-                next = next.with(
-                        entry.getKey(),
-                        new ResourceRecord(
-                                record.agent(),
-                                Known.STARTED,
-                                record.last(),
-                                record.pending(),
-                                history,
-                                record.definition()));
+                next = next.with(entry.getKey(), record.asStarted(entry.getKey(), at));
             }
         }
         return next;

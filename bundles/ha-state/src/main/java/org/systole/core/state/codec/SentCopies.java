@@ -39,6 +39,29 @@ public final class SentCopies {
                 }
             }
         }
+        return withStopsOnTargets(state, seen);
+    }
+
+    /** A copy whose migration was given up is active on the target too, until its stop there has ended. */
+    private static ClusterState withStopsOnTargets(ClusterState state, ClusterState withSenders) {
+        ClusterState seen = withSenders;
+        for (NodeRecord target : state.nodes().values()) {
+            for (var entry : target.resources(Unusual.MIGRATING, state.facts()).entrySet()) {
+                ResourceId resource = entry.getKey();
+                ResourceRecord record = entry.getValue();
+                Optional<Intent> stop = record.pending()
+                        .map(ResourceRecord.Pending::intent)
+                        .filter(intent -> intent.operation().equals("stop"));
+                if (stop.isPresent()
+                        && record.known() == Known.ARRIVING
+                        && !state.facts().exclusive(resource)) {
+                    seen = seen.withNode(seen.node(target.node())
+                            .with(
+                                    resource,
+                                    record.asStarted(resource, stop.get().at())));
+                }
+            }
+        }
         return seen;
     }
 

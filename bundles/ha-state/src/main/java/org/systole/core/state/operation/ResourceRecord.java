@@ -2,6 +2,7 @@ package org.systole.core.state.operation;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -161,6 +162,14 @@ public record ResourceRecord(
     public ResourceRecord sentInVain(ResourceId resource, String why) {
         String line = sending(resource);
         return withKnown(Known.FAILED).withLine(line, history.get(line).inVain(why));
+    }
+
+    /** For plans, which cannot read from this history what a live migration may have delivered. */
+    public ResourceRecord asStarted(ResourceId resource, long at) {
+        var start = new OperationRecord(
+                "start", 0, 0, 0, OperationRecord.Ended.DONE, 0, "", at, 0, "", last, Restart.NONE, "");
+        return new ResourceRecord(
+                agent, Known.STARTED, last, pending, new TreeMap<>(Map.of(resource + "_last_0", start)), definition);
     }
 
     private static String sending(ResourceId resource) {

@@ -1,0 +1,13 @@
+# The prerequisite of an abandoned clone migration waits for a slow stop on the target.
+seed 1
+configure property set stonith-enabled=false
+configure resource defaults resource-stickiness=INFINITY
+configure resource create disk ocf:sim:Service op monitor interval=4s
+configure resource create vm ocf:sim:Service op monitor interval=4s meta allow-migrate=true clone clone-max=1
+configure constraint order disk then vm-clone
+configure constraint location vm-clone prefers node1=100
+configure constraint location vm-clone prefers node2=50
+configure constraint location disk prefers node1=100
+idle: slow node2 vm stop 5000
+idle: root@node1$ systole resource ban vm-clone node1
+operation: root@node1$ systole resource disable disk
