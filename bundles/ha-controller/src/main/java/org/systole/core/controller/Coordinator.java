@@ -386,7 +386,8 @@ public final class Coordinator {
         observed.workers().addWaits(planning.newest(), waits);
         for (NodeRecord record : known.state.nodes().values()) {
             NodeId node = record.node();
-            if (due.containsKey(node) && membership.isRejoining(record)) {
+            boolean joins = known.state.beingSwitchedOff(node) && membership.isProposed(node);
+            if (joins || (due.containsKey(node) && membership.isRejoining(record))) {
                 String reason = node + " is not fenced, because it has returned and is about to join";
                 waits.add(Kind.REJOINING, node, reason, "If this lasts, see its log file.");
             } else if (record.life() == Life.UNCLEAN && !due.containsKey(node) && isUnplanned(node)) {

@@ -302,6 +302,15 @@ public final class CoordinatedCluster {
         throw new AssertionError("no " + kind.getSimpleName() + " was proposed");
     }
 
+    /** The entries that the coordinator proposes now. They are neither committed nor answered. */
+    List<Effect.Submit> proposals() {
+        coordinator.decide();
+        return members.known.takeEffects().stream()
+                .filter(Effect.Submit.class::isInstance)
+                .map(Effect.Submit.class::cast)
+                .toList();
+    }
+
     /** An operator replaces a section, as with {@code cibadmin --replace}. */
     public Answer replace(String section) {
         Answer answer = request(section);

@@ -3,6 +3,7 @@ package org.systole.core.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.controller.Members.NODE1;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
+import org.systole.core.controller.event.Effect;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.controller.forecast.Forecaster;
@@ -144,6 +146,43 @@ class FenceOffRequestTest {
         assertThat(cluster.runFor(3).state().node(NODE1).online()).isTrue();
         assertThat(cluster.fencings()).isEmpty();
         assertThat(cluster.state().fencing().demands()).isEmpty();
+    }
+
+    /** At the level of 0.3.0, where the state machine accepts a join during an attempt. None is proposed yet. */
+    private static CoordinatedCluster requestedDuringUpgrade() {
+        CoordinatedCluster cluster = new CoordinatedCluster(resources("web"), Members.NODES, LogLevel.OLDEST_PEER);
+        cluster.settle().cutOff(NODE1).runFor(10).confirmFencings().runFor(60);
+        cluster.members.apply(new Entry.FenceRequest(NODE1, "off", "ana", "test", cluster.members.known.at()));
+        assertThat(cluster.state().level()).isEqualTo(LogLevel.OLDEST_PEER);
+        return cluster;
+    }
+
+    @Test
+    void aJoinAndAnAttemptAreNotProposedTogether() {
+        CoordinatedCluster cluster = requestedDuringUpgrade();
+        bootNode1(cluster);
+        assertThat(cluster.proposals())
+                .map(Effect.Submit::entry)
+                .singleElement()
+                .isInstanceOf(Entry.Joined.class);
+    }
+
+    @Test
+    void noJoinFollowsAnAttemptThatMayStillBeCommitted() {
+        CoordinatedCluster cluster = requestedDuringUpgrade();
+        Effect.Submit attempt = cluster.proposals().getFirst();
+        assertThat(attempt.entry()).isInstanceOf(Entry.FenceIntent.class);
+        bootNode1(cluster);
+        assertThat(cluster.proposals()).isEmpty();
+
+        Knowledge known = cluster.members.known;
+        known.settled(attempt.ticket(), new Event.Submission(Event.Submission.How.UNKNOWN, "timed out"));
+        List<Effect.Submit> next = cluster.proposals();
+        assertThat(next).map(Effect.Submit::entry).noneMatch(Entry.Joined.class::isInstance);
+
+        // A later entry is committed, so the attempt never will be.
+        known.settled(next.getFirst().ticket(), new Event.Submission(Event.Submission.How.ACCEPTED, ""));
+        assertThat(cluster.proposals()).map(Effect.Submit::entry).anyMatch(Entry.Joined.class::isInstance);
     }
 
     /** The executor has left, and node1 has booted. The device may still carry out the command. */

@@ -207,6 +207,11 @@ public final class Knowledge {
         return submitOnce(proposer, subject, entry, answer -> {});
     }
 
+    /** Whether an entry of {@link #submitOnce} has no answer yet. */
+    public boolean isUnanswered(Object proposer, Object subject) {
+        return unanswered.contains(List.of(proposer, subject));
+    }
+
     /** Unique in this process, so that a plan for an earlier coordinator is never taken for the awaited one. */
     public long nextPlanNumber() {
         return ++lastPlan;

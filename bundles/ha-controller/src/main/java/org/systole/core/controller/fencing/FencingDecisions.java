@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.model.NodeId;
+import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.controller.event.WaitList;
 import org.systole.core.fencing.config.FencingDevices.Device;
@@ -70,7 +71,8 @@ public final class FencingDecisions {
         if (known.state.fencings().containsKey(node)) {
             return known.state.hasPendingSwitchOff(node);
         }
-        if (life == Life.DOWN && mayBeInViewAlthoughOff(node)) {
+        boolean isProposed = known.state.beingSwitchedOff(node) && known.isUnanswered(this, node);
+        if (isProposed || (life == Life.DOWN && mayBeInViewAlthoughOff(node))) {
             return true;
         }
         // When the last voter of two starts, its peer counts as unseen, which ends the request.
@@ -317,7 +319,18 @@ public final class FencingDecisions {
                 demand.map(Demand::who).orElse(""),
                 known.at(),
                 how.equals(FencingOrder.ON) ? FencingEffect.UNKNOWN : effect(next));
-        known.submitOnce(this, target, new Entry.FenceIntent(known.leadership.term(), order));
+        submit(target, new Entry.FenceIntent(known.leadership.term(), order));
+    }
+
+    /** An attempt with an unknown outcome may be committed until a later entry is. The join must wait for that. */
+    private void submit(NodeId target, Entry entry) {
+        known.submitOnce(this, target, entry, answer -> {
+            if (answer.how() == Event.Submission.How.UNKNOWN
+                    && known.coordinating()
+                    && known.state.beingSwitchedOff(target)) {
+                submit(target, new Entry.Barrier(known.leadership.term(), known.self(), known.at()));
+            }
+        });
     }
 
     private FencingEffect effect(Try next) {

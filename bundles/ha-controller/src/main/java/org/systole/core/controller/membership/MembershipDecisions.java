@@ -138,6 +138,11 @@ public final class MembershipDecisions {
         });
     }
 
+    /** Whether a change of the node has been proposed, and has no answer yet. */
+    public boolean isProposed(NodeId node) {
+        return known.isUnanswered(this, node);
+    }
+
     /**
      * Whether an unclean node is about to be admitted: it is back before any fencing can have had an effect, or its
      * machine has rebooted, so that an order would hit the new boot.
