@@ -163,6 +163,16 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** The probes of a plan on other nodes than this one. */
+    public static List<Integer> remoteProbes(Plan plan, NodeId self) {
+        return plan.steps().stream()
+                .filter(step -> step.action() instanceof Action.ResourceAction action
+                        && action.operation() == Action.Operation.PROBE
+                        && !action.node().equals(self))
+                .map(Plan.Step::id)
+                .toList();
+    }
+
     /** Whether the step is done once its inputs are: a bracket, or what nodes see to by themselves. */
     private static boolean passes(Plan.Step step) {
         return step.action() instanceof Action.Pseudo && !step.inFlight()

@@ -130,6 +130,30 @@ public final class QuorumLossCheck implements Check {
                         machine.node + " has no quorum, and runs " + resource.id() + " despite the policy " + policy));
     }
 
+    /** With freeze, a loss of quorum stops only what is related to a ticket. Nothing else may have happened. */
+    @Override
+    public void observed(Observation seen) {
+        boolean onlyNodesLost = facts.episode().steps.size() == 1
+                && facts.episode().steps.getFirst().startsWith("power-cut|isolate")
+                && beganComplete
+                && facts.failures.isEmpty();
+        if (seen.kind() != Observation.Kind.STOPPED
+                || !onlyNodesLost
+                || !facts.configured().option("no-quorum-policy", "stop").equals("freeze")
+                || cluster.process(seen.node()).filter(this::followsPolicy).isEmpty()) {
+            return;
+        }
+        Configured configured = facts.configured();
+        configured
+                .resource(seen.resource())
+                .filter(resource -> configured.related(resource).stream()
+                        .allMatch(other -> configured
+                                .constraintsOn(other, "rsc_ticket")
+                                .findAny()
+                                .isEmpty()))
+                .ifPresent(_ -> cluster.report("stopped-despite-freeze", seen + " without quorum"));
+    }
+
     private boolean mayStay(Resource primitive, Machine machine) {
         return facts.mayBeUnmanaged(primitive)
                 || primitive.meta("requires", "").equals("nothing")

@@ -3,19 +3,15 @@ package org.systole.core.controller.event;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
-import org.systole.cib.view.resource.Resource;
 import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
@@ -26,7 +22,6 @@ import org.systole.core.state.machine.Applier;
 import org.systole.core.state.operation.ResourceRecord;
 import org.systole.policy.SnapshotInput;
 import org.systole.policy.state.WithoutQuorum;
-import org.systole.support.Booleans;
 
 /**
  * Everything a plan is made of. Immutable, so that planning runs beside the controller.
@@ -73,7 +68,7 @@ public record PlanRequest(
 
     /** The state to plan with. */
     public ClusterState planned() {
-        if (manner == Manner.ALONE_AND_FROZEN) {
+        if (freezesOthers()) {
             List<Entry.SetAttribute> frozen = state.nodes().keySet().stream()
                     .filter(node -> !present.contains(node))
                     .map(node -> new Entry.SetAttribute(node, "maintenance", Optional.of("true"), at))
@@ -85,6 +80,11 @@ public record PlanRequest(
             return state.mapNodes(node -> present.contains(node.node()) ? withArrivals(node) : node);
         }
         return early.isEmpty() ? state : state.asIfStaying(early);
+    }
+
+    /** Whether what runs on the absent nodes stays there, so that no resource of this node stops for its recovery. */
+    private boolean freezesOthers() {
+        return manner == Manner.ALONE_AND_FROZEN || (manner == Manner.ALONE && !seesOnlyItself());
     }
 
     /** Whether the plan is to stop this node's resources, whatever runs elsewhere. */
@@ -115,20 +115,22 @@ public record PlanRequest(
      * @param cib the state's configuration and status
      */
     public SnapshotInput input(Element cib) {
-        Element seen =
-                quorate() ? cib : cib.mapChildren(s -> s.name().equals("status") ? s.mapChildren(this::seen) : s);
+        Element seen = quorate() ? cib : cib.mapChildren(s -> s.name().equals("status") ? seen(s) : s);
         Element document = manner == Manner.ALONE_AND_ENDING ? withPolicy(seen, "stop") : seen;
         RuleZone zone = ClusterZone.of(state).map(RuleZone::of).orElse(RuleZone.UTC);
         return new SnapshotInput(document, quorate(), Instant.ofEpochSecond(at), zone, returning);
     }
 
-    /** The state of a node, as far as the one that is alone can tell: nobody else is there. */
-    private Element seen(Element node) {
-        if (!node.name().equals("node_state") || present.contains(new NodeId(node.attribute("uname", node.id())))) {
-            return node;
-        }
-        Element lost = node.with("in_ccm", "false").with("crmd", "offline").with("join", "down");
-        return withoutResources(lost, seesOnlyItself() ? _ -> true : dependentsAfterLease()::contains);
+    /** The status for a node that is alone. Another site may start what has lost its ticket, so that is not frozen. */
+    private Element seen(Element status) {
+        Predicate<String> hidden = seesOnlyItself() ? _ -> true : LostTicketDependents.of(state)::contains;
+        return status.mapChildren(node -> {
+            if (!node.name().equals("node_state") || present.contains(new NodeId(node.attribute("uname", node.id())))) {
+                return node;
+            }
+            Element lost = node.with("in_ccm", "false").with("crmd", "offline").with("join", "down");
+            return withoutResources(seesOnlyItself() ? lost : node, hidden);
+        });
     }
 
     /** This node cannot stop what runs elsewhere, so its own stops must not wait for that. */
@@ -138,19 +140,6 @@ public record PlanRequest(
                         || !ids.test(child.id().replaceFirst(":[0-9]+$", "")))
                 .map(child -> withoutResources(child, ids))
                 .toList());
-    }
-
-    /** After a lease, another site may start its resources. Their stops must not wait for absent dependents. */
-    private Set<String> dependentsAfterLease() {
-        boolean ended = state.tickets().children().stream()
-                .anyMatch(ticket ->
-                        ticket.attribute("expires").isPresent() && !Booleans.isTrue(ticket.attribute("granted", "")));
-        return state.view().orders().stream()
-                .filter(_ -> ended)
-                .flatMap(order -> state.view().resource(order.then()).stream())
-                .flatMap(Resource::primitives)
-                .map(primitive -> primitive.id().value())
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Element withPolicy(Element cib, String value) {

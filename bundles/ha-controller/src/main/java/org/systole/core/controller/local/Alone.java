@@ -442,7 +442,11 @@ public final class Alone {
 
     private void walk(Plan plan) {
         SortedSet<org.systole.api.model.NodeId> self = new TreeSet<>(List.of(known.self()));
-        List<Intent> intents = Walk.of(plan, Walk.notices(plan), fork, self, known.brain, known.at()).intents().stream()
+        SortedSet<Integer> skipped = Walk.notices(plan);
+        if (!keepsResources) {
+            skipped.addAll(Walk.remoteProbes(plan, known.self()));
+        }
+        List<Intent> intents = Walk.of(plan, skipped, fork, self, known.brain, known.at()).intents().stream()
                 .filter(i -> i.node().equals(known.self()) && allowed(i))
                 .toList();
         if (!intents.isEmpty()) {

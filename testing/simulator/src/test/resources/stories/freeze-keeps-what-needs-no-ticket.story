@@ -1,0 +1,18 @@
+# Without quorum and with freeze, the end of a lease does not stop a service whose prerequisite is absent.
+seed 1
+setup voters 3
+configure stonith create power simulated pcmk_host_check=none
+configure property set no-quorum-policy=freeze
+configure resource create leased ocf:sim:Service op monitor interval=4s
+configure resource create disk ocf:sim:Service op monitor interval=4s
+configure resource create db ocf:sim:Service op monitor interval=4s
+configure resource create web ocf:sim:Service op monitor interval=4s
+configure constraint ticket site leased loss-policy=stop
+configure constraint order disk then db
+configure constraint order db then web
+configure constraint location leased prefers node3=100
+configure constraint location disk prefers node1=100
+configure constraint location db prefers node1=100
+configure constraint location web prefers node3=100
+idle: root@node3$ crm_ticket -t site -g --force -S expires -v 1700000060
+idle: power-cut node1 node2
