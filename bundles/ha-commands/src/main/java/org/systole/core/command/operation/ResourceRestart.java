@@ -34,7 +34,12 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
         String id = resource.id();
         Duration patience = session.waitLimit(PATIENCE);
         long end = session.nanoTime() + patience.toNanos();
-        requirePossible();
+        try {
+            requirePossible();
+        } catch (Refusal refusal) {
+            session.requireCurrentState();
+            throw refusal;
+        }
         String before = places();
         long up = Math.max(1, up());
         session.submit(new Verb.Restart(new ResourceId(id), node, session.origin()));
@@ -42,8 +47,13 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
             return ExitCode.OK;
         }
         // A node that lags does not show the request yet, which looks like a completed restart.
-        CompletableFuture<Boolean> caughtUp = session.cluster().catchUp(patience);
-        if (!session.await(end, () -> caughtUp.isDone() && hasStopped())) {
+        if (!awaitRequest(patience, end)) {
+            throw new Refusal(
+                    session.snapshot().quorate() ? ExitCode.TIMEOUT : ExitCode.NO_QUORUM,
+                    "The restart of " + id + " is requested, but this node cannot reach the coordinator to follow it."
+                            + " Run systole status on a node with quorum.");
+        }
+        if (!session.await(end, this::hasStopped)) {
             throw timeout("has not stopped within the timeout. The restart is still requested");
         }
         if (!session.await(end, () -> up() >= up)) {
@@ -55,6 +65,15 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
                         .orElse("; it ran on " + before)
                 + " and is on " + places() + ".");
         return ExitCode.OK;
+    }
+
+    /** Returns whether this node shows the request by the deadline. */
+    private boolean awaitRequest(Duration patience, long end) throws Refusal {
+        return session.cluster().isFile()
+                || session.await(end, () -> {
+                    CompletableFuture<Boolean> caughtUp = session.cluster().catchUp(patience);
+                    return session.await(end, caughtUp::isDone) && caughtUp.join();
+                });
     }
 
     private void requirePossible() throws Refusal {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Clock;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
@@ -17,7 +18,7 @@ import org.systole.core.request.Verb;
 
 class ResourceRestartTest {
     private final Element healthy = FakeCluster.document("/commands/healthy.xml");
-    private final FakeCluster cluster = FakeCluster.of(healthy);
+    private final FakeCluster cluster = FakeCluster.of(healthy).catchingUp(CompletableFuture.completedFuture(true));
     private final FakeTerminal terminal = new FakeTerminal();
 
     private ExitCode run(String... words) {
@@ -86,6 +87,25 @@ class ResourceRestartTest {
 
         assertThat(terminal.err()).contains("'server0' is not running on node2");
         assertThat(cluster.asked()).isEmpty();
+    }
+
+    @Test
+    void withoutQuorumItDoesNotClaimThatNothingRuns() {
+        cluster.withoutQuorum();
+
+        assertThat(run("crm_resource", "--restart", "-r", "server0", "-N", "node2"))
+                .isEqualTo(ExitCode.NO_QUORUM);
+        assertThat(terminal.err()).contains("Nothing was changed: this node has no quorum");
+    }
+
+    @Test
+    void aNodeThatLosesQuorumAfterTheRequestReportsNoRestart() {
+        cluster.showingAfterNextRequest(FakeCluster.of(healthy).withoutQuorum().snapshot());
+        cluster.catchingUp(CompletableFuture.completedFuture(false));
+
+        assertThat(run("crm_resource", "--restart", "-r", "server0", "--timeout", "1"))
+                .isEqualTo(ExitCode.NO_QUORUM);
+        assertThat(terminal.out()).doesNotContain("was restarted");
     }
 
     @Test
