@@ -103,6 +103,7 @@ public final class NodeController {
             if (event instanceof Event.Tick) {
                 selfFencing.tick();
             }
+            selfFencing.decide();
             followActivity();
             participant.decide();
             boolean shutsDown = alone.leaves() && !participant.reboots().isRebootingAnotherNode();

@@ -29,9 +29,10 @@ public final class Watchdog {
     private OutputStream open;
     private long triedAt;
     private volatile boolean guards;
+    private volatile boolean untried = true;
     private volatile Optional<String> problem = Optional.empty();
 
-    /** @param changed called when it begins or ceases to guard this machine while the node runs */
+    /** @param changed called after the first attempt to open it, and when it begins or ceases to guard this machine */
     public Watchdog(WatchdogSettings settings, Runnable changed) {
         this(settings, changed, System::nanoTime);
     }
@@ -45,6 +46,11 @@ public final class Watchdog {
     /** Whether it runs and was fed when that was last due: only then may others count on it. */
     public boolean guards() {
         return guards;
+    }
+
+    /** Whether no attempt to open it has been made. */
+    public boolean isUntried() {
+        return untried;
     }
 
     /** Why it does not guard this machine, in a sentence; empty while it does, or was not needed yet. */
@@ -83,8 +89,9 @@ public final class Watchdog {
     }
 
     private void became(boolean guarding, Optional<String> trouble) {
-        boolean news = guarding != guards;
+        boolean news = untried || guarding != guards;
         guards = guarding;
+        untried = false;
         problem = trouble;
         trouble.ifPresent(log::warn);
         if (news) {

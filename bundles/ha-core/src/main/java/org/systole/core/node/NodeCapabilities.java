@@ -23,10 +23,16 @@ record NodeCapabilities(
         offered.add(tempo.word());
         offered.addAll(link.capabilities());
         updated.forEach(product -> offered.add(Capabilities.RESTART_DUE + product));
+        // In this order, because the controller's thread may open it meanwhile.
+        boolean untried =
+                !witness && localFencing.watchdog().filter(Watchdog::isUntried).isPresent();
         if (!witness && localFencing.watchdog().filter(Watchdog::guards).isPresent()) {
             Duration needed = settings.watchdog().orElseThrow().certainlyOff(tempo.deadtime());
             offered.add(Capabilities.WATCHDOG + needed.toMillis());
             offered.add(Capabilities.WATCHDOG_BOOT + incarnation.boot());
+        }
+        if (untried) {
+            offered.add(Capabilities.WATCHDOG_UNTRIED);
         }
         localFencing.mailboxes().forEach(id -> offered.add(Capabilities.MAILBOX + incarnation.boot() + ":" + id));
         return offered;

@@ -53,9 +53,12 @@ class WatchdogTest {
     void oneThatCannotBeOpenedGuardsNothingAndIsTriedAgain() throws IOException {
         Path device = Files.createDirectory(directory.resolve("watchdog"));
         Watchdog watchdog = watchdog(device);
+        assertThat(watchdog.isUntried()).isTrue();
         watchdog.feed();
         assertThat(watchdog.guards()).isFalse();
         assertThat(watchdog.problem().orElseThrow()).contains("watchdog " + device, "cannot be opened", "fuser");
+        assertThat(watchdog.isUntried()).isFalse();
+        assertThat(changes).as("the node can now publish its agents").isEqualTo(1);
 
         Files.delete(device);
         Files.createFile(device);
@@ -65,7 +68,7 @@ class WatchdogTest {
         watchdog.feed();
         assertThat(watchdog.guards()).isTrue();
         assertThat(watchdog.problem()).isEmpty();
-        assertThat(changes).isEqualTo(1);
+        assertThat(changes).isEqualTo(2);
     }
 
     @Test

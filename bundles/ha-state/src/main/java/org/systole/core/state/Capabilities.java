@@ -42,6 +42,10 @@ public record Capabilities(
     public static final String WATCHDOG = "systole:watchdog:";
     public static final String WATCHDOG_BOOT = "systole:watchdog-boot:";
     public static final String FEEDS_ALONE = "systole:watchdog-fed-alone";
+
+    /** The node has a watchdog that it has not tried to open yet. It delays its publication until it has. */
+    public static final String WATCHDOG_UNTRIED = "systole:watchdog-untried";
+
     public static final String RESTART_DUE = "systole:restart-due:";
 
     /** Prefix of {@code BOOT:DISK}. */

@@ -57,6 +57,9 @@ public final class LogLevel {
     /** A node that is down cannot join during an attempt to switch it off. */
     public static final int NO_JOIN_DURING_OFF = 7;
 
+    /** A voter that joins with nothing active, and is lost before it has published its agents, is down. */
+    public static final int UNPUBLISHED_JOINS = 7;
+
     /** A restart is a request, and the state machine advances its phases. */
     public static final int REQUESTED_RESTARTS = 7;
 

@@ -82,6 +82,8 @@ final class ProcessFencing implements FencingEffects.PairLink, FencingTools {
                     .certainlyOff(Duration.ofMillis(deadtime));
             words.add(Capabilities.WATCHDOG + needed.toMillis());
             words.add(Capabilities.WATCHDOG_BOOT + process.machine().bootId());
+        } else if (!watchdogTimeout.isZero()) {
+            words.add(Capabilities.WATCHDOG_UNTRIED);
         }
         return words;
     }

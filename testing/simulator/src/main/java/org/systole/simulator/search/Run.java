@@ -23,6 +23,7 @@ import org.systole.simulator.check.FenceResultCheck;
 import org.systole.simulator.check.FencingCheck;
 import org.systole.simulator.check.ForecastCheck;
 import org.systole.simulator.check.HoldCheck;
+import org.systole.simulator.check.JoinCheck;
 import org.systole.simulator.check.MembershipCheck;
 import org.systole.simulator.check.NodeChangeCheck;
 import org.systole.simulator.check.OrderCheck;
@@ -120,6 +121,7 @@ public final class Run {
                 new ExclusionCheck(facts),
                 new OrderCheck(facts),
                 new MembershipCheck(facts),
+                new JoinCheck(facts),
                 new WorkerCheck(facts),
                 new NodeChangeCheck(facts),
                 new FencingCheck(facts),

@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.event.Event;
+import org.systole.core.state.Entry;
 import org.systole.simulator.cluster.AgentFaults;
 import org.systole.simulator.cluster.FenceDevices;
 import org.systole.simulator.cluster.NodeProcess;
@@ -90,6 +92,19 @@ public final class Faults {
         add(
                 "join NODE voter|witness|worker|NODE",
                 (cluster, given) -> cluster.provisioning.join(given.node(), given.text(1)));
+        add("power-cut-after-join NODE MILLISECONDS", (cluster, given) -> {
+            AtomicBoolean due = new AtomicBoolean(true);
+            cluster.log.listen((_, entry, _) -> {
+                if (entry instanceof Entry.Joined joined
+                        && joined.node().equals(given.node())
+                        && due.getAndSet(false)) {
+                    cluster.busyWithin(
+                            given.number(1),
+                            given.number(1),
+                            () -> inject(cluster, List.of("power-cut", given.text(0))));
+                }
+            });
+        });
         add("reset-diskless NODE CLOCK-SECONDS", (cluster, given) -> {
             cluster.reset(given.node(), "fault");
             cluster.machine(given.node()).emptyDirectory();

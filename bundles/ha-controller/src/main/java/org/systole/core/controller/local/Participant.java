@@ -22,6 +22,7 @@ import org.systole.core.state.Fencing;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.machine.NodesChanges;
+import org.systole.core.state.machine.UnpublishedJoins;
 import org.systole.core.state.machine.UnrecordedActivity;
 import org.systole.core.state.operation.IntentId;
 import org.systole.core.state.operation.OperationRecord;
@@ -330,12 +331,18 @@ public final class Participant {
         }
     }
 
+    /** Resources start once the agents are published. A node that is lost then can only be fenced by what is known. */
+    boolean awaitsWatchdog() {
+        return offered.contains(Capabilities.WATCHDOG_UNTRIED);
+    }
+
     private void speak() {
         withdrawWatchdog();
         boolean calm = known.nowMillis >= quietUntil && known.quorate();
         if (calm
                 && !agentsUnderWay
                 && !offered.isEmpty()
+                && !awaitsWatchdog()
                 && ((!agreed() && !agentsResend.delays(offered)) || promise.isTakenBackBy(offered))) {
             agentsUnderWay = true;
             offer(agentsResend.sending(new TreeSet<>(offered), s -> {
@@ -360,7 +367,9 @@ public final class Participant {
                 && known.me().agents().equals(NodesChanges.counting(known.state, known.self(), offered))) {
             agreedOn = known.me().agents();
         }
-        return known.me().agents() == agreedOn && !UnrecordedActivity.isReportDue(known.state, known.self());
+        return known.me().agents() == agreedOn
+                && !UnpublishedJoins.isMarked(known.me())
+                && !UnrecordedActivity.isReportDue(known.state, known.self());
     }
 
     private void pauseUnlessAccepted(Event.Submission submission) {

@@ -48,6 +48,13 @@ public final class SelfFencing {
         }
     }
 
+    /** Opens the watchdog as soon as this node has joined, because its publication waits for that. */
+    public void decide() {
+        if (participant.awaitsWatchdog()) {
+            tick();
+        }
+    }
+
     /** Time passed. */
     public void tick() {
         boolean member = known.me().isLiving(known.incarnation)

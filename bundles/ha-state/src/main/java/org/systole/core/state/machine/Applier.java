@@ -188,6 +188,8 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
             NodeRecord after;
             if (isIdleWitness(node)) {
                 after = node.down("", entry.why() + "; it is a witness and ran nothing, so it need not be fenced");
+            } else if (dangerous && !entry.running() && UnpublishedJoins.hasRunNothing(state, node)) {
+                after = node.down("", entry.why() + "; it had just joined and ran nothing, so it need not be fenced");
             } else if (dangerous) {
                 after = node.withLife(Life.UNCLEAN, entry.why());
             } else {
@@ -259,7 +261,7 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
         if (!node.incarnation().filter(entry.incarnation()::equals).isPresent()) {
             return refused(entry.node() + " has a different incarnation");
         }
-        NodeRecord asked = history(node, entry.at()).askedAgain(entry.offered());
+        NodeRecord asked = UnpublishedJoins.published(history(node, entry.at()).askedAgain(entry.offered()));
 
         Applied applied = changed(
                 state.withNode(asked.withAgents(published(entry)))

@@ -36,7 +36,7 @@ public class Membership {
         Life as = sameBoot && doubted ? Life.UNCLEAN : Life.ONLINE;
         NodeRecord after = before.joined(entry.incarnation(), as, !sameBoot);
         after = after.withResources(sameBoot ? perhapsStillActive(state, before) : perhapsBrought(before));
-        after = after.withAttribute(NodeRecord.SHUTDOWN, Optional.empty());
+        after = UnpublishedJoins.joined(state, after.withAttribute(NodeRecord.SHUTDOWN, Optional.empty()), sameBoot);
         ClusterState next = withoutExecutor(state.withNode(after), entry.node(), entry.at());
         if (!sameBoot || !before.announcedNewIncarnation()) {
             next = awaitingPeer(next, before);
