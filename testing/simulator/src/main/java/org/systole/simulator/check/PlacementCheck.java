@@ -50,7 +50,7 @@ public final class PlacementCheck implements Check {
                         .map(as.apply("misplaced/parameters")));
     }
 
-    /** A lease also ends on a node without quorum, if that node has seen it. */
+    /** A lease also ends on a node without quorum, if that node has seen it. Direct dependents stop too. */
     private Optional<Violation> expiredLease(Machine machine, Resource primitive) {
         boolean knows = facts.cluster
                 .process(machine.node)
@@ -71,8 +71,12 @@ public final class PlacementCheck implements Check {
                         .anyMatch(other -> facts.mayBeUnmanaged(other)
                                 || facts.failures.of(other).findAny().isPresent()
                                 || machine.faults.canFail(other.id()));
-        return facts.configured()
-                .constraintsOn(primitive, "rsc_ticket")
+        Stream<Resource> prerequisites = facts.configured()
+                .needsOf(primitive)
+                .filter(need -> need.kind() == Dependency.Kind.ORDER && !need.dependentPromoted())
+                .map(Dependency::primary);
+        return Stream.concat(Stream.of(primitive), prerequisites)
+                .flatMap(leased -> facts.configured().constraintsOn(leased, "rsc_ticket"))
                 .filter(constraint -> knows
                         && !held
                         && constraint.attribute("loss-policy", "stop").equals("stop"))
