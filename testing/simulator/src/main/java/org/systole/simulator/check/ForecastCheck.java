@@ -40,19 +40,23 @@ public final class ForecastCheck implements Check {
                 ? step.words().stream().skip(1).distinct().map(NodeId::new).toList()
                 : List.of();
         boolean members = !lost.isEmpty() && lost.stream().allMatch(facts::isMember);
-        prediction = members && lost.size() == 1 ? predict(lost.getFirst()) : Optional.empty();
-        comparison = members ? Optional.of(simulate(lost)) : Optional.empty();
+        String text = members ? simulate(lost) : "";
+        prediction = members && lost.size() == 1
+                ? predict(lost.getFirst(), !text.contains(PredictedSteps.NOT_KNOWN))
+                : Optional.empty();
+        comparison = Optional.of(facts)
+                .filter(_ -> members)
+                .map(PredictedSteps::new)
+                .map(steps -> () -> steps.compare("preview/simulate", text));
     }
 
-    private Runnable simulate(List<NodeId> lost) {
+    private String simulate(List<NodeId> lost) {
         List<String> command = new ArrayList<>(List.of("systole", "simulate"));
         lost.forEach(node -> command.addAll(List.of("--node-fail", node.value())));
-        String text = new Shell(facts.cluster).run(lost.getFirst(), "root", command, "").output();
-        PredictedSteps steps = new PredictedSteps(facts);
-        return () -> steps.compare("preview/simulate", text);
+        return new Shell(facts.cluster).run(lost.getFirst(), "root", command, "").output();
     }
 
-    private Optional<Prediction> predict(NodeId node) {
+    private Optional<Prediction> predict(NodeId node, boolean known) {
         Shell shell = new Shell(facts.cluster);
         Shell.Result status = shell.run(node, "root", List.of("systole", "status", "--json"), "");
         Map<?, ?> data = (Map<?, ?>) new Yaml().<Map<?, ?>>load(status.output()).get("data");
@@ -69,7 +73,7 @@ public final class ForecastCheck implements Check {
                                 node,
                                 status.succeeded() && ((List<?>) data.get("problems")).isEmpty(),
                                 loss.get("survived").equals(true),
-                                loss.get("summary").toString().startsWith("not survived by"),
+                                known && loss.get("summary").toString().startsWith("not survived by"),
 (Map<?, ?>) loss.get("destinations"), running));
     }
 

@@ -20,7 +20,7 @@ final class PredictedSteps {
     private static final Pattern MARKED = Pattern.compile("(?m)^([\\w-]+)(?::\\d+)? would be marked as failed");
     private static final String STARTED = "started";
     private static final String PROMOTED = "promoted";
-    private static final String NOT_KNOWN = "is not known";
+    static final String NOT_KNOWN = "is not known";
 
     private final Facts facts;
     private final SortedMap<String, String> initialRoles;

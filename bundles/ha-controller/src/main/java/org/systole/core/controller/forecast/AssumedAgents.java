@@ -132,7 +132,7 @@ final class AssumedAgents {
                 () -> unobserved.add(resource));
     }
 
-    private boolean ranAtFirst(ResourceId resource) {
+    boolean ranAtFirst(ResourceId resource) {
         return initial.nodes().values().stream().anyMatch(node -> initialRole(node, resource) == Known.STARTED);
     }
 

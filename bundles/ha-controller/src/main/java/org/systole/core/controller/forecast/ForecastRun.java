@@ -27,6 +27,7 @@ import org.systole.core.controller.event.PlanRequest;
 import org.systole.core.controller.event.TakeoverStep;
 import org.systole.core.controller.local.FailureReport;
 import org.systole.core.controller.local.Participant;
+import org.systole.core.controller.planning.LastResortRecovery;
 import org.systole.core.controller.planning.PlanMaker;
 import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.core.model.Incarnation;
@@ -270,6 +271,7 @@ final class ForecastRun {
         controllers.put(node, new NodeController(settings, new PolicyBrain(), incarnation));
         tell(node, new Event.ViewChanged(view));
         tell(node, new Event.StateAdvanced(position, state));
+        tell(node, new Event.AgentsChanged(state.node(node).agents()));
         tellLeadership(node);
     }
 
@@ -307,7 +309,8 @@ final class ForecastRun {
             case Effect.Submit submit
             when leader.isPresent() -> tell(node, new Event.Submitted(submit.ticket(), commit(submit.entry())));
             case Effect.Operate operate -> operations.add(Map.entry(node, operate));
-            case Effect.MakePlan make -> planRequests.add(Map.entry(node, make.request()));
+            // Without its own forecasts the controller retries no failed service, whose success cannot be assumed.
+            case Effect.MakePlan make when make.request().manner() != PlanRequest.Manner.FORECAST -> planRequests.add(Map.entry(node, make.request()));
             case Effect.Reply(long _, Answer.Refused refused) -> refusal = Optional.of(refused);
             case Effect.ReadPower read -> {
                 SortedSet<NodeId> off = new TreeSet<>(read.nodes());
@@ -448,9 +451,7 @@ final class ForecastRun {
                 return true;
             }
             plan = Optional.of(planner.make(request));
-            if (request.manner() != PlanRequest.Manner.FORECAST) {
-                steps.planned(plan.get());
-            }
+            steps.planned(plan.get());
         }
         tell(next.getKey(), new Event.Planned(request, plan, ""));
         return true;
@@ -463,7 +464,7 @@ final class ForecastRun {
                 || waits().stream().anyMatch(wait -> wait.deadline().isPresent())
                 || view.members().keySet().stream()
                         .map(state::node)
-                        .anyMatch(node -> node.draining() || node.drained());
+                        .anyMatch(node -> node.draining() || node.drained() || hasPendingOperation(node));
         if (!waiting || waitedMillis >= HORIZON_MILLIS) {
             return false;
         }
@@ -472,6 +473,12 @@ final class ForecastRun {
         pauseMillis *= 2;
         tellAll(new Event.Tick());
         return true;
+    }
+
+    /** A controller may hold back its results for a moment. */
+    private boolean hasPendingOperation(NodeRecord node) {
+        return controllers.containsKey(node.node())
+                && node.resources().values().stream().anyMatch(record -> record.pending().isPresent());
     }
 
     @SuppressWarnings("ReferenceEquality") // states are immutable
@@ -502,6 +509,10 @@ final class ForecastRun {
         }
         Plan plan = settled ? steps.plan(remaining, leader.map(_ -> waits()), initial) : steps.unfinished();
         List<String> unknown = new ArrayList<>(agents.unknown(state));
+        LastResortRecovery.retried(steps.latest(), state).stream()
+                .filter(id -> leader.isPresent() && agents.ranAtFirst(AssumedAgents.primitive(id)))
+                .findFirst()
+                .ifPresent(id -> unknown.add("the cluster may retry " + id + " on a node from which failures ban it"));
         if (!settled) {
             unknown.add("the forecast has reached its limit, and shows only the first plans");
         }

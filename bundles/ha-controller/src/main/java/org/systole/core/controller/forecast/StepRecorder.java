@@ -49,6 +49,10 @@ final class StepRecorder {
         }
     }
 
+    Plan latest() {
+        return latest;
+    }
+
     /** An operation that was in progress at the beginning is in no plan. */
     void executed(List<Intent> intents) {
         for (Intent intent : intents) {

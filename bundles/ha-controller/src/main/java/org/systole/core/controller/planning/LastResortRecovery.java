@@ -96,6 +96,14 @@ public final class LastResortRecovery {
         evaluate();
     }
 
+    /** The instances for which the plan has no node because of failures, and which the cluster will retry. */
+    public static List<ResourceId> retried(Plan plan, ClusterState state) {
+        return BannedService.of(plan, state).values().stream()
+                .filter(BannedService::retried)
+                .flatMap(service -> service.down().stream())
+                .toList();
+    }
+
     /** Takes the plan of a {@link PlanRequest.Manner#FORECAST}. */
     public void forecast(Event.Planned event) {
         if (forecasts.isPresent() && event.request().number() == number) {
