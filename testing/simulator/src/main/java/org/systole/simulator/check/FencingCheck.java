@@ -33,6 +33,7 @@ public final class FencingCheck implements Check {
 
     /** The boot in which each machine last lost its storage. */
     private final SortedMap<NodeId, Integer> disconnectedIn = new TreeMap<>();
+    private final SortedMap<NodeId, Integer> restoresAtDisconnection = new TreeMap<>();
 
     /** The machines that ran services then, and were not members. */
     private final Set<NodeId> cutOffWhileServing = new TreeSet<>();
@@ -179,16 +180,25 @@ public final class FencingCheck implements Check {
                                 facts.failures.answeredWith(resource, "fence").anyMatch(failure::equals));
     }
 
+    /** Restored voters do not know of the fencing, and no other node has taken over an instance of a clone. */
+    private boolean isForgottenByRestore(Machine machine) {
+        return cluster.provisioning.restores() > restoresAtDisconnection.get(machine.node)
+                && machine.services.keySet().stream()
+                        .allMatch(id -> facts.configured().resource(id).filter(Resource::isCloned).isPresent());
+    }
+
     private void storageChanged(Observation seen) {
         Machine machine = cluster.machine(seen.node());
         if (!machine.storage) {
             disconnectedIn.put(machine.node, machine.boot);
+            restoresAtDisconnection.put(machine.node, cluster.provisioning.restores());
             if (!machine.services.isEmpty() && !facts.isMember(machine.node)) {
                 cutOffWhileServing.add(machine.node);
             }
         } else if (cutOffWhileServing.remove(machine.node)
                 && disconnectedIn.get(machine.node) == machine.boot
-                && !machine.services.isEmpty()) {
+                && !machine.services.isEmpty()
+                && !isForgottenByRestore(machine)) {
             cluster.report(
                     "unfenced-before-reboot",
                     machine.node + " gets its storage back while it runs " + machine.services.keySet());
