@@ -117,7 +117,8 @@ final class NodeLossForecasts {
     }
 
     private boolean isWorker(String node) {
-        return live.filter(cluster -> cluster.state().isWorker(new NodeId(node))).isPresent();
+        return live.filter(cluster -> cluster.state().isWorker(new NodeId(node)))
+                .isPresent();
     }
 
     synchronized Configuration configuration() {
@@ -138,11 +139,15 @@ final class NodeLossForecasts {
         Forecast forecast;
         Places after;
         if (live.isPresent()) {
-            List<Incident> incidents = nodes.stream().map(NodeId::new).map(incident).toList();
+            List<Incident> incidents =
+                    nodes.stream().map(NodeId::new).map(incident).toList();
             forecast = forecaster(live.get()).of(new Scenario(Optional.empty(), KeptSecrets.NONE, incidents));
             after = Places.of(forecast.nodes());
         } else {
-            Element down = NodeStates.withNodesDown(input.cib(), nodes);
+            Element down = input.cib();
+            for (String node : nodes) {
+                down = NodeStates.withNodeDown(down, node);
+            }
             forecast = Forecast.of(new Scheduler().plan(ClusterSnapshot.of(input.with(down))), true, List.of());
             after = Places.of(report).after(forecast.plan());
         }
@@ -195,12 +200,16 @@ final class NodeLossForecasts {
                 byNode.get(cause).put(item.id(), next);
             }
             boolean independent = nodes.size() > 1 && domains().isEverywhere(item.id());
-            item.nodes().stream().filter(nodes::contains).forEach(node -> byNode.get(node)
-                    .put(
-                            item.id(),
-                            independent
-                                    ? previous.stream().filter(other -> !other.equals(node)).toList()
-                                    : next));
+            item.nodes().stream()
+                    .filter(nodes::contains)
+                    .forEach(node -> byNode.get(node)
+                            .put(
+                                    item.id(),
+                                    independent
+                                            ? previous.stream()
+                                                    .filter(other -> !other.equals(node))
+                                                    .toList()
+                                            : next));
         }
         return byNode;
     }
@@ -215,7 +224,8 @@ final class NodeLossForecasts {
             return Optional.empty();
         }
         List<Item> own = report.resources().stream()
-                .filter(item -> destinations.containsKey(item.id()) && !domains().isEverywhere(item.id()))
+                .filter(item ->
+                        destinations.containsKey(item.id()) && !domains().isEverywhere(item.id()))
                 .filter(item -> item.nodes().contains(node))
                 .toList();
         if (own.stream().anyMatch(item -> !destinations.get(item.id()).isEmpty())) {

@@ -57,14 +57,20 @@ final class Places {
                         .filter(Action.ResourceAction.class::isInstance)
                         .map(Action.ResourceAction.class::cast)
                         .toList();
-        for (Action.Operation operation :
-                List.of(Action.Operation.DEMOTE, Action.Operation.STOP, Action.Operation.MIGRATE_FROM, Action.Operation.START, Action.Operation.PROMOTE)) {
+        for (Action.Operation operation : List.of(
+                Action.Operation.DEMOTE,
+                Action.Operation.STOP,
+                Action.Operation.MIGRATE_FROM,
+                Action.Operation.START,
+                Action.Operation.PROMOTE)) {
             actions.stream()
                     .filter(action -> action.operation() == operation)
                     .forEach(action -> of(action.resource().value())
                             .compute(
                                     action.node().value(),
-                                    (_, _) -> operation == Action.Operation.STOP ? null : operation == Action.Operation.PROMOTE));
+                                    (_, _) -> operation == Action.Operation.STOP
+                                            ? null
+                                            : operation == Action.Operation.PROMOTE));
         }
         return this;
     }

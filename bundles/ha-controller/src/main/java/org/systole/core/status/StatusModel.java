@@ -3,7 +3,6 @@ package org.systole.core.status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -102,7 +101,11 @@ public final class StatusModel {
             Optional<String> fileRisk,
             Optional<String> unknown) {
         public boolean survived() {
-            return obstacle.isEmpty() && lostServices.isEmpty() && failedChecks.isEmpty() && fileRisk.isEmpty() && unknown.isEmpty();
+            return obstacle.isEmpty()
+                    && lostServices.isEmpty()
+                    && failedChecks.isEmpty()
+                    && fileRisk.isEmpty()
+                    && unknown.isEmpty();
         }
 
         public String summary() {
@@ -233,10 +236,13 @@ public final class StatusModel {
         Forecast forecast = ifLost(node);
         if (forecast.unknown().isPresent() && !placement.ifLost(node).complete()) {
             return Stream.of(ProblemCode.FAILOVER_NO_TARGET.of(
-                    node, "it is not known what would be recovered if " + node + " failed: " + forecast.unknown().get()));
+                    node,
+                    "it is not known what would be recovered if " + node + " failed: "
+                            + forecast.unknown().get()));
         }
         return forecast.lostServices().stream()
-                .map(id -> ProblemCode.FAILOVER_NO_TARGET.of(id, id + " would not be recovered if " + node + " failed"));
+                .map(id ->
+                        ProblemCode.FAILOVER_NO_TARGET.of(id, id + " would not be recovered if " + node + " failed"));
     }
 
     private List<Problem> withFailedChecks() {
@@ -352,7 +358,8 @@ public final class StatusModel {
         String elections = electing.stream()
                 .filter(item -> item.instances().stream()
                         .flatMap(instance -> instance.places().stream())
-                        .anyMatch(place -> Places.isPromoted(place) && place.node().equals(node)))
+                        .anyMatch(place ->
+                                Places.isPromoted(place) && place.node().equals(node)))
                 .map(item -> "; the agent of " + item.id() + " chooses the new primary")
                 .collect(Collectors.joining());
         List<String> waiting = isFenced(node) ? placement.waitingClones(node) : List.of();

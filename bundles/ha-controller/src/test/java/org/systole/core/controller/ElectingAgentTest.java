@@ -9,7 +9,8 @@ import org.systole.core.status.StatusModel;
 /** The forecast for a primary whose replicas have no promotion score. */
 class ElectingAgentTest {
     private static StatusModel.Forecast withoutPrimary(String agent, String constraints) {
-        CoordinatedCluster cluster = new CoordinatedCluster(CoordinatedCluster.options() + """
+        CoordinatedCluster cluster = new CoordinatedCluster(
+                CoordinatedCluster.options() + """
                 <resources>%s<clone id='db-clone'>
                   <meta_attributes id='meta'><nvpair id='promotable' name='promotable' value='true'/></meta_attributes>
                   <primitive id='db' class='ocf' provider='heartbeat' type='%s'/>
@@ -36,7 +37,8 @@ class ElectingAgentTest {
     @Test
     void aBanStillPreventsThePromotion() {
         String ban = "<rsc_location id='ban%1$d' rsc='db-clone' role='Promoted' node='node%1$d' score='-INFINITY'/>";
-        assertThat(withoutPrimary("mariadb", ban.formatted(2) + ban.formatted(3)).lostServices())
+        assertThat(withoutPrimary("mariadb", ban.formatted(2) + ban.formatted(3))
+                        .lostServices())
                 .containsExactly("db-clone");
     }
 }

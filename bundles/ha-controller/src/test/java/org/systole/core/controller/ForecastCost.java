@@ -22,8 +22,7 @@ import org.systole.core.state.KeptSecrets;
 /** The program behind {@code benchmarks/forecasts}: the CPU time of forecasts, as multiples of one plan. */
 final class ForecastCost {
     private static final int RUNS = 9;
-    private static final String OPTIONS =
-            CoordinatedCluster.options("node-action-limit=1000", "load-threshold=0");
+    private static final String OPTIONS = CoordinatedCluster.options("node-action-limit=1000", "load-threshold=0");
 
     private ForecastCost() {}
 
@@ -35,7 +34,8 @@ final class ForecastCost {
                                 .replace("<group id='g7'>", "<group id='g7'>" + STOPPED))
                         .replacing(voters.state().configuration().childOrEmpty("nodes")),
                 KeptSecrets.NONE);
-        Scenario standby = Scenario.NOTHING.with(new Verb.SetTransientAttribute(node, "standby", Optional.of("on"), ""));
+        Scenario standby =
+                Scenario.NOTHING.with(new Verb.SetTransientAttribute(node, "standby", Optional.of("on"), ""));
         System.out.println("600 resources on three nodes");
         print("dry run that stops one group", voters, () -> dryRun(voters, disable));
         print("dry run of a standby", voters, () -> dryRun(voters, standby));
@@ -72,7 +72,9 @@ final class ForecastCost {
         String location = "<rsc_location id='l%1$d-%2$d' rsc='g%1$d' node='w%2$d' score='%3$d'"
                 + " resource-discovery='exclusive'/>";
         CoordinatedCluster cluster = new CoordinatedCluster(OPTIONS + "<resources>" + CoordinatedCluster.DEVICE
-                        + each(2 * count, i -> "<primitive id='w" + i + "' class='ocf' provider='pacemaker' type='remote'/>")
+                        + each(
+                                2 * count,
+                                i -> "<primitive id='w" + i + "' class='ocf' provider='pacemaker' type='remote'/>")
                         + each(2 * count, ForecastCost::group) + "</resources><constraints>"
                         + each(2 * count, i -> location.formatted(i, i, 100) + location.formatted(i, i ^ 1, 0))
                         + "</constraints>")

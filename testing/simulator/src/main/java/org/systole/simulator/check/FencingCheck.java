@@ -33,6 +33,7 @@ public final class FencingCheck implements Check {
 
     /** The boot in which each machine last lost its storage. */
     private final SortedMap<NodeId, Integer> disconnectedIn = new TreeMap<>();
+
     private final SortedMap<NodeId, Integer> restoresAtDisconnection = new TreeMap<>();
 
     /** The machines that ran services then, and were not members. */
@@ -184,7 +185,10 @@ public final class FencingCheck implements Check {
     private boolean isForgottenByRestore(Machine machine) {
         return cluster.provisioning.restores() > restoresAtDisconnection.get(machine.node)
                 && machine.services.keySet().stream()
-                        .allMatch(id -> facts.configured().resource(id).filter(Resource::isCloned).isPresent());
+                        .allMatch(id -> facts.configured()
+                                .resource(id)
+                                .filter(Resource::isCloned)
+                                .isPresent());
     }
 
     private void storageChanged(Observation seen) {

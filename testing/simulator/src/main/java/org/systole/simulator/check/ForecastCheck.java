@@ -53,7 +53,9 @@ public final class ForecastCheck implements Check {
     private String simulate(List<NodeId> lost) {
         List<String> command = new ArrayList<>(List.of("systole", "simulate"));
         lost.forEach(node -> command.addAll(List.of("--node-fail", node.value())));
-        return new Shell(facts.cluster).run(lost.getFirst(), "root", command, "").output();
+        return new Shell(facts.cluster)
+                .run(lost.getFirst(), "root", command, "")
+                .output();
     }
 
     private Optional<Prediction> predict(NodeId node, boolean known) {
@@ -74,7 +76,8 @@ public final class ForecastCheck implements Check {
                                 status.succeeded() && ((List<?>) data.get("problems")).isEmpty(),
                                 loss.get("survived").equals(true),
                                 known && loss.get("summary").toString().startsWith("not survived by"),
-(Map<?, ?>) loss.get("destinations"), running));
+                                (Map<?, ?>) loss.get("destinations"),
+                                running));
     }
 
     @Override
@@ -102,7 +105,9 @@ public final class ForecastCheck implements Check {
     @Override
     public void settled() {
         prediction.ifPresent(said -> {
-            if (said.survived() || said.partly() || (said.healthy() && facts.cluster.nodes().size() > 1)) {
+            if (said.survived()
+                    || said.partly()
+                    || (said.healthy() && facts.cluster.nodes().size() > 1)) {
                 compareStatus(said);
             }
         });

@@ -9,8 +9,7 @@ import org.systole.simulator.cluster.Violation;
  */
 final class KnownKinds {
     private static final String PREVIEW = "preview/";
-    private static final List<String> PREFIXES =
-            List.of("preview/other-node", "unfit-target/timed-out");
+    private static final List<String> PREFIXES = List.of("preview/other-node", "unfit-target/timed-out");
 
     private KnownKinds() {}
 

@@ -76,8 +76,7 @@ public final class SimulateCommand {
             case NODE_UP -> scenario.with(new Incident.Boot(new NodeId(event.value())));
             case NODE_FAIL -> scenario.losing(new NodeId(event.value()));
             case NODE_DOWN -> scenario.with(new Verb.Drain(new NodeId(event.value()), origin));
-            case NODE_STANDBY ->
-                scenario.with(Incident.standby(new NodeId(event.value())));
+            case NODE_STANDBY -> scenario.with(Incident.standby(new NodeId(event.value())));
             case INJECT ->
                 scenario.with(
                         new Incident.Result(OperationSpec.parse(event.value()).orElseThrow()));

@@ -1,7 +1,6 @@
 package org.systole.core.command.forecast;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
@@ -41,7 +40,7 @@ public final class StatusEdits {
                 case Incident.Request(Verb.SetTransientAttribute set) ->
                     attribute(edited, set.node().value(), set.name(), set.value());
                 case Incident.Request(Verb.ChangeTicket ticket) -> ticket(edited, ticket.change());
-                case Incident.Loss(NodeId node) -> NodeStates.withNodesDown(edited, Set.of(node.value()));
+                case Incident.Loss(NodeId node) -> NodeStates.withNodeDown(edited, node.value());
                 default -> edited;
             };
         }

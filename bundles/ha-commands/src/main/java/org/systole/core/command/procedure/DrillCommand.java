@@ -107,7 +107,8 @@ public record DrillCommand(Session session) {
             FailoverCheck.await(
                     session, services, Collections.min(List.of(FailoverCheck.PATIENCE, timeout.dividedBy(4))));
             Snapshot checked = session.snapshot();
-List<String> unfinished = FailoverCheck.unfinishedTargets(checked, services, checked.status().ifLost(plan.source()));
+            List<String> unfinished = FailoverCheck.unfinishedTargets(
+                    checked, services, checked.status().ifLost(plan.source()));
             if (!unfinished.isEmpty()) {
                 throw unsafe("the checks on " + String.join(", ", unfinished) + " have not finished, so the service"
                         + " might not start there. Wait for them with: systole failover check " + id);

@@ -126,7 +126,8 @@ final class RebootReadiness {
                 .or(this::unmanaged)
                 .or(this::quorumLoss)
                 .or(this::withoutTarget)
-                .or(() -> status.failedCheckOn(status.ifInStandby(self).destinations()).map(RebootReadiness::unhealthy))
+                .or(() -> status.failedCheckOn(status.ifInStandby(self).destinations())
+                        .map(RebootReadiness::unhealthy))
                 .or(this::pendingActions);
     }
 

@@ -176,7 +176,10 @@ public final class RebootStep {
         List<ResourceId> services = readiness.servicesToMove();
         Optional<String> checking = Optional.of(CHECKING + " Checking the failover targets.");
         if (requested) {
-            return FailoverCheck.unfinishedTargets(now, services, now.status().ifInStandby(self)).isEmpty() ? Optional.empty() : checking;
+            return FailoverCheck.unfinishedTargets(now, services, now.status().ifInStandby(self))
+                            .isEmpty()
+                    ? Optional.empty()
+                    : checking;
         }
         return switch (FailoverCheck.request(session, services)) {
             case ACCEPTED -> checking;

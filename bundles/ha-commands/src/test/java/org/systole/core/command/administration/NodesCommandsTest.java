@@ -17,7 +17,7 @@ import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Capabilities;
-import org.systole.core.status.PlacementForecast;
+import org.systole.core.status.NodeStates;
 
 /** What is typed to change the nodes as a whole; node1 is certainly down. */
 class NodesCommandsTest {
@@ -36,7 +36,7 @@ class NodesCommandsTest {
         present.forEach(node -> said.put(node, new TreeSet<>(List.of(Capabilities.word(new Pace(500, 3000))))));
         return cluster.with(new Snapshot(
                 NODE2,
-                PlacementForecast.withNodeDown(s.cib(), "node1"),
+                NodeStates.withNodeDown(s.cib(), "node1"),
                 s.leadership(),
                 true,
                 present,

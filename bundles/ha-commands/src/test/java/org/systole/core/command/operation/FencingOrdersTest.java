@@ -14,7 +14,7 @@ import org.systole.core.command.program.Typed;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.request.Verb;
-import org.systole.core.status.PlacementForecast;
+import org.systole.core.status.NodeStates;
 
 class FencingOrdersTest {
     private final FakeTerminal terminal = new FakeTerminal();
@@ -49,7 +49,7 @@ class FencingOrdersTest {
     @Test
     void aNodeThatJoinsBetweenTwoAttemptsIsReportedAtOnce() {
         Element online = FakeCluster.document("/commands/healthy.xml");
-        FakeCluster cluster = FakeCluster.of(PlacementForecast.withNodeDown(online, "node2"))
+        FakeCluster cluster = FakeCluster.of(NodeStates.withNodeDown(online, "node2"))
                 .showingAfterNextRequest(FakeCluster.of(online).snapshot());
 
         assertThat(Typed.on(cluster, terminal, "systole", "fence", "off", "node2", "--timeout", "5"))

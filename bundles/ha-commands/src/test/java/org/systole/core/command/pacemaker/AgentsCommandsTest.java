@@ -19,7 +19,7 @@ import org.systole.core.command.session.FakeForecast;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
 import org.systole.core.request.Verb;
-import org.systole.core.status.PlacementForecast;
+import org.systole.core.status.NodeStates;
 
 /** Commands as agents call them: with the resource in their environment. */
 class AgentsCommandsTest {
@@ -109,7 +109,7 @@ class AgentsCommandsTest {
         assertThat(run("crm_node", "-R", "node5", "--force"))
                 .as("it went away and may still run something")
                 .isEqualTo(ExitCode.UNSAFE);
-        lose(PlacementForecast.withNodeDown(cluster.snapshot().cib(), "node5"));
+        lose(NodeStates.withNodeDown(cluster.snapshot().cib(), "node5"));
         assertThat(run("crm_node", "-R", "node5")).isEqualTo(ExitCode.USAGE);
         assertThat(run("crm_node", "-R", "node5", "--force")).isEqualTo(ExitCode.OK);
         assertThat(cluster.asked()).last().isEqualTo(new Verb.RemoveNode(new NodeId("node5"), "ana", "crm_node"));

@@ -19,7 +19,7 @@ import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
 import org.systole.core.model.Leadership;
-import org.systole.core.status.PlacementForecast;
+import org.systole.core.status.NodeStates;
 import org.systole.policy.Plan;
 
 class CompletionWaitTest {
@@ -71,7 +71,7 @@ class CompletionWaitTest {
         FakeCluster cluster = FakeCluster.of(HEALTHY).catchingUp(CompletableFuture.completedFuture(caughtUp));
         assertThat(run(cluster.with(onWorker(HEALTHY)), "systole", "wait", "--timeout=5"))
                 .isEqualTo(ExitCode.OK);
-        Snapshot busy = onWorker(PlacementForecast.withNodeDown(HEALTHY, "node2"));
+        Snapshot busy = onWorker(NodeStates.withNodeDown(HEALTHY, "node2"));
         assertThat(run(cluster.with(busy), "systole", "wait", "--timeout=1")).isEqualTo(ExitCode.TIMEOUT);
     }
 
@@ -89,15 +89,15 @@ class CompletionWaitTest {
 
     @Test
     void onlyADrainOfTheLocalNodeEndsBeforeTheResourcesHaveStartedElsewhere() {
-        assertThat(drain(FakeCluster.of(PlacementForecast.withNodeDown(HEALTHY, "node1")), "node1"))
+        assertThat(drain(FakeCluster.of(NodeStates.withNodeDown(HEALTHY, "node1")), "node1"))
                 .isEqualTo(ExitCode.OK);
-        assertThat(drain(FakeCluster.of(PlacementForecast.withNodeDown(HEALTHY, "node2")), "node2"))
+        assertThat(drain(FakeCluster.of(NodeStates.withNodeDown(HEALTHY, "node2")), "node2"))
                 .isEqualTo(ExitCode.TIMEOUT);
     }
 
     @Test
     void aDrainOfAllNodesDoesNotSucceedWhileOthersRunResources() {
-        assertThat(drain(FakeCluster.of(PlacementForecast.withNodeDown(HEALTHY, "node1")), "--all"))
+        assertThat(drain(FakeCluster.of(NodeStates.withNodeDown(HEALTHY, "node1")), "--all"))
                 .isEqualTo(ExitCode.TIMEOUT);
     }
 }

@@ -31,7 +31,7 @@ import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.model.Role;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
-import org.systole.core.status.PlacementForecast;
+import org.systole.core.status.NodeStates;
 
 /** The node's decisions, as node1. Nothing here runs a program: only the client script does. */
 class RebootStepTest {
@@ -167,7 +167,7 @@ class RebootStepTest {
         assertThat(systole("online node2")).isEqualTo(ExitCode.UNSAFE);
 
         giveTurn("node2", Phase.REBOOTING, "voters", Instant.EPOCH);
-        edit(cib -> PlacementForecast.withNodeDown(cib, "node2"));
+        edit(cib -> NodeStates.withNodeDown(cib, "node2"));
         assertThat(step("command")).contains("node2 has not returned", "systole reboot release node2");
         require("reboot release node2");
         assertThat(step("command")).contains("[node-offline:node2]");
@@ -175,7 +175,7 @@ class RebootStepTest {
 
     @Test
     void noAcknowledgementLetsItEndTheQuorum() {
-        edit(cib -> PlacementForecast.withNodeDown(cib, "node3"));
+        edit(cib -> NodeStates.withNodeDown(cib, "node3"));
         require("acknowledge node-offline");
         assertThat(step("command")).startsWith("waiting").contains("would have no quorum");
     }
@@ -190,7 +190,7 @@ class RebootStepTest {
     @Test
     void returnsToServiceIfAnotherNodeFailsDuringTheCommand() {
         reachTheCommand();
-        edit(cib -> PlacementForecast.withNodeDown(cib, "node3"));
+        edit(cib -> NodeStates.withNodeDown(cib, "node3"));
         assertThat(step("reboot")).startsWith("waiting node1 returns to service");
         assertThat(phase()).isEmpty();
     }
@@ -268,7 +268,7 @@ class RebootStepTest {
         giveTurn("node3", Phase.REBOOTING, "with-node3", Instant.EPOCH);
         assertThat(step("command")).startsWith("waiting").contains("overdue");
         giveTurn("node3", Phase.REBOOTING, "with-node3", FUTURE);
-        edit(cib -> PlacementForecast.withNodeDown(cib, "node3"));
+        edit(cib -> NodeStates.withNodeDown(cib, "node3"));
         reachTheCommand();
 
         step("cancel");
@@ -295,7 +295,7 @@ class RebootStepTest {
         assertThat(step("start")).contains("would lose its quorum", "two-node=true");
         assertThat(cluster.asked()).isEmpty();
         require("property set two-node=true");
-        edit(cib -> PlacementForecast.withNodeDown(cib, "node2"));
+        edit(cib -> NodeStates.withNodeDown(cib, "node2"));
         assertThat(step("command")).startsWith("waiting");
 
         terminal.by(Caller.of("olga", Role.OPERATOR));

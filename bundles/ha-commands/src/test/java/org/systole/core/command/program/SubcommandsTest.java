@@ -62,7 +62,7 @@ import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.OutageHistory;
-import org.systole.core.status.PlacementForecast;
+import org.systole.core.status.NodeStates;
 import org.yaml.snakeyaml.Yaml;
 
 /** What holds for every declared subcommand. Each has a sample call, on a cluster whose node5 is down. */
@@ -174,7 +174,7 @@ class SubcommandsTest {
             "fence history", "fence node2 --no-wait");
 
     private final FakeCluster cluster =
-            FakeCluster.of(PlacementForecast.withNodeDown(FakeCluster.document("/commands/healthy.xml"), "node5"));
+            FakeCluster.of(NodeStates.withNodeDown(FakeCluster.document("/commands/healthy.xml"), "node5"));
     private final FakePluginCluster plugins = new FakePluginCluster();
     private final List<Object> effects = new ArrayList<>();
     private FakeTerminal terminal;

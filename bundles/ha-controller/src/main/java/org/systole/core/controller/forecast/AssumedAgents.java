@@ -49,7 +49,9 @@ final class AssumedAgents {
 
     AssumedAgents(ClusterState initial) {
         this.initial = initial;
-        this.withWriters = initial.nodes().values().stream().filter(AttributeWriters::existOn).toList();
+        this.withWriters = initial.nodes().values().stream()
+                .filter(AttributeWriters::existOn)
+                .toList();
     }
 
     static ResourceId primitive(ResourceId instance) {
@@ -123,7 +125,8 @@ final class AssumedAgents {
         }
         // What it has written on this node is the best guide, and then what it writes in that role.
         Optional<SortedMap<String, String>> values = withWriters.stream()
-                .filter(other -> !AttributeWriters.of(other, primitive(resource)).isEmpty())
+                .filter(other ->
+                        !AttributeWriters.of(other, primitive(resource)).isEmpty())
                 .min(Comparator.comparing((NodeRecord other) -> initialRole(other, resource) != role)
                         .thenComparing(other -> !other.node().equals(node.node())))
                 .map(other -> AttributeWriters.of(other, primitive(resource)));

@@ -34,7 +34,8 @@ public record Forecast(
         boolean complete) {
     /** For a document without a cluster, of which only the scheduler's plan is known. */
     public static Forecast of(Plan plan, boolean quorate, List<String> unknown) {
-        return new Forecast(plan.withAttainablePlacement(), List.of(), quorate, new TreeSet<>(), unknown, Optional.empty(), true);
+        return new Forecast(
+                plan.withAttainablePlacement(), List.of(), quorate, new TreeSet<>(), unknown, Optional.empty(), true);
     }
 
     /** The nodes whose fencing is executed or due. */

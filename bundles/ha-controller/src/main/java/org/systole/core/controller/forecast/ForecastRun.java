@@ -164,7 +164,9 @@ final class ForecastRun {
         deliver();
         scenario.incidents(Incident.Boot.class).map(Incident.Boot::node).forEach(this::boot);
         lose(scenario.incidents(Incident.Loss.class).map(Incident.Loss::node).toList());
-        loseFenced(scenario.incidents(Incident.FencedLoss.class).map(Incident.FencedLoss::node).toList());
+        loseFenced(scenario.incidents(Incident.FencedLoss.class)
+                .map(Incident.FencedLoss::node)
+                .toList());
         deliver();
     }
 
@@ -310,7 +312,9 @@ final class ForecastRun {
             when leader.isPresent() -> tell(node, new Event.Submitted(submit.ticket(), commit(submit.entry())));
             case Effect.Operate operate -> operations.add(Map.entry(node, operate));
             // Without its own forecasts the controller retries no failed service, whose success cannot be assumed.
-            case Effect.MakePlan make when make.request().manner() != PlanRequest.Manner.FORECAST -> planRequests.add(Map.entry(node, make.request()));
+            case Effect.MakePlan make
+            when make.request().manner() != PlanRequest.Manner.FORECAST ->
+                planRequests.add(Map.entry(node, make.request()));
             case Effect.Reply(long _, Answer.Refused refused) -> refusal = Optional.of(refused);
             case Effect.ReadPower read -> {
                 SortedSet<NodeId> off = new TreeSet<>(read.nodes());
@@ -478,7 +482,8 @@ final class ForecastRun {
     /** A controller may hold back its results for a moment. */
     private boolean hasPendingOperation(NodeRecord node) {
         return controllers.containsKey(node.node())
-                && node.resources().values().stream().anyMatch(record -> record.pending().isPresent());
+                && node.resources().values().stream()
+                        .anyMatch(record -> record.pending().isPresent());
     }
 
     @SuppressWarnings("ReferenceEquality") // states are immutable
