@@ -12,6 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.TestCluster;
+import org.systole.testbed.Programs;
 
 /** Compares previews with what then happens. The state files of Debian's Dummy agent show where a service runs. */
 @Tag("cluster")
