@@ -70,7 +70,7 @@ class ForecastsIT {
         assertThat(nodesOf(cluster, "routed")).hasSize(1);
         assertThat(cluster.require("node2", "systole resource disable ping-clone --dry-run"))
                 .containsPattern("routed: node\\d -> stopped");
-        cluster.require("node2", "systole resource disable ping-clone --yes");
+        cluster.require("node2", "systole resource disable ping-clone --yes && systole wait");
         await().atMost(TestCluster.LIMIT).until(() -> nodesOf(cluster, "routed").isEmpty());
         batch(cluster, "resource delete routed", "resource delete ping-clone");
     }
@@ -89,7 +89,7 @@ class ForecastsIT {
 
         assertThat(nodesOf(cluster, "a")).isEmpty();
         cluster.require("node2", "systole online " + node);
-        batch(cluster, "resource delete a", "resource delete b", "resource delete c");
+        cluster.require("node2", "systole resource delete a b c --force --yes && systole wait");
     }
 
     /** The agent's delay keeps the stop in progress until the caller's node is off. */

@@ -21,6 +21,7 @@ final class PredictedSteps {
     private static final String STARTED = "started";
     private static final String PROMOTED = "promoted";
     static final String NOT_KNOWN = "is not known";
+    private static final String RACE = NOT_KNOWN + ": the choice of a node";
 
     private final Facts facts;
     private final SortedMap<String, String> initialRoles;
@@ -71,7 +72,7 @@ final class PredictedSteps {
 
     /** A forecast ends before a fenced node returns, or a failure expires. */
     void compare(String kind, String text) {
-        if (outdated || text.contains(NOT_KNOWN) || text.contains("although it is invalid")) {
+        if (outdated || text.replace(RACE, "").contains(NOT_KNOWN) || text.contains("although it is invalid")) {
             return;
         }
         long expiry = expiry(text);
@@ -95,6 +96,7 @@ final class PredictedSteps {
                 .filter(observation -> observation.kind() == Observation.Kind.DIED)
                 .forEach(death -> predicted.remove(key(death.resource(), death.node())));
         SortedMap<String, String> actual = roles();
+        boolean raced = text.contains(RACE);
         Optional<String> unannounced = seen.stream()
                 .filter(stop -> stop.kind() == Observation.Kind.STOPPED)
                 .filter(stop -> initialRoles.containsKey(key(stop.resource(), stop.node())))
@@ -103,12 +105,9 @@ final class PredictedSteps {
                 .map(stop -> stop + " unannounced");
         if (unannounced.isPresent()) {
             report(kind, unannounced.get(), text);
-        } else if (whole && !predicted.equals(actual)) {
-            report(
-                    withoutNodes(predicted).equals(withoutNodes(actual)) ? "preview/other-node" : kind,
-                    "its steps lead to " + predicted + ", but the machines have " + actual,
-                    text);
-        } else if (whole) {
+        } else if (whole && !(raced ? withoutNodes(predicted).equals(withoutNodes(actual)) : predicted.equals(actual))) {
+            report(kind, "its steps lead to " + predicted + ", but the machines have " + actual, text);
+        } else if (whole && !raced) {
             PLACE.matcher(text)
                     .results()
                     .filter(place ->

@@ -8,17 +8,11 @@ import org.systole.simulator.cluster.Violation;
  * release; docs/internals/search.md describes each entry.
  */
 final class KnownKinds {
-    private static final String PREVIEW = "preview/";
-    private static final List<String> PREFIXES = List.of("preview/other-node", "unfit-target/timed-out");
+    private static final List<String> PREFIXES = List.of("unfit-target/timed-out");
 
     private KnownKinds() {}
 
     static boolean contains(Violation violation) {
         return PREFIXES.stream().anyMatch(violation.kind()::startsWith);
-    }
-
-    /** Whether the story can go on, because only a prediction was wrong. */
-    static boolean leavesNoDamage(Violation violation) {
-        return contains(violation) && violation.kind().startsWith(PREVIEW);
     }
 }

@@ -187,9 +187,7 @@ public final class Run {
         if (!cluster.isHalted()) {
             violations.add(violation);
         }
-        if (!KnownKinds.leavesNoDamage(violation)) {
-            cluster.halt();
-        }
+        cluster.halt();
     }
 
     private void start() {

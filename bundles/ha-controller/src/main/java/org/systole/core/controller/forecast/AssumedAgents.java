@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.agent.AgentTemplate;
@@ -46,6 +47,12 @@ final class AssumedAgents {
 
     /** Those that have written attributes, and have got other parameters since. */
     private final SortedSet<ResourceId> reconfigured = new TreeSet<>();
+
+    /** By attribute, the nodes that lacked it when their agent wrote it. */
+    private final Map<String, SortedSet<NodeId>> gained = new TreeMap<>();
+
+    /** The resources that have started or been promoted after several agents have raced to write an attribute. */
+    private final SortedSet<ResourceId> raced = new TreeSet<>();
 
     AssumedAgents(ClusterState initial) {
         this.initial = initial;
@@ -93,6 +100,9 @@ final class AssumedAgents {
             default -> before;
         };
         changed.put(key, after);
+        if (followsRace(state, intent)) {
+            raced.add(intent.resource());
+        }
         if (intent.renews() && writesWithOtherParameters(state, intent.resource())) {
             reconfigured.add(intent.resource());
         }
@@ -101,6 +111,21 @@ final class AssumedAgents {
         }
         int found = after == Known.STOPPED ? NOT_RUNNING : after == Known.PROMOTED ? PROMOTED : 0;
         return new Event.Execution(false, OperationRecord.Ended.DONE, intent.isProbe() ? found : 0, "", 0);
+    }
+
+    private boolean followsRace(ClusterState state, Intent intent) {
+        Stream<String> names = gained.entrySet().stream()
+                .filter(attribute -> attribute.getValue().size() > 1)
+                .map(Map.Entry::getKey);
+        if (intent.operation().equals("promote")) {
+            return names.anyMatch(AttributeWriters::isScore);
+        }
+        return intent.operation().equals("start")
+                && names.anyMatch(name -> !AttributeWriters.isScore(name)
+                        && state.nodes().values().stream().anyMatch(node -> node.attributes().containsKey(name)))
+                && withWriters.stream()
+                        .flatMap(node -> AttributeWriters.of(node, primitive(intent.resource())).keySet().stream())
+                        .allMatch(AttributeWriters::isScore);
     }
 
     private boolean writesWithOtherParameters(ClusterState state, ResourceId resource) {
@@ -140,6 +165,9 @@ final class AssumedAgents {
     }
 
     private void set(NodeRecord node, String name, Optional<String> value) {
+        if (value.isPresent() && !node.attributes().containsKey(name)) {
+            gained.computeIfAbsent(name, _ -> new TreeSet<>()).add(node.node());
+        }
         written.put(List.of(node.node(), name), new Entry.SetAttribute(node.node(), name, value, 0));
     }
 
@@ -182,6 +210,9 @@ final class AssumedAgents {
         if (!writers.isEmpty()) {
             unknown.add(
                     "it depends on the attributes that the agent of " + String.join(" or ", writers) + " will write");
+        }
+        if (!raced.isEmpty()) {
+            unknown.add("the choice of a node for " + raced.first() + " depends on which agent writes its attribute first");
         }
         state.nodes().values().stream()
                 .filter(NodeRecord::online)
