@@ -18,7 +18,7 @@ final class PluginUpload {
 
     /** The body is the jar in Base64. That of another user is not read, but the command still records the attempt. */
     static String answer(Request request, boolean administrator, Screens.Runner runner) throws IOException {
-        Map<String, String> form = Map.of("run", request.query("run"));
+        Map<String, String> form = Map.of("run", request.query("run"), "expect", request.query("expect"));
         if (!administrator) {
             request.ignoreBody();
             return Screens.carry(INSTALL, "", form, runner);

@@ -11,6 +11,7 @@ import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.Console.Reply;
 import org.systole.core.console.Insight;
 import org.systole.core.console.Order;
+import org.systole.core.console.PreviewToken;
 import org.systole.core.model.Role;
 import org.systole.support.Json;
 import org.systole.web.show.Configurations;
@@ -134,7 +135,7 @@ final class Screens {
                 List.of("systole", "apply", "--file", "-", "--prune", "--since", version(form)), text, form, runner);
     }
 
-    /** Does it, or says what it would lead to; services stop only if the form says so. */
+    /** Previews it, or does it with the token of its preview; services stop only if the form says so. */
     static String carry(List<String> command, String input, Map<String, String> form, Runner runner) {
         List<String> words = new ArrayList<>(command);
         String reason = form.getOrDefault("reason", "").strip();
@@ -147,6 +148,8 @@ final class Screens {
         String line = Order.line(words);
         if (!form.getOrDefault("run", "").equals("yes")) {
             words.add("--dry-run");
+        } else if (!form.getOrDefault("expect", "").isEmpty()) {
+            words.add("--expect=" + form.get("expect"));
         }
         return answer(line, runner.run(words, input));
     }
@@ -179,9 +182,16 @@ final class Screens {
 
     /** What a command said, and how it ended. */
     static String answer(String line, Reply reply) {
+        String token = PreviewToken.in(reply.output()).orElse("");
+        String output = token.isEmpty() ? reply.output() : reply.output().replace(PreviewToken.line(token) + "\n", "");
         return Json.HTML_SAFE.write(Json.object(
-                "command", line,
-                "exit", reply.exitCode(),
-                "text", (reply.output() + reply.errors()).strip()));
+                "command",
+                line,
+                "exit",
+                reply.exitCode(),
+                "text",
+                (output + reply.errors()).strip(),
+                "preview",
+                token));
     }
 }

@@ -205,13 +205,18 @@ class ConsoleSiteTest {
 
         assertThat(post("/api/order", login, order))
                 .contains("\"command\":\"systole standby node2\"")
-                .contains("It would be done.");
-        assertThat(post("/api/order", login, order + "&run=yes")).contains("200 OK");
+                .contains("\"text\":\"It would be done.\"", "\"preview\":\"0123456789abcdef\"");
+        assertThat(post("/api/order", login, order + "&run=yes&expect=0123456789abcdef"))
+                .contains("200 OK");
 
         assertThat(cluster.calls())
                 .containsExactly(
                         new Call(List.of("systole", "standby", "node2", "--dry-run"), "admin", "web", "127.0.0.1"),
-                        new Call(List.of("systole", "standby", "node2"), "admin", "web", "127.0.0.1"));
+                        new Call(
+                                List.of("systole", "standby", "node2", "--expect=0123456789abcdef"),
+                                "admin",
+                                "web",
+                                "127.0.0.1"));
         assertThat(post("/api/order", login, "kind=NODE&object=node2&verb=explode"))
                 .contains("valid actions: standby");
     }

@@ -113,7 +113,7 @@ public final class Example implements Console, Insight {
     @Override
     public Reply run(Call call) {
         calls.add(call);
-        return new Reply(0, "It would be done.\n", "");
+        return new Reply(0, "It would be done.\nPreview token: 0123456789abcdef\n", "");
     }
 
     @Override

@@ -65,6 +65,7 @@ class ConsoleFormsIT {
                 editsTheSettings();
                 editsConstraints();
                 offersToConfirmAnOutage();
+                aRollbackDoesNoMoreThanItsPreview();
                 aViewerCannotChangeAnything();
 
                 cluster.bed().powerCut("node1");
@@ -329,6 +330,20 @@ class ConsoleFormsIT {
                 .sees("Done.")
                 .click("Close");
         assertThat(steps.run("node1", "systole resource show helper-clone")).contains("target-role=Stopped");
+    }
+
+    private void aRollbackDoesNoMoreThanItsPreview() {
+        String earlier = epoch();
+        steps.run("node1", "systole property set batch-limit=17 --wait");
+        user.click("Roll back to version 0." + earlier).sees("batch-limit").sees("Dry run");
+        steps.run("node2", "systole resource create colleague Dummy --disabled --wait");
+        steps.run("node1", "systole wait");
+
+        user.click("Execute").sees("the effect has changed since the preview").sees("- primitive colleague");
+        assertThat(steps.run("node1", "cibadmin -Q -o configuration")).contains("colleague", "value=\"17\"");
+
+        user.execute();
+        assertThat(steps.run("node1", "cibadmin -Q -o configuration")).doesNotContain("colleague", "value=\"17\"");
     }
 
     private String epoch() {

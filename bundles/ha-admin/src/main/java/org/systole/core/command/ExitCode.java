@@ -33,6 +33,7 @@ public enum ExitCode {
     EXPIRED(110, "expired"),
     NOT_YET(111, "not yet in effect"),
     UNDETERMINED(112, "cannot be determined"),
+    PREVIEW_DIFFERS(120, "the effect differs from the preview of --expect"),
     TIMEOUT(124, "timed out; the request may still complete"),
     DEGRADED(190, "the agent reports that the resource is running but degraded"),
     DEGRADED_PROMOTED(191, "the agent reports that the resource is promoted but degraded");

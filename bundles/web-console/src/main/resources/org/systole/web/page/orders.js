@@ -73,6 +73,7 @@ export async function logOut() {
 }
 
 const UNSAFE = 107; // the exit code of a command that would cause an outage, and was not told to
+const PREVIEW_DIFFERS = 120; // the effect is no longer that of the preview, and the output is the new preview
 
 /**
  * Shows a command and what it would do, and does it when asked to; "done" follows when it was done, "failed" says what it
@@ -85,8 +86,10 @@ export async function propose(title, path, values, { shown, upload, grave = fals
   const cancel = el("button", { type: "button", onclick: () => dialog().close() }, "Cancel");
   const line = el("div", {});
   show(title, line, plan, status, el("div", { class: "buttons" }, cancel, go));
+  let expect = ""; // the token of the preview that was shown last
   const ask = async (run) => {
-    const said = await post(path, { ...values, run }, upload);
+    const said = await post(path, { ...values, run, expect }, upload);
+    expect = said.preview || expect;
     line.replaceChildren(command(await shown?.(values.yes === "yes" ? " --yes" : "") ?? said.command));
     plan.textContent = said.text;
     return said.exit;
@@ -99,6 +102,15 @@ export async function propose(title, path, values, { shown, upload, grave = fals
     status.textContent = `Not executed yet: this change ${fences ? "would get a node fenced" : stops ? "would stop services" : "needs your confirmation"}.`;
     go.textContent = fences ? "Execute and fence" : stops ? "Execute and stop services" : "Execute anyway";
     go.classList.add("grave");
+    go.disabled = false;
+    return true;
+  };
+  const asksAgain = (exit) => {
+    if (exit !== PREVIEW_DIFFERS) return false;
+    delete values.yes; // it confirmed another effect
+    status.textContent = "Not executed: the effect has changed since the preview. Check the new preview above.";
+    go.textContent = "Execute";
+    go.classList.toggle("grave", grave);
     go.disabled = false;
     return true;
   };
@@ -116,7 +128,7 @@ export async function propose(title, path, values, { shown, upload, grave = fals
     status.textContent = "Waiting for the cluster…";
     try {
       const exit = await ask("yes");
-      if (offersYes(exit)) return;
+      if (asksAgain(exit) || offersYes(exit)) return;
       status.textContent = exit === 0 ? "Done." : failed;
       if (exit === 0) done();
     } catch (refusal) {

@@ -91,6 +91,9 @@ public final class PreviewCheck implements Check {
                     "the dry run exits with " + predicted.code().number() + ", and the command with "
                             + actual.code().number() + ": " + (predicted.errors() + actual.errors()).strip());
         }
+        if (actual.code() == ExitCode.PREVIEW_DIFFERS && step.words().contains(Shell.FRESH_TOKEN) && !changed) {
+            facts.cluster.report("fresh-token-refused", "nothing has changed since the dry run of " + step.text());
+        }
         if (!predicted.succeeded() || !actual.succeeded()) {
             return;
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -15,6 +16,7 @@ import org.systole.core.command.program.Commands;
 import org.systole.core.command.session.CommandHost;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
+import org.systole.core.console.PreviewToken;
 import org.systole.core.model.Role;
 import org.systole.core.request.Caller;
 import org.systole.core.state.ClusterUsers;
@@ -24,6 +26,9 @@ import org.systole.core.state.ClusterUsers;
  * {@code > FILE}, and {@code sed REGEX REPLACEMENT FILE} edits such a file.
  */
 public final class Shell {
+    /** Stands for the token of a dry run that immediately precedes the command. */
+    public static final String FRESH_TOKEN = "--expect=fresh";
+
     private final SimulatedCluster cluster;
 
     /** The code is {@link ExitCode#NOT_CONNECTED} if the node did not run, or ended before the command. */
@@ -60,6 +65,17 @@ public final class Shell {
                 cluster.records.files.put(arguments.get(redirection + 1), result.output());
             }
             return result;
+        }
+        if (arguments.contains(FRESH_TOKEN)) {
+            List<String> line = new ArrayList<>(arguments);
+            line.remove(FRESH_TOKEN);
+            if (!line.contains("--dry-run")) {
+                List<String> dryRun =
+                        Stream.concat(line.stream(), Stream.of("--dry-run")).toList();
+                PreviewToken.in(run(node, user, dryRun, input).output())
+                        .ifPresent(token -> line.add("--expect=" + token));
+            }
+            return run(node, user, line, input);
         }
         if (arguments.get(0).equals("sed")) {
             cluster.records.files.computeIfPresent(

@@ -10,6 +10,7 @@ import org.systole.api.model.NodeId;
 import org.systole.simulator.check.Configured;
 import org.systole.simulator.check.Resource;
 import org.systole.simulator.cluster.AgentCall;
+import org.systole.simulator.cluster.Shell;
 import org.systole.simulator.cluster.SimulatedCluster;
 
 /** The cluster at the moment of a step, from which an {@link EventKind} picks its nodes and resources. */
@@ -164,6 +165,9 @@ final class Moment {
         if (dice.chance(0.03)) {
             // As in a script whose variable for the reason is empty.
             return command(line + dice.maybe(0.5, " --reason") + " --dry-run");
+        }
+        if (line.startsWith("systole") && !line.matches(".* (--|<<<|>) .*") && dice.chance(0.1)) {
+            return command(line + " " + Shell.FRESH_TOKEN);
         }
         return command(
                 line + (dice.chance(0.15) ? " --safe" : line.startsWith("systole") ? dice.maybe(0.05, " --wait") : ""));

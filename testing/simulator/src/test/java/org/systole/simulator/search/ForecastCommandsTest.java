@@ -1,6 +1,7 @@
 package org.systole.simulator.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.systole.core.console.PreviewToken;
 import org.systole.simulator.story.Story;
 
 /** What previews print in a simulated cluster. The checks of the search compare them with what then happens. */
@@ -33,6 +35,43 @@ class ForecastCommandsTest {
                 .filter(text -> text.matches("(?s)[\\d .]*exit \\d+ of \\Q" + command + "\\E(\n.*)?"))
                 .toList()
                 .getLast();
+    }
+
+    private static String token(String story, String command) {
+        return PreviewToken.in(output(story, command + " --dry-run").replaceAll("\n +\\| ", "\n"))
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "systole standby node2|systole resource ban web node1|systole resource ban web node3|120",
+                "systole drain node2|systole wait|systole drain node3 --wait|120",
+                "systole drill web --yes|systole wait|systole constraint location web prefers node1=10|120",
+                "systole fence node2|systole wait|systole move web node1|120",
+                "systole reboot|systole wait|systole move web node1|120",
+                "systole reboot|systole wait|systole property set batch-limit=3|0",
+                "systole standby node2|systole wait|systole property set batch-limit=3|0",
+                "systole drill web --yes|systole wait|systole property set batch-limit=3|0",
+                "systole drain --all|systole wait|systole property set batch-limit=3|0",
+                "systole resource ban web node2 lifetime=PT1H|systole wait|systole property set batch-limit=3|0",
+                "systole acknowledge node-standby for=2h|systole wait|systole resource update web size=2|0",
+                "systole ticket grant site --force|systole wait|systole property set batch-limit=3|0"
+            })
+    void aTokenHoldsAsLongAsTheEffect(String command, String before, String between, int exit) {
+        String story = WEB + "idle: root@node1$ " + before + "\n";
+        String expecting = command + " --expect " + token(story, command);
+        story += "idle: root@node1$ " + between + "\n";
+
+        List<String> trace = new ArrayList<>();
+        Run.Outcome outcome = Run.of(
+                Story.parse((story + "idle: root@node1$ " + expecting).lines().toList()), Optional.of(trace::add));
+
+        assertThat(outcome.violations()).isEmpty();
+        assertThat(trace.stream().filter(text -> text.matches("(?s)[\\d .]*exit [^\n]* --expect \\w+(\n.*)?")))
+                .first(STRING)
+                .contains("exit " + exit + " of", exit == 120 ? "Preview token: " : "");
     }
 
     @Test

@@ -32,6 +32,7 @@ public final class GivingUp {
                             + ". A resource that is still running on one of them would run twice and destroy its data.");
         }
         LostMajority majority = session.cluster().lostMajority();
+        session.effect().announce(List.of(names(session.snapshot().present()) + " give up " + names(lost)));
         if (session.isDryRun()) {
             try {
                 majority.check(lost);

@@ -38,6 +38,8 @@ public final class Invitation {
 
     /** @param who the machine that is meant, if it is a certain one, with a comma behind */
     static ExitCode to(Session session, Optional<Replace> place, String who) throws Refusal {
+        session.effect()
+                .announce(List.of("invite " + place.map(Replace::sentence).orElse("a machine")));
         if (session.isDryRun()) {
             session.cluster().users(); // like an invitation, this is only for administrators
             session.data("token", "");

@@ -20,6 +20,12 @@ public final class NotifyTest {
         if (sends && !told.isEmpty()) {
             session.record("test messages: " + told.size());
         }
+        if (!sends) {
+            session.effect()
+                    .announce(told.stream()
+                            .map(t -> t.alert() + " " + t.recipient())
+                            .toList());
+        }
         session.data(
                 "messages",
                 told,

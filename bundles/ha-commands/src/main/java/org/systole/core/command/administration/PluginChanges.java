@@ -91,6 +91,9 @@ final class PluginChanges {
         try {
             PluginJars.Inspected inspected =
                     jars().inspect(file.endsWith(".cfg") ? jars().packageSettings(file, content) : content, !dryRun);
+            if (file.endsWith(".cfg")) { // each run salts its checksum anew
+                session.effect().substitute(inspected.jar().toString(), "settings");
+            }
             return distribute(inspected.name(), inspected.jar());
         } catch (IOException e) {
             throw new Refusal(ExitCode.DATA, "Nothing was changed: " + file + " " + e.getMessage());

@@ -12,6 +12,7 @@ import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SetAsideLogs.Log;
 import org.systole.core.command.operation.ConfigurationEdit;
 import org.systole.core.command.session.ChangeReview;
+import org.systole.core.command.session.CommandEffect;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.request.Verb;
@@ -60,11 +61,11 @@ public final class SetAsideCommand {
                     "Nothing was changed, because these would be replaced or removed permanently: "
                             + String.join(", ", overwritten) + ". To proceed anyway, add --yes.");
         }
+        Element now = session.cib();
+        Element restored = ConfigurationHistory.restorable(session, wanted.configuration());
         Optional<ConfigurationEdit.Approved> patch = ConfigurationEdit.prepare(
-                session,
-                ChangeReview.Policy.EARLIER_VERSION,
-                session.cib().childOrEmpty("configuration"),
-                ConfigurationHistory.restorable(session, wanted.configuration()));
+                session, ChangeReview.Policy.EARLIER_VERSION, now.childOrEmpty("configuration"), restored);
+        session.effect().announce(CommandEffect.of(now, now.replacing(restored))); // the patch is not the first request
         // The secrets come first, because agents are called as soon as the configuration changes.
         for (Verb request : secrets) {
             session.submit(request);
@@ -144,6 +145,7 @@ public final class SetAsideCommand {
     }
 
     private static ExitCode resolve(Session session, Log log) throws Refusal {
+        session.effect().announce(List.of("resolve " + log.directory()));
         session.data("changed", true);
         if (!session.isDryRun()) {
             try {

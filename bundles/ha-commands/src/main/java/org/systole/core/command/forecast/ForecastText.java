@@ -26,10 +26,7 @@ record ForecastText(Forecast before, Forecast after) {
     /** @param allSteps whether to include the steps that would be executed anyway */
     String of(boolean allSteps) {
         List<String> lines = new ArrayList<>(nodeNotes());
-        List<String> caused = new ArrayList<>(Steps.inOrder(after.plan()));
-        if (!allSteps) {
-            Steps.inOrder(before.plan()).forEach(caused::remove);
-        }
+        List<String> caused = steps(allSteps);
         List<String> moves = moves();
         if (!caused.isEmpty()) {
             lines.add(Session.Forecast.STEPS);
@@ -39,6 +36,24 @@ record ForecastText(Forecast before, Forecast after) {
         }
         Stream.of(blocked(), moves, unknown()).forEach(lines::addAll);
         return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+    }
+
+    private List<String> steps(boolean all) {
+        List<String> steps = new ArrayList<>(Steps.inOrder(after.plan()));
+        if (!all) {
+            Steps.inOrder(before.plan()).forEach(steps::remove);
+        }
+        return steps;
+    }
+
+    /** What the scenario causes, without what unrelated state decides: the order, and the numbers of instances. */
+    Stream<String> effect(boolean allSteps) {
+        List<String> notes = new ArrayList<>(notes());
+        new ForecastText(before, before).notes().forEach(notes::remove);
+        return Stream.of(steps(allSteps), moves(), notes)
+                .flatMap(List::stream)
+                .map(line -> line.replaceAll(":\\d+\\b", ""))
+                .sorted();
     }
 
     /** All lines but the steps and the moves. */

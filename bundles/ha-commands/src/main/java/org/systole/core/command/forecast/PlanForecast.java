@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -74,18 +75,21 @@ public final class PlanForecast implements Session.Forecast {
     }
 
     @Override
-    public String of(Snapshot now, Verb verb) throws Refusal {
+    public Preview preview(Snapshot now, Verb verb) throws Refusal {
         RequestPreview request = RequestPreview.of(now.cib(), verb);
         String heading = "Dry run, nothing was changed.\n" + request.sentence() + "\n";
         if (request.scenario().isEmpty()) {
-            return heading;
+            return new Preview(heading, request.effect());
         }
         Forecast before = after(now, Scenario.NOTHING);
         Forecast after = after(now, request.scenario().get());
         // A fencing that the request makes unnecessary may never succeed, so its later steps are not due anyway.
         boolean releases = (verb instanceof Verb.ConfirmDown && now.live().isPresent())
                 || !after.fenced().containsAll(before.fenced());
-        return heading + new ForecastText(before, after).of(releases);
+        ForecastText text = new ForecastText(before, after);
+        return new Preview(
+                heading + text.of(releases),
+                Stream.concat(request.effect().stream(), text.effect(releases)).toList());
     }
 
     private Optional<Forecast> after(Snapshot now, Verb verb) throws Refusal {

@@ -1,5 +1,7 @@
 package org.systole.core.command.forecast;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.systole.cib.Element;
 import org.systole.cib.change.NodeRetention;
@@ -7,6 +9,7 @@ import org.systole.cib.change.Outcome;
 import org.systole.cib.verify.Secrets;
 import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.CommandEffect;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Verb;
@@ -15,8 +18,13 @@ import org.systole.core.request.Verb;
  * How a dry run presents a request.
  *
  * @param scenario what to forecast; empty for a request that affects no resource
+ * @param effect what the request itself changes, without secrets and versions
  */
-record RequestPreview(String sentence, Optional<Scenario> scenario) {
+record RequestPreview(String sentence, Optional<Scenario> scenario, List<String> effect) {
+    private RequestPreview(String sentence, Optional<Scenario> scenario) {
+        this(sentence, scenario, List.of(sentence));
+    }
+
     static RequestPreview of(Element cib, Verb verb) throws Refusal {
         return switch (verb) {
             case Verb.OnBehalf request -> of(cib, request.verb());
@@ -67,6 +75,9 @@ record RequestPreview(String sentence, Optional<Scenario> scenario) {
                 text("Each node would validate the resources that it may take over, without starting any.");
             case Verb.KeepUser request ->
                 text(everyNode(request.role().isPresent() || request.digest().isPresent(), request)
+                        + request.role()
+                                .map(role -> " with the role " + role.word())
+                                .orElse("")
                         + "; no resource would be affected.");
             case Verb.ChangePlugin request ->
                 text("Every node would "
@@ -111,7 +122,9 @@ record RequestPreview(String sentence, Optional<Scenario> scenario) {
                 : change.secrets().all().isEmpty()
                         ? "Nothing would change: " + outcome.sentence() + "."
                         : "The new secret would be stored; the configuration would stay the same.";
+        List<String> effect = new ArrayList<>(CommandEffect.of(cib, edited));
+        change.secrets().keys().forEach(key -> effect.add("secret " + key.name() + " of " + key.owner()));
         return new RequestPreview(
-                sentence, Optional.of(Scenario.of(edited.childOrEmpty("configuration"), change.secrets())));
+                sentence, Optional.of(Scenario.of(edited.childOrEmpty("configuration"), change.secrets())), effect);
     }
 }

@@ -72,6 +72,7 @@ public final class AcknowledgeCommand {
                     "There is no node, resource or alert '" + subject
                             + "'. systole status shows each problem as CODE:SUBJECT.");
         }
+        session.effect().substitute(added.toString(), String.join(" ", operands));
         return store(session, Stream.concat(without(status, added.id()), Stream.of(added)));
     }
 

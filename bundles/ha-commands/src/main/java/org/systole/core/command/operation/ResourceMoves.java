@@ -177,6 +177,7 @@ public record ResourceMoves(Session session, String id, boolean promoted, Option
             return location.with("node", node).with("score", score);
         }
         Instant end = end(session.clock().instant(), lifetime.get());
+        session.effect().substitute(STAMP.format(end), lifetime.get());
         return location.and(Element.of("rule", "id", constraint + "-rule", "score", score, "boolean-op", "and")
                 .and(Element.of("expression", "id", constraint + "-node", "attribute", "#uname")
                         .with("operation", "eq")

@@ -150,6 +150,7 @@ public record Tickets(Session session) {
         Element before = state(ticket).orElse(Element.of("ticket_state", "id", ticket));
         if (granted && !isTrue(before, GRANTED)) {
             set.put(LAST_GRANTED, String.valueOf(session.clock().instant().getEpochSecond()));
+            session.effect().substitute(LAST_GRANTED + "=" + set.get(LAST_GRANTED), LAST_GRANTED);
         }
         if (granted && !set.containsKey(TicketLease.EXPIRES)) {
             removed.add(TicketLease.EXPIRES); // a grant that bypasses booth is not limited by its lease

@@ -72,6 +72,7 @@ public record DrillCommand(Session session) {
         for (Verb request : run.firstRequests(now)) {
             session.requireAcceptable(request);
         }
+        session.effect().announce(plan.text().lines().sorted().toList());
         plan.addData(session);
         boolean dry = session.isDryRun();
         if (dry || !session.words().has("yes") || !session.isQuiet()) {

@@ -104,7 +104,7 @@ public final class RebootCommand {
     }
 
     /** The client script turns every other call into steps. */
-    private static ExitCode dryRun(Session session) throws Refusal, UsageError {
+    static ExitCode dryRun(Session session) throws Refusal, UsageError {
         requireAdministrator(session);
         List<String> operands = session.words().operands();
         int separator = session.line().indexOf("--");
@@ -132,6 +132,8 @@ public final class RebootCommand {
         String waits = " would wait for up to " + timeout(session).toSeconds() + " s: ";
         session.println(now.self() + obstacle.map(waits::concat).orElse(" would not have to wait."));
         List<String> steps = obstacle.isPresent() ? List.of() : steps(session, now, readiness.domain(), deadline);
+        session.effect().announce(List.of("reboot " + now.self(), program));
+        session.effect().announce(steps.stream().sorted().toList());
         session.println(
                 readiness.isSingleNode()
                         ? "It is the only node, so its services would stop until it has rebooted."

@@ -13,8 +13,10 @@ import org.systole.cib.view.RebootTurn.Phase;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.procedure.RebootReadiness.Obstacle;
+import org.systole.core.command.session.PreviewedCommand;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
+import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
@@ -118,6 +120,10 @@ public final class RebootStep {
             throw new UsageError("a reboot has no result to format; such options apply only with --dry-run");
         }
         RebootCommand.requirePossible(session, readiness);
+        if (session.words().has("expect")) {
+            Session reboot = session.with(new Parsed(session.words().options(), List.of("reboot")));
+            new PreviewedCommand(reboot, RebootCommand::dryRun).requireExpected();
+        }
         // A second call must not return the node to service while it shuts down, or reboot it twice.
         Optional<RebootTurn> other = readiness
                 .ownTurn()

@@ -36,6 +36,7 @@ import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Printout;
 import org.systole.core.command.session.Product;
 import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.RepeatableTerminal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.syntax.Common;
@@ -146,10 +147,11 @@ public final class Commands {
         try {
             Syntax syntax = command.syntax().withOutput();
             Parsed words = syntax.parse(line.subList(1, line.size()));
+            Terminal caller = words.has("expect") ? new RepeatableTerminal(terminal) : terminal;
             if (command.syntax().knows("output-as") || !Printout.wanted(words)) {
-                return run(command, syntax, new Session(surroundings, terminal, line, words));
+                return run(command, syntax, new Session(surroundings, caller, line, words));
             }
-            Printout printout = Printout.of(terminal, words);
+            Printout printout = Printout.of(caller, words);
             ExitCode code = run(command, syntax, new Session(surroundings, printout, line, words));
             printout.end(line, code);
             return code;

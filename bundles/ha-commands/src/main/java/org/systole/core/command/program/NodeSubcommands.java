@@ -39,6 +39,7 @@ final class NodeSubcommands {
                 .map(NodeLine::name)
                 .sorted(Comparator.comparing(self::equals))
                 .toList();
+        session.effect().announce(online.stream().sorted().map("drain "::concat).toList());
         if (session.isDryRun()) {
             Scenario scenario = Scenario.NOTHING;
             for (String node : online) {
@@ -54,6 +55,7 @@ final class NodeSubcommands {
             if (!steps.isEmpty()) {
                 session.println(Session.Forecast.STEPS + "\n  " + String.join("\n  ", steps));
             }
+            session.effect().announce(steps.stream().sorted().toList());
             session.data("plan", steps);
             return ExitCode.OK;
         }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
+import org.systole.core.command.session.PreviewedCommand;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.syntax.PcsForms;
@@ -42,7 +43,10 @@ final class Systole implements Command {
             session.data("dry_run", session.isDryRun());
             session.data("plan", List.of());
         }
-        return entry.action().run(session);
+        // The only internal subcommand with the option is a step of a reboot, which compares just once.
+        return entry.declaration().accepts("expect") && !entry.topic().isEmpty()
+                ? new PreviewedCommand(session, entry.action()::run).run()
+                : entry.action().run(session);
     }
 
     @Override

@@ -140,6 +140,7 @@ final class Pvfs2Copies {
         boolean replaces = outdated.stream().anyMatch(node -> reports.get(node).isReadable());
         String action = path + " to " + list(outdated)
                 + (replaces ? ", keeping the replaced version as " + SharedFiles.backup(path) : "");
+        session.effect().announce(List.of("copy " + action, file.version()));
         session.data("changed", true);
         if (session.isDryRun()) {
             session.println("Would copy " + action + ".");

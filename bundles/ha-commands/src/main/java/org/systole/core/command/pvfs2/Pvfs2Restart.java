@@ -97,6 +97,7 @@ record Pvfs2Restart(Session session, Pvfs2File file, List<Pvfs2File> previous) {
     /** The epoch makes the value differ even if the same version was applied before. */
     private void setVersion(List<String> servers, Pvfs2File wanted) throws Refusal {
         String value = wanted.version() + "." + session.cib().attribute("epoch", "0");
+        session.effect().substitute(value, wanted.version());
         new Pvfs2Starts(session).set(servers, NameValueSets.PARAMETERS, "fsconfig_version", value);
     }
 

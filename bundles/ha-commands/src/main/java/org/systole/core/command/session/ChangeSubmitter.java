@@ -12,8 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.CibRequest;
+import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
+import org.systole.cib.patch.CibPatch;
+import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Answer;
@@ -47,7 +50,9 @@ public record ChangeSubmitter(Session session) {
             refuseIfOthersStop(verb);
         }
         if (session.words().has("dry-run")) {
-            String forecast = session.forecast().of(session.snapshot(), verb);
+            Session.Forecast.Preview preview = session.forecast().preview(session.snapshot(), verb);
+            session.effect().announce(preview.effect());
+            String forecast = preview.text();
             Answer verdict = session.cluster().dryRun(verb).join();
             if (!(verdict instanceof Answer.Done accepted)) {
                 throw refusal(verdict);
@@ -70,7 +75,7 @@ public record ChangeSubmitter(Session session) {
             return ExitCode.OK;
         }
 
-        Answer answer = ask(verb);
+        Answer answer = session.effect().comparesNext() ? askAsPreviewed(verb) : ask(verb);
         if (answer instanceof Answer.Done done) {
             session.record("done: " + done.sentence());
             done.warnings().forEach(warning -> session.warn("Warning: " + warning));
@@ -87,6 +92,34 @@ public record ChangeSubmitter(Session session) {
             throw refusal(new Answer.Refused(refused.code(), refused.sentence() + who));
         }
         throw refusal(answer);
+    }
+
+    /**
+     * Compares the effect once more. A change of the configuration travels as a patch of the compared state, so the
+     * coordinator refuses it if anyone has changed the same objects since.
+     */
+    private Answer askAsPreviewed(Verb verb) throws Refusal {
+        Snapshot now = session.snapshot();
+        try {
+            session.effect().announce(session.forecast().preview(now, verb).effect());
+        } catch (Refusal _) {
+            throw CommandEffect.differs(); // also if the request no longer fits
+        }
+        Answer answer = ask(verb instanceof Verb.ChangeConfiguration change ? asPatch(now.cib(), change) : verb);
+        if (answer instanceof Answer.Refused refused && refused.code() == ExitCode.OLD.number()) {
+            throw CommandEffect.differs();
+        }
+        return answer;
+    }
+
+    private Verb asPatch(Element cib, Verb.ChangeConfiguration change) {
+        CibRequest given = change.request();
+        if (given.operation() == CibRequest.Operation.PATCH) {
+            return change;
+        }
+        Element patch = CibPatch.changes(cib, CibChanges.draft(cib, given));
+        CibRequest request = session.request(CibRequest.Operation.PATCH, "", Optional.of(patch), given.reason());
+        return new Verb.ChangeConfiguration(request, change.origin(), change.force(), change.secrets());
     }
 
     /** A request that names a node to fence needs no confirmation. */

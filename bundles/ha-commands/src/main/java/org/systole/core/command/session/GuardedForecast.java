@@ -40,8 +40,8 @@ final class GuardedForecast implements Session.Forecast {
     }
 
     @Override
-    public String of(Snapshot now, Verb verb) throws Refusal {
-        return forecast.of(cluster.whole(), permitted(verb));
+    public Preview preview(Snapshot now, Verb verb) throws Refusal {
+        return forecast.preview(cluster.whole(), permitted(verb));
     }
 
     @Override

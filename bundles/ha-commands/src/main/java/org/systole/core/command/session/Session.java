@@ -51,6 +51,7 @@ public final class Session {
     private final Parsed words;
     private final Optional<Supplier<List<String>>> reviewWarnings;
     private final PendingSecrets secrets;
+    private final CommandEffect effect;
 
     /**
      * What all sessions of a node share.
@@ -80,10 +81,18 @@ public final class Session {
         String STEPS = "The cluster would then:";
 
         /**
-         * @return lines for the operator
-         * @throws Refusal where the change would be refused
+         * @param text lines for the operator
+         * @param effect what the request causes, for a {@link CommandEffect}
          */
-        String of(Snapshot now, Verb verb) throws Refusal;
+        record Preview(String text, List<String> effect) {}
+
+        /** @throws Refusal where the change would be refused */
+        Preview preview(Snapshot now, Verb verb) throws Refusal;
+
+        /** The text of the {@link #preview}. */
+        default String of(Snapshot now, Verb verb) throws Refusal {
+            return preview(now, verb).text();
+        }
 
         /**
          * The services that a change would stop although they are not named, each with what becomes of it.
@@ -119,7 +128,7 @@ public final class Session {
      * @param words its options and operands
      */
     public Session(Surroundings surroundings, Terminal terminal, List<String> line, Parsed words) {
-        this(surroundings, terminal, line, words, Optional.empty(), new PendingSecrets());
+        this(surroundings, terminal, line, words, Optional.empty(), new PendingSecrets(), new CommandEffect(Optional.empty()));
     }
 
     private Session(
@@ -128,23 +137,46 @@ public final class Session {
             List<String> line,
             Parsed words,
             Optional<Supplier<List<String>>> reviewWarnings,
-            PendingSecrets secrets) {
+            PendingSecrets secrets,
+            CommandEffect effect) {
         this.reviewWarnings = reviewWarnings;
         this.surroundings = surroundings.seenBy(terminal.caller());
         this.terminal = terminal;
         this.line = List.copyOf(line);
         this.words = words;
         this.secrets = secrets;
+        this.effect = effect;
     }
 
     /** The same command with its arguments in another form. */
     public Session with(Parsed other) {
-        return new Session(surroundings, terminal, line, other, Optional.empty(), secrets);
+        return new Session(surroundings, terminal, line, other, Optional.empty(), secrets, effect);
+    }
+
+    /** A new run of the same command, as a dry run. */
+    Session asDryRun() {
+        return new Session(surroundings, terminal, line, words.with("dry-run", ""));
+    }
+
+    /** A new run of the same command, which prints and records nothing. */
+    Session silent() {
+        Surroundings unaudited = new Surroundings(cluster(), _ -> {}, forecast(), clock(), host());
+        return new Session(unaudited, new RepeatableTerminal(terminal, true), line, words);
+    }
+
+    /** A new run of the same command, which must begin as this dry run did. */
+    Session expecting(CommandEffect dryRun) {
+        CommandEffect compared = new CommandEffect(Optional.of(dryRun));
+        return new Session(surroundings, terminal, line, words, Optional.empty(), new PendingSecrets(), compared);
+    }
+
+    public CommandEffect effect() {
+        return effect;
     }
 
     /** The same command, for submitting a change that has passed its {@link ChangeReview}. */
     Session reviewed(Supplier<List<String>> warnings) {
-        return new Session(surroundings, terminal, line, words, Optional.of(warnings), secrets);
+        return new Session(surroundings, terminal, line, words, Optional.of(warnings), secrets, effect);
     }
 
     /** Empty unless the change has passed its review. To be computed once the cluster has accepted the change. */

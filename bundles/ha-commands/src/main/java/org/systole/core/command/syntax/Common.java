@@ -14,6 +14,8 @@ import org.systole.core.command.words.UsageError;
 public final class Common {
     public static final Option DRY_RUN =
             Option.flag(' ', "dry-run", "show what would happen without changing anything");
+    public static final Option EXPECT =
+            Option.value(' ', "expect", "TOKEN", "refuse if the effect differs from the dry run with this token");
     public static final Option REASON =
             Option.value(' ', "reason", "TEXT", "reason for the change; recorded in the history");
     public static final Option TIMEOUT =

@@ -48,6 +48,8 @@ public final class SubcommandTable {
     public void add(Subcommand declaration, Action action) {
         Subcommand complete = declaration
                 .withOptions(declaration.changes() ? FOR_CHANGES : List.of())
+                .withOptions(
+                        declaration.changes() || declaration.accepts("dry-run") ? List.of(Common.EXPECT) : List.of())
                 .withOptions(Syntax.OUTPUT.subList(0, 2));
         byName.put(declaration.name(), new Entry(complete, topic, action));
     }

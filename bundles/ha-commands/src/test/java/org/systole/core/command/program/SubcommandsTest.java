@@ -387,11 +387,13 @@ class SubcommandsTest {
         assertThat(plugins.requests).isEmpty();
         assertThat(plugins.stored).isEmpty();
 
+        assertThat(data.containsKey("preview_token")).isEqualTo(declaration.accepts("dry-run"));
         if (name.matches("fencing drill|failover check")) {
             run(line + " --timeout=1 --output-as=json", role);
             data = data();
         }
-        assertThat(fields(data)).containsExactlyInAnyOrderElementsOf(documented(declaration));
+        assertThat(fields(data).stream().filter(field -> !field.equals("preview_token")))
+                .containsExactlyInAnyOrderElementsOf(documented(declaration));
         assertThat(data.isEmpty()).isEqualTo(name.matches("help|config xml|secret show"));
     }
 

@@ -16,8 +16,8 @@ import org.systole.policy.reason.Fate;
 /** Says that it would, and plans nothing. */
 public final class FakeForecast implements Session.Forecast {
     @Override
-    public String of(Snapshot now, Verb verb) {
-        return "it would\n";
+    public Preview preview(Snapshot now, Verb verb) {
+        return new Preview("it would\n", List.of());
     }
 
     @Override
