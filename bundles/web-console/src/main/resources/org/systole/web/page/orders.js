@@ -96,7 +96,7 @@ export async function propose(title, path, values, { shown, upload, grave = fals
   };
   const offersYes = (exit) => {
     if (exit !== UNSAFE || values.yes === "yes" || !plan.textContent.includes("--yes")) return false;
-    const stops = /\bstop/.test(plan.textContent);
+    const stops = !plan.textContent.includes("because the outcome is not known") && /\bstop/.test(plan.textContent);
     const fences = plan.textContent.includes("would be fenced");
     values.yes = "yes";
     status.textContent = `Not executed yet: this change ${fences ? "would get a node fenced" : stops ? "would stop services" : "needs your confirmation"}.`;

@@ -5,30 +5,43 @@ import java.util.SortedSet;
 import java.util.function.Function;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.cib.view.Configuration;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.controller.forecast.Forecast;
 import org.systole.core.controller.forecast.Incident;
 import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Verb;
 
-/** Finds the nodes that the cluster would fence after a change, and does not fence without it. */
-public final class CausedFencings {
-    private CausedFencings() {}
+/**
+ * The nodes that the cluster would fence after a change, and does not fence without it.
+ *
+ * @param unknown whether a fencing is possible after the end of an incomplete forecast
+ */
+public record CausedFencings(List<NodeId> nodes, boolean unknown) {
+    public static final CausedFencings NONE = new CausedFencings(List.of(), false);
+
+    /** Whether the change needs a confirmation. */
+    public boolean any() {
+        return unknown || !nodes.isEmpty();
+    }
 
     /** The forecasts are made only if there is any cause for a fencing. */
-    public static List<NodeId> of(Snapshot now, Scenario change, Function<Scenario, Forecast> forecasts) {
+    public static CausedFencings of(Snapshot now, Scenario change, Function<Scenario, Forecast> forecasts) {
         Element changed = change.configuration().map(now.cib()::replacing).orElse(now.cib());
         boolean terminates = change.incidents(Incident.Request.class)
                 .anyMatch(request -> request.verb() instanceof Verb.SetTransientAttribute attribute
                         && attribute.name().matches("terminate|fail-count-.*"));
         if (!terminates && !arePossible(now, changed)) {
-            return List.of();
+            return NONE;
         }
-        SortedSet<NodeId> nodes = forecasts.apply(change).fenced();
+        Forecast after = forecasts.apply(change);
+        SortedSet<NodeId> nodes = after.fenced();
         if (!nodes.isEmpty()) {
             nodes.removeAll(forecasts.apply(Scenario.NOTHING).fenced());
         }
-        return List.copyOf(nodes);
+        return new CausedFencings(
+                List.copyOf(nodes),
+                !after.complete() && Configuration.of(changed).options().fencingEnabled());
     }
 
     /** Needs no plan. Only one of two nodes gains quorum by a fencing; any other refuses the change without quorum. */

@@ -1,6 +1,7 @@
 package org.systole.core.command.check;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class ServiceImpact {
     private final Scenario scenario;
     private final Function<Scenario, Forecast> forecasts;
     private final boolean mayPlan;
-    private final Map<Boolean, Plan> plans = new HashMap<>();
+    private final Map<Boolean, Forecast> results = new HashMap<>();
 
     /** The caller must be allowed to read the snapshot's status. Plans need the right to read everything. */
     public ServiceImpact(
@@ -66,9 +67,11 @@ public final class ServiceImpact {
     }
 
     private Plan plan(boolean after) {
-        return plans.computeIfAbsent(
-                after,
-                key -> forecasts.apply(after ? scenario : Scenario.NOTHING).plan());
+        return forecast(after).plan();
+    }
+
+    private Forecast forecast(boolean after) {
+        return results.computeIfAbsent(after, _ -> forecasts.apply(after ? scenario : Scenario.NOTHING));
     }
 
     /** The resources that would stop, restart, move or be demoted. */
@@ -83,8 +86,51 @@ public final class ServiceImpact {
     }
 
     /** The nodes that would be fenced. */
-    public List<NodeId> fencings() {
+    public CausedFencings fencings() {
         return CausedFencings.of(now, scenario, forecasts);
+    }
+
+    /** Whether the forecast is incomplete, and the change could stop a running resource after its end. */
+    public boolean hasUnknownOutages() {
+        return !forecast(true).complete() && concernsRunningResources();
+    }
+
+    /** Needs no plan. A resource that is not running matters to others only through constraints or capacities. */
+    private boolean concernsRunningResources() {
+        Set<String> active = now.report().instances().stream()
+                .filter(ClusterReport.Instance::active)
+                .map(ClusterReport.Instance::primitive)
+                .collect(Collectors.toSet());
+        if (change.touches("crm_config", "nodes", "rsc_defaults", "op_defaults", "tags")) {
+            return !active.isEmpty();
+        }
+        List<Element> changed = Stream.of(change.oldObjects(), change.newObjects())
+                .flatMap(objects -> Stream.of(objects.childOrEmpty("resources"), objects.childOrEmpty("constraints")))
+                .flatMap(Element::descendants)
+                .toList();
+        Element configuration = change.after().childOrEmpty("configuration");
+        Set<String> names = references(changed.stream());
+        boolean indirect = configuration.childOrEmpty("constraints").children().stream()
+                        .filter(constraint -> !constraint.name().equals("rsc_location"))
+                        .anyMatch(constraint -> !Collections.disjoint(references(constraint.descendants()), names))
+                || changed.stream()
+                        .anyMatch(part -> part.name().equals("template")
+                                || part.attribute("rsc-pattern").isPresent())
+                || Stream.of("resources", "tags")
+                        .flatMap(section -> configuration.childOrEmpty(section).children().stream())
+                        .anyMatch(object -> object.name().matches("template|tag") && names.contains(object.id()))
+                || (!changed.isEmpty()
+                        && configuration.anyMatch(part -> part.name().equals("utilization")));
+        return indirect
+                ? !active.isEmpty()
+                : Stream.concat(names.stream(), constrained().stream()).anyMatch(active::contains);
+    }
+
+    /** The ids of these elements, and the resources that they name. */
+    private static Set<String> references(Stream<Element> elements) {
+        return elements.flatMap(element -> Stream.of("id", "rsc", "with-rsc", "first", "then")
+                        .flatMap(name -> element.attribute(name).stream()))
+                .collect(Collectors.toSet());
     }
 
     /** The services that would stop, and then run on no node. */

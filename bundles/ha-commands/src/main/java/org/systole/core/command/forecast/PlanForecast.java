@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
@@ -125,19 +124,19 @@ public final class PlanForecast implements Session.Forecast {
     }
 
     @Override
-    public List<NodeId> fenced(Snapshot now, Verb verb) {
+    public CausedFencings fenced(Snapshot now, Verb verb) {
         // Judging a change of the configuration costs more than editing it, and mostly no node is in question.
         if (verb instanceof Verb.ChangeConfiguration request
                 && !CausedFencings.arePossible(now, CibChanges.draft(now.cib(), request.request()))) {
-            return List.of();
+            return CausedFencings.NONE;
         }
         try {
             return RequestPreview.of(now.cib(), verb)
                     .scenario()
                     .map(scenario -> CausedFencings.of(now, scenario, other -> after(now, other)))
-                    .orElse(List.of());
+                    .orElse(CausedFencings.NONE);
         } catch (Refusal _) {
-            return List.of(); // the cluster refuses it too, and records that
+            return CausedFencings.NONE; // the cluster refuses it too, and records that
         }
     }
 

@@ -230,14 +230,20 @@ public record ChangeReview(Session session, Policy policy) {
             session.println("This change stops running resources:");
             outages.forEach(outage -> session.println("  " + outage));
         }
+        boolean unknown = impact.hasUnknownOutages();
+        if (unknown) {
+            session.println("The outcome of this change is not known, and it may stop running resources.");
+        }
         new ChangeSubmitter(session).refuseFencing(impact::fencings);
-        if (outages.isEmpty() || session.words().has("yes")) {
+        if ((outages.isEmpty() && !unknown) || session.words().has("yes")) {
             return;
         }
         if (!session.words().has("dry-run")) {
             throw new Refusal(
                     ExitCode.UNSAFE,
-                    "Nothing was changed, because resources would stop. To proceed anyway, add --yes.");
+                    "Nothing was changed, because "
+                            + (outages.isEmpty() ? "the outcome is not known" : "resources would stop")
+                            + ". To proceed anyway, add --yes.");
         }
         session.println("To make this change, add --yes.");
     }

@@ -18,6 +18,7 @@ import org.systole.cib.change.Outcome;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.check.CausedFencings;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Answer;
 import org.systole.core.request.NotAllowed;
@@ -43,8 +44,8 @@ public record ChangeSubmitter(Session session) {
     }
 
     private ExitCode execute(Verb verb) throws Refusal {
-        List<NodeId> fenced = fencings(verb);
-        boolean unconfirmed = !fenced.isEmpty() && !isConfirmed() && !isIntended(verb);
+        CausedFencings fenced = fencings(verb);
+        boolean unconfirmed = fenced.any() && !isConfirmed() && !isIntended(verb);
         refuseFencing(() -> fenced, unconfirmed);
         if (session.words().has("safe")) {
             refuseIfOthersStop(verb);
@@ -60,9 +61,8 @@ public record ChangeSubmitter(Session session) {
             accepted.warnings().forEach(warning -> session.warn("Warning: " + warning));
             session.record("dry run");
             session.print(forecast);
-            if (!fenced.isEmpty()) {
-                session.println("This change gets " + names(fenced) + " fenced."
-                        + (unconfirmed ? " To make it, add --" + confirmation() + "." : ""));
+            if (fenced.any()) {
+                session.println(warning(fenced) + (unconfirmed ? " To make it, add --" + confirmation() + "." : ""));
             }
             session.data(
                     "plan",
@@ -79,8 +79,8 @@ public record ChangeSubmitter(Session session) {
         if (answer instanceof Answer.Done done) {
             session.record("done: " + done.sentence());
             done.warnings().forEach(warning -> session.warn("Warning: " + warning));
-            if (!fenced.isEmpty()) {
-                session.warn("Warning: This change gets " + names(fenced) + " fenced.");
+            if (fenced.any()) {
+                session.warn("Warning: " + warning(fenced));
             }
             if (!session.words().has("quiet")) {
                 session.remark(done.sentence());
@@ -123,13 +123,13 @@ public record ChangeSubmitter(Session session) {
     }
 
     /** A request that names a node to fence needs no confirmation. */
-    private List<NodeId> fencings(Verb verb) {
+    private CausedFencings fencings(Verb verb) {
         boolean isChange = verb instanceof Verb.ChangeConfiguration
                 || verb instanceof Verb.ChangeTicket
                 || verb instanceof Verb.SetTransientAttribute;
         return isChange && !session.cluster().isFile()
                 ? session.forecast().fenced(session.snapshot(), verb)
-                : List.of();
+                : CausedFencings.NONE;
     }
 
     private boolean isSystole() {
@@ -160,22 +160,31 @@ public record ChangeSubmitter(Session session) {
                         || CallerEnvironment.resource(session.terminal()).isPresent());
     }
 
-    /** Throws if these nodes would be fenced with {@code --safe}, or without a confirmation. */
-    void refuseFencing(Supplier<List<NodeId>> fenced) throws Refusal {
+    /** Throws if a node would or may be fenced with {@code --safe}, or without a confirmation. */
+    void refuseFencing(Supplier<CausedFencings> fenced) throws Refusal {
         refuseFencing(fenced, !isConfirmed());
     }
 
-    private void refuseFencing(Supplier<List<NodeId>> fenced, boolean unconfirmed) throws Refusal {
+    private void refuseFencing(Supplier<CausedFencings> fenced, boolean unconfirmed) throws Refusal {
         boolean safe = session.words().has("safe");
-        List<NodeId> nodes = safe || (unconfirmed && !session.words().has("dry-run")) ? fenced.get() : List.of();
-        if (!nodes.isEmpty()) {
-            session.record("refused: " + names(nodes) + " would be fenced");
+        CausedFencings caused = safe || (unconfirmed && !session.isDryRun()) ? fenced.get() : CausedFencings.NONE;
+        if (caused.any()) {
+            String cause = caused.nodes().isEmpty()
+                    ? "the outcome is not known, and a node may be fenced"
+                    : names(caused.nodes()) + " would be fenced";
+            session.record("refused: " + cause);
             throw new Refusal(
                     ExitCode.UNSAFE,
-                    "Nothing was changed, because " + names(nodes) + " would be fenced. Check systole status, and"
+                    "Nothing was changed, because " + cause + ". Check systole status, and"
                             + " start Systole where it is missing. "
                             + (safe ? "--safe permits no fencing." : remedy()));
         }
+    }
+
+    private static String warning(CausedFencings fenced) {
+        return fenced.nodes().isEmpty()
+                ? "The outcome of this change is not known, and a node may be fenced."
+                : "This change gets " + names(fenced.nodes()) + " fenced.";
     }
 
     private static String names(List<NodeId> nodes) {

@@ -3,13 +3,13 @@ package org.systole.core.command.session;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.access.GuardedCluster;
+import org.systole.core.command.check.CausedFencings;
 import org.systole.core.controller.forecast.Forecast;
 import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Answer;
@@ -56,9 +56,11 @@ final class GuardedForecast implements Session.Forecast {
 
     /** A caller who may cause a fencing is asked, even if that caller may see no plan. */
     @Override
-    public List<NodeId> fenced(Snapshot now, Verb verb) {
+    public CausedFencings fenced(Snapshot now, Verb verb) {
         Verb meant = cluster.meant(verb);
-        return cluster.refusal(meant).isPresent() ? List.of() : forecast.fenced(cluster.unrestricted(), meant);
+        return cluster.refusal(meant).isPresent()
+                ? CausedFencings.NONE
+                : forecast.fenced(cluster.unrestricted(), meant);
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.access.GuardedCluster;
+import org.systole.core.command.check.CausedFencings;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.controller.forecast.Scenario;
@@ -111,7 +112,7 @@ public final class Session {
         boolean endsQuorum(Snapshot now, Verb verb) throws Refusal;
 
         /** The nodes that would be fenced only because of this change. None for one that would be refused. */
-        List<NodeId> fenced(Snapshot now, Verb verb);
+        CausedFencings fenced(Snapshot now, Verb verb);
 
         /** What the cluster would do until it has settled. */
         org.systole.core.controller.forecast.Forecast after(Snapshot now, Scenario scenario);
@@ -128,7 +129,14 @@ public final class Session {
      * @param words its options and operands
      */
     public Session(Surroundings surroundings, Terminal terminal, List<String> line, Parsed words) {
-        this(surroundings, terminal, line, words, Optional.empty(), new PendingSecrets(), new CommandEffect(Optional.empty()));
+        this(
+                surroundings,
+                terminal,
+                line,
+                words,
+                Optional.empty(),
+                new PendingSecrets(),
+                new CommandEffect(Optional.empty()));
     }
 
     private Session(

@@ -3,9 +3,9 @@ package org.systole.core.command.session;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.check.CausedFencings;
 import org.systole.core.controller.forecast.Forecast;
 import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Verb;
@@ -31,8 +31,8 @@ public final class FakeForecast implements Session.Forecast {
     }
 
     @Override
-    public List<NodeId> fenced(Snapshot now, Verb verb) {
-        return List.of();
+    public CausedFencings fenced(Snapshot now, Verb verb) {
+        return CausedFencings.NONE;
     }
 
     @Override
