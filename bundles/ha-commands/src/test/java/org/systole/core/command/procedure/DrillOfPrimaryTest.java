@@ -77,8 +77,10 @@ class DrillOfPrimaryTest {
     }
 
     @Test
-    void aReplicaThatOnlyAnElectionWouldScoreIsNotPromoted() throws Xml.Malformed {
-        assertThat(Typed.on(cluster("mariadb", "", ""), terminal, "systole", "drill", "database", "--yes"))
+    void aFailoverTargetWithoutAScoreIsNotPromoted() throws Xml.Malformed {
+        String preference = "<rsc_location id='p' rsc='database' role='Promoted' node='node1' score='5'/>";
+
+        assertThat(Typed.on(cluster("mariadb", "", preference), terminal, "systole", "drill", "database", "--yes"))
                 .isEqualTo(ExitCode.UNSAFE);
 
         assertThat(terminal.err()).contains("no promotion score", "--fence");
