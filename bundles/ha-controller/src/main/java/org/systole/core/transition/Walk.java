@@ -86,6 +86,7 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
         for (Plan.Step step : due(plan, passed)) {
             step.action().accept(collector.at(step));
         }
+        UnprobedTargets.postponed(plan, state, collector.intents).forEach(collector::postpone);
         collector.requiredProbes.outsideScopes().forEach(collector::operate);
         for (SentCopies.NextStep next : SentCopies.nextSteps(state)) {
             if (stopsSender(plan, next)) {
@@ -233,6 +234,18 @@ public record Walk(List<Intent> intents, SortedMap<NodeId, Fence> fences, List<S
                         intents.remove(onSender);
                         intents.add(onSender);
                     });
+        }
+
+        void postpone(int id, Action.ResourceAction start) {
+            Action.ResourceAction stop =
+                    (Action.ResourceAction) plan.steps().get(id).action();
+            String name = stop.operation().key();
+            if (intents.removeIf(intent -> intent.resource().equals(stop.resource())
+                    && intent.node().equals(stop.node())
+                    && intent.operation().equals(name))) {
+                waiting.add(name + " of " + stop.resource() + " on " + stop.node() + " is waiting: " + start.node()
+                        + " has not probed " + start.resource() + " yet");
+            }
         }
 
         private void decide(Intent intent) {
