@@ -19,10 +19,10 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.view.WorkerDeclarations;
-import org.systole.cib.view.resource.CloneSet;
 import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.core.console.PluginView;
 import org.systole.core.controller.FailoverReadiness;
+import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Problem;
 import org.systole.core.model.Votes;
@@ -84,6 +84,22 @@ public interface ClusterAccess {
      */
     default CompletableFuture<Boolean> catchUp(Duration timeout) {
         return CompletableFuture.completedFuture(false);
+    }
+
+    /**
+     * What the coordinator still has to do, including for every change that any node has acknowledged. When it
+     * completes, this node shows the state that it refers to. An election or a timeout counts as pending. Never fails.
+     *
+     * @return empty if no coordinator can tell: for a file, without a majority, and under a coordinator of 0.3.0
+     */
+    default CompletableFuture<Optional<PendingActions>> pendingActions(Duration timeout) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /** That of the node that answers, as the cluster has recorded it; empty unless that node is online. */
+    default Optional<Incarnation> incarnation() {
+        Snapshot now = snapshot();
+        return now.live().flatMap(live -> live.incarnation(now.self()));
     }
 
     /** The answer that {@link #submit} would give, with the agents' warnings. Changes nothing, and never fails. */
@@ -336,19 +352,9 @@ public interface ClusterAccess {
                     .toList();
         }
 
-        /** Whether a clone has {@code notify=true}. False for a snapshot that is not from a running cluster. */
-        public boolean hasNotifyingClone() {
-            return state().flatMap(state -> state.view().resources().stream())
-                    .anyMatch(resource -> resource instanceof CloneSet clone && clone.notifies());
-        }
-
-        /** Whether a clone is being notified. A plan omits the notifications that follow its last action. */
+        /** Whether a clone is being notified. */
         public boolean isNotifying() {
-            return state().flatMap(state -> state.nodes().values().stream())
-                    .filter(NodeRecord::online)
-                    .flatMap(node -> node.resources().values().stream())
-                    .flatMap(record -> record.pending().stream())
-                    .anyMatch(pending -> pending.intent().notice().isPresent());
+            return state().anyMatch(ClusterState::isNotifying);
         }
 
         /** The stored secrets; none for a snapshot that is not from a running cluster, or that ACLs restrict. */

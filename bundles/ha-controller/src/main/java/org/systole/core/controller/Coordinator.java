@@ -35,6 +35,7 @@ import org.systole.core.controller.membership.WorkerRegistration;
 import org.systole.core.controller.planning.BlockedSteps;
 import org.systole.core.controller.planning.Cleanups;
 import org.systole.core.controller.planning.LastResortRecovery;
+import org.systole.core.controller.planning.PlanProgress;
 import org.systole.core.controller.planning.Planning;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
@@ -115,6 +116,10 @@ public final class Coordinator {
 
     Optional<Plan> plan() {
         return known.coordinating() ? planning.current() : Optional.empty();
+    }
+
+    Optional<PlanProgress> progress() {
+        return known.coordinating() ? planning.progress() : Optional.empty();
     }
 
     public List<Wait> waits() {

@@ -22,6 +22,7 @@ import org.systole.core.controller.local.UncommittedStopFailures;
 import org.systole.core.controller.local.UnrecordedResources;
 import org.systole.core.controller.membership.MissingMemberTimer;
 import org.systole.core.controller.membership.NodeShutdowns;
+import org.systole.core.controller.planning.PlanProgress;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.NodeRanges;
@@ -314,6 +315,11 @@ public final class NodeController {
     /** The plan of this node, as coordinator, for the state as it is; empty while one is being made. */
     public Optional<Plan> plan() {
         return coordinator.plan();
+    }
+
+    /** Empty unless this node is the coordinator, and has made a plan. */
+    public Optional<PlanProgress> progress() {
+        return coordinator.progress();
     }
 
     /** What this node postpones as the coordinator. */

@@ -1,15 +1,18 @@
 package org.systole.core.node;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.systole.api.model.NodeId;
+import org.systole.core.command.PendingActions;
 import org.systole.core.node.operation.AgentAttributes;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.rpc.LeaderRequests;
 import org.systole.core.node.rpc.OwnChanges;
+import org.systole.core.node.rpc.PendingActionsQuery;
 import org.systole.core.node.rpc.RequestRouter;
 import org.systole.core.node.rpc.RequestTextCheck;
 import org.systole.core.node.rpc.VerbCodec;
@@ -26,6 +29,7 @@ public final class RequestPath {
     private final DryRuns dryRuns;
     private final LeaderRequests leader;
     private final AgentAttributes attributes;
+    private final PendingActionsQuery pending;
 
     /** @param controller puts a request to this node's controller */
     public RequestPath(
@@ -45,6 +49,7 @@ public final class RequestPath {
         this.now = now;
         this.dryRuns = new DryRuns(changeCheck);
         this.leader = new LeaderRequests(self, now, dispatch, own, here, services.timer());
+        this.pending = services.add(new PendingActionsQuery(now, dispatch, own, services.timer()));
         this.attributes = services.add(new AgentAttributes(now, leader::submit, services.timer()));
     }
 
@@ -73,6 +78,11 @@ public final class RequestPath {
     /** See {@link ClusterAccess#dryRun}. */
     public CompletableFuture<Answer> dryRun(Verb verb) {
         return dryRuns.answer(now.get(), verb);
+    }
+
+    /** See {@link ClusterAccess#pendingActions}. */
+    public CompletableFuture<Optional<PendingActions>> pendingActions(Duration timeout) {
+        return pending.ask(timeout);
     }
 
     /** See {@link ClusterAccess#attributes}. */

@@ -22,6 +22,7 @@ import org.systole.core.command.LocalAgents;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
+import org.systole.core.command.PendingActions;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
 import org.systole.core.command.SetAsideLogs;
@@ -255,6 +256,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     @Override
     public ConfigurationVersions versions() {
         return versions;
+    }
+
+    @Override
+    public CompletableFuture<Optional<PendingActions>> pendingActions(Duration timeout) {
+        return requestPath.pendingActions(timeout);
     }
 
     @Override

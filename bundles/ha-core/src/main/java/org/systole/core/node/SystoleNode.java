@@ -37,6 +37,7 @@ import org.systole.core.command.LocalAgents;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
+import org.systole.core.command.PendingActions;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
 import org.systole.core.command.SetAsideLogs;
@@ -201,6 +202,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     @Override
     public CompletableFuture<Answer> submit(Verb verb, Duration timeout) {
         return running().submit(verb, timeout);
+    }
+
+    @Override
+    public CompletableFuture<Optional<PendingActions>> pendingActions(Duration timeout) {
+        return running().pendingActions(timeout);
     }
 
     @Override

@@ -74,7 +74,7 @@ public final class WorkerRights implements RequestFilter {
                                 Dispatch.encode(new Submission(Submission.How.REFUSED, denied(worker)))));
             case Dispatch.VERB -> request(worker, state, VerbCodec.verb(body), send);
             case Dispatch.STATUS -> send.apply(WorkerStatusReports.ownPart(worker, state, body));
-            case Dispatch.CLOCK, Dispatch.INDEX -> send.apply(body);
+            case Dispatch.CLOCK, Dispatch.INDEX, Dispatch.PENDING -> send.apply(body);
             case PluginSupervisor.KIND ->
                 send.apply(WorkerCallReports.ownPart(worker, state, new String(body, StandardCharsets.UTF_8))
                         .getBytes(StandardCharsets.UTF_8));

@@ -96,7 +96,7 @@ class WorkerRightsTest {
     void otherKindsOfMessageAreRefused() {
         for (int kind = Byte.MIN_VALUE; kind <= Byte.MAX_VALUE; kind++) {
             byte refused = (byte) kind;
-            if ("EVHTZx".indexOf(kind) < 0) {
+            if ("EVHTZpx".indexOf(kind) < 0) {
                 assertThatIOException().isThrownBy(() -> ask(refused, ("F" + "0".repeat(68)).getBytes(UTF_8)));
             }
         }

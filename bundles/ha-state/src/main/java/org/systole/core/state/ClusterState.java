@@ -296,6 +296,15 @@ public record ClusterState(
         return Booleans.isTrue(text) && text.equals(text.strip());
     }
 
+    /** Whether a clone is being notified. A plan omits the notifications that follow its last action. */
+    public boolean isNotifying() {
+        return nodes().values().stream()
+                .filter(NodeRecord::online)
+                .flatMap(node -> node.resources().values().stream())
+                .flatMap(record -> record.pending().stream())
+                .anyMatch(pending -> pending.intent().notice().isPresent());
+    }
+
     /** The same where these nodes were not asked to leave. */
     public ClusterState asIfStaying(SortedSet<NodeId> leaving) {
         return mapNodes(n -> leaving.contains(n.node()) ? n.withAttribute(NodeRecord.SHUTDOWN, Optional.empty()) : n);

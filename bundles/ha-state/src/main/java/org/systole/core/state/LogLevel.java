@@ -63,6 +63,9 @@ public final class LogLevel {
     /** A restart is a request, and the state machine advances its phases. */
     public static final int REQUESTED_RESTARTS = 7;
 
+    /** Every coordinator tells other nodes what it still has to do. */
+    public static final int PENDING_ACTIONS_QUERY = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

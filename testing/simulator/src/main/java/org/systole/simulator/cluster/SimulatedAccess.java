@@ -21,6 +21,7 @@ import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.FencingTools;
 import org.systole.core.command.LostMajority;
+import org.systole.core.command.PendingActions;
 import org.systole.core.command.session.Session;
 import org.systole.core.controller.event.Event;
 import org.systole.core.model.Problem;
@@ -175,11 +176,13 @@ public final class SimulatedAccess implements ClusterAccess {
 
     /** Blocks the command while virtual time advances. */
     private CompletableFuture<Answer> await(CompletableFuture<Answer> answer, Duration timeout) {
+        return await(answer, timeout, new Answer.Unknown("the connection was closed"));
+    }
+
+    private <T> CompletableFuture<T> await(CompletableFuture<T> answer, Duration timeout, T otherwise) {
         cluster.advanceUntil(timeout.toMillis() + 1, () -> answer.isDone() || !process.isAlive());
         cluster.advanceUntil(Integer.MAX_VALUE, () -> !process.isPaused() || !process.isAlive());
-        return answer.isDone()
-                ? answer
-                : CompletableFuture.completedFuture(new Answer.Unknown("the connection was closed"));
+        return answer.isDone() ? answer : CompletableFuture.completedFuture(otherwise);
     }
 
     @Override
@@ -207,6 +210,12 @@ public final class SimulatedAccess implements ClusterAccess {
                 .flatMap(worker -> WorkerRights.refusal(worker, now().state(), verb))
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(() -> await(requests.dryRun(verb), DRY_RUN_LIMIT));
+    }
+
+    @Override
+    public CompletableFuture<Optional<PendingActions>> pendingActions(Duration timeout) {
+        CompletableFuture<Optional<PendingActions>> response = requests.pendingActions(timeout);
+        return await(response, timeout, Optional.of(PendingActions.waitingFor("the node")));
     }
 
     @Override

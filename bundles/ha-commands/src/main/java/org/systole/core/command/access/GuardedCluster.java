@@ -31,11 +31,13 @@ import org.systole.core.command.LocalAgents;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
+import org.systole.core.command.PendingActions;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
 import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
+import org.systole.core.model.Incarnation;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.NotAllowed;
@@ -189,6 +191,20 @@ public final class GuardedCluster implements ClusterAccess {
     @Override
     public Clock clock() {
         return cluster.clock();
+    }
+
+    @Override
+    public CompletableFuture<Optional<PendingActions>> pendingActions(Duration timeout) {
+        CompletableFuture<Optional<PendingActions>> all = cluster.pendingActions(timeout);
+        return readsAll()
+                ? all
+                : all.thenApply(
+                        told -> told.map(pending -> new PendingActions(pending.resources(), pending.other(), "")));
+    }
+
+    @Override
+    public Optional<Incarnation> incarnation() {
+        return cluster.incarnation();
     }
 
     @Override

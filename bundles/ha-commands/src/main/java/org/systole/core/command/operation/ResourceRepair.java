@@ -3,24 +3,19 @@ package org.systole.core.command.operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.settings.Literals;
-import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Verb;
-import org.systole.policy.Action;
-import org.systole.policy.Plan;
 
-/** Forgetting failures, and waiting until the cluster has nothing left to do. */
+/** Marks resources as failed, and clears their failures. */
 public final class ResourceRepair {
 
     private ResourceRepair() {}
@@ -140,29 +135,5 @@ public final class ResourceRepair {
                         .filter(h -> !h.failCount().isEmpty())
                         .forEach(h -> failed.add(h.resource())));
         return failed;
-    }
-
-    /** @param leftOut resources whose steps do not count */
-    public static boolean settled(Snapshot snapshot, Set<String> leftOut) {
-        return snapshot.plan()
-                .map(p -> withoutBlockedStarts(p, snapshot.blockedResources())
-                        .noneMatch(s -> isWork(s.action(), leftOut)))
-                .orElse(false);
-    }
-
-    private static Stream<Plan.Step> withoutBlockedStarts(Plan plan, List<String> resources) {
-        return plan
-                .runnable(action -> action instanceof Action.ResourceAction o
-                        && o.operation() == Action.Operation.START
-                        && resources.contains(o.resource().value()))
-                .stream();
-    }
-
-    private static boolean isWork(Action action, Set<String> leftOut) {
-        return !(action instanceof Action.Pseudo)
-                && !(action instanceof Action.ResourceAction o
-                        && (o.operation() == Action.Operation.DELETE
-                                || o.operation() == Action.Operation.CANCEL
-                                || leftOut.contains(o.resource().value())));
     }
 }

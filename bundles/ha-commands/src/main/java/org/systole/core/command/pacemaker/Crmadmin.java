@@ -8,8 +8,8 @@ import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.operation.ResourceRepair;
 import org.systole.core.command.session.Command;
+import org.systole.core.command.session.PendingWork;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -99,7 +99,7 @@ public final class Crmadmin implements Command {
                 .filter(Instance::failed)
                 .map(i -> ResourceTree.primitiveId(i.id()))
                 .collect(Collectors.toSet());
-        return ResourceRepair.settled(session.planned(now), failed) ? "S_IDLE" : "S_TRANSITION_ENGINE";
+        return PendingWork.of(session).isEmptyExceptFor(failed) ? "S_IDLE" : "S_TRANSITION_ENGINE";
     }
 
     private static void nodes(Session session, Snapshot now) {

@@ -14,7 +14,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
 import org.systole.core.command.check.Outage;
 import org.systole.core.command.monitoring.Status;
-import org.systole.core.command.operation.ResourceRepair;
+import org.systole.core.command.session.PendingWork;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.controller.FailoverReadiness;
@@ -63,7 +63,7 @@ record DrillPlan(
         if (!health.problems().isEmpty()) {
             throw unhealthy(health.verdict(), health.problems().get(0));
         }
-        if (!ResourceRepair.settled(session.planned(now), Set.of())) {
+        if (!PendingWork.of(session).isEmpty()) {
             throw unsafe("A drill needs an idle cluster, and this one has actions pending; first run: systole wait");
         }
     }
@@ -112,7 +112,7 @@ record DrillPlan(
             throw unsafe(service.id() + " would stay on " + source + ", where a move, a constraint or its stickiness"
                     + " holds it; see systole why " + service.id() + ". A drill bans no node, so use --fence.");
         }
-        List<String> stopped = stoppedBy(plan, session.planned(now));
+        List<String> stopped = stoppedBy(plan, session.planFor(now.cib()));
         if (!stopped.isEmpty()) {
             throw unsafe("Moving " + service.id() + " to " + target + " would leave " + String.join(", ", stopped)
                     + " stopped.");
@@ -137,11 +137,11 @@ record DrillPlan(
     boolean canMove(Session session, Snapshot now, Element preference, String node) {
         Plan plan = planWith(session, now, preference);
         return service.isPlacedOn(plan, now, node)
-                && stoppedBy(plan, session.planned(now)).isEmpty();
+                && stoppedBy(plan, session.planFor(now.cib())).isEmpty();
     }
 
-    private static List<String> stoppedBy(Plan plan, Snapshot planned) {
-        return Outage.between(planned.plan().orElseThrow(), plan).stream()
+    private static List<String> stoppedBy(Plan plan, Plan otherwise) {
+        return Outage.between(otherwise, plan).stream()
                 .filter(outage -> outage.then().equals("stops"))
                 .map(Outage::resource)
                 .toList();

@@ -17,7 +17,7 @@ import org.systole.cib.report.ClusterReport.Failure;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.operation.FailedActions;
-import org.systole.core.command.operation.ResourceRepair;
+import org.systole.core.command.session.PendingWork;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -48,8 +48,6 @@ final class DrillRun {
 
     /** Why the drill has not passed. It continues nevertheless, to bring the service back. */
     private final List<String> failures = new ArrayList<>();
-
-    private Snapshot examined;
 
     /** @param end the {@link Session#nanoTime} at which it times out, shortly before the constraint expires */
     DrillRun(Session session, DrillPlan plan, DrillConstraint drill, Optional<DrillCheck> check, long end) {
@@ -122,9 +120,9 @@ final class DrillRun {
         boolean expectsScore = failures.isEmpty() && service.canBePromotedOn(before, plan.target());
         await(
                 "The cluster has not become ready to move " + service.name() + " back",
-                now -> (!expectsScore || service.canBePromotedOn(now, plan.source())) && isIdle(now));
+                now -> (!expectsScore || service.canBePromotedOn(now, plan.source())) && isIdle());
         moveBack(session.snapshot(), expectsScore);
-        await("The cluster has not become idle", this::isIdle);
+        await("The cluster has not become idle", _ -> isIdle());
         if (failures.isEmpty()) {
             faultSince(before).ifPresent(fault -> failures.add("It met a real failure: " + fault + "."));
         }
@@ -247,12 +245,8 @@ final class DrillRun {
                 .isPresent();
     }
 
-    /** False for a snapshot that was examined before, because a plan is expensive. */
-    @SuppressWarnings("ReferenceEquality") // an unchanged snapshot is the same object
-    private boolean isIdle(Snapshot now) {
-        boolean changed = now != examined;
-        examined = now;
-        return changed && ResourceRepair.settled(session.planned(now), Set.of());
+    private boolean isIdle() {
+        return PendingWork.of(session).isEmpty();
     }
 
     private static Optional<Incarnation> incarnation(Snapshot now, String node) {
@@ -261,7 +255,6 @@ final class DrillRun {
 
     /** @param otherwise begins the message for a timeout */
     private void await(String otherwise, Predicate<Snapshot> condition) throws Refusal {
-        examined = null;
         while (!condition.test(requireRunning(otherwise))) {
             session.pause(POLL_MILLIS);
         }

@@ -118,7 +118,7 @@ public final class RebootCommand {
             throw new UsageError("reboot works only from a shell on the node, as the first argument of systole");
         }
         Snapshot now = session.snapshot();
-        RebootReadiness readiness = new RebootReadiness(now, session.forecast());
+        RebootReadiness readiness = new RebootReadiness(now, session);
         requirePossible(session, readiness);
         String program = program(session);
         Instant deadline = session.clock().instant().plus(returnTimeout(session));

@@ -14,7 +14,7 @@ import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.Turns;
 import org.systole.core.command.ClusterAccess.Snapshot;
-import org.systole.core.command.operation.ResourceRepair;
+import org.systole.core.command.session.PendingWork;
 import org.systole.core.command.session.Session;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -42,7 +42,7 @@ final class RebootReadiness {
     private static final int MAX_NAMED = 5;
 
     private final Snapshot now;
-    private final Session.Forecast forecast;
+    private final Session session;
     private final StatusModel status;
     private final String self;
     private final Turns turns;
@@ -61,9 +61,9 @@ final class RebootReadiness {
         }
     }
 
-    RebootReadiness(Snapshot now, Session.Forecast forecast) {
+    RebootReadiness(Snapshot now, Session session) {
         this.now = now;
-        this.forecast = forecast;
+        this.session = session;
         this.status = now.status();
         this.self = now.self().value();
         this.turns = Turns.of(now.cib().childOrEmpty("configuration"));
@@ -264,7 +264,7 @@ final class RebootReadiness {
                 .filter(id ->
                         domains.of(id).filter(other -> !other.equals(domain)).isPresent())
                 .collect(Collectors.toSet());
-        return ResourceRepair.settled(now.withPlan(forecast.plan(now)), elsewhere)
+        return PendingWork.of(session).isEmptyExceptFor(elsewhere)
                 ? Optional.empty()
                 : Optional.of("the cluster has actions pending");
     }

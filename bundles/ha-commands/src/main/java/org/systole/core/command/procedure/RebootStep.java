@@ -60,7 +60,7 @@ public final class RebootStep {
         this.boot = session.host().bootId();
         this.caller = caller;
         this.deadline = session.clock().instant().plus(RebootCommand.returnTimeout(session));
-        this.readiness = new RebootReadiness(now, session.forecast());
+        this.readiness = new RebootReadiness(now, session);
         this.changes = new RebootTurnChanges(
                 now.cib().childOrEmpty("configuration"), session.terminal().user());
     }

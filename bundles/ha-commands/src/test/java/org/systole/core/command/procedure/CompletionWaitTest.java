@@ -3,22 +3,16 @@ package org.systole.core.command.procedure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
-import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.PendingActions;
 import org.systole.core.command.forecast.PlanForecast;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
-import org.systole.core.model.Leadership;
 import org.systole.core.status.NodeStates;
 import org.systole.policy.Plan;
 
@@ -39,40 +33,23 @@ class CompletionWaitTest {
                 .run(List.of(words), new FakeTerminal());
     }
 
-    /** What a worker sees, with the plan for that document. */
-    private static Snapshot onWorker(Element planned) {
-        Element configuration = HEALTHY.childOrEmpty("configuration");
-        Element connection =
-                Element.of("primitive", "id", "w1", "class", "ocf", "provider", "pacemaker", "type", "remote");
-        Snapshot coordinator = FakeCluster.of(planned).planning().snapshot();
-        return new Snapshot(
-                new NodeId("w1"),
-                HEALTHY.replacing(configuration.replacing(
-                        configuration.childOrEmpty("resources").and(connection))),
-                new Leadership(7, Optional.of(coordinator.self()), false),
-                true,
-                coordinator.present(),
-                coordinator.plan(),
-                new TreeMap<>(),
-                List.of(),
-                List.of());
+    @Test
+    void theCoordinatorDecidesWhateverThisNodeWouldPlan() {
+        FakeCluster busy = FakeCluster.of(HEALTHY).withPending(PendingActions.waitingFor("the shutdown of node2"));
+        FakeCluster idle = FakeCluster.of(NodeStates.withNodeDown(HEALTHY, "node2"))
+                .withPending(new PendingActions(new TreeSet<>(), false, ""));
+
+        assertThat(run(busy, "systole", "wait", "--timeout=1")).isEqualTo(ExitCode.TIMEOUT);
+        assertThat(run(idle, "systole", "wait", "--timeout=60")).isEqualTo(ExitCode.OK);
     }
 
     @Test
-    void aWorkerThatIsBehindDoesNotCountAsIdle() {
-        FakeCluster cluster = FakeCluster.of(HEALTHY).with(onWorker(HEALTHY)).catchingUp(new CompletableFuture<>());
-        assertThat(run(cluster, "systole", "wait", "--timeout=2")).isEqualTo(ExitCode.TIMEOUT);
-    }
+    void underAnOlderCoordinatorThisNodePlans() {
+        FakeCluster busy = FakeCluster.of(NodeStates.withNodeDown(HEALTHY, "node2"));
 
-    /** It is false under a coordinator of an earlier version. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aWorkerWaitsOnlyWhileActionsArePending(boolean caughtUp) {
-        FakeCluster cluster = FakeCluster.of(HEALTHY).catchingUp(CompletableFuture.completedFuture(caughtUp));
-        assertThat(run(cluster.with(onWorker(HEALTHY)), "systole", "wait", "--timeout=5"))
+        assertThat(run(FakeCluster.of(HEALTHY), "systole", "wait", "--timeout=60"))
                 .isEqualTo(ExitCode.OK);
-        Snapshot busy = onWorker(NodeStates.withNodeDown(HEALTHY, "node2"));
-        assertThat(run(cluster.with(busy), "systole", "wait", "--timeout=1")).isEqualTo(ExitCode.TIMEOUT);
+        assertThat(run(busy, "systole", "wait", "--timeout=1")).isEqualTo(ExitCode.TIMEOUT);
     }
 
     @Test

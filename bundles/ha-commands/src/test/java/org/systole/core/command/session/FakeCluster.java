@@ -31,6 +31,7 @@ import org.systole.core.command.Invitations;
 import org.systole.core.command.LocalAgents;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.NodeReports;
+import org.systole.core.command.PendingActions;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.SetAsideLogs;
 import org.systole.core.model.Leadership;
@@ -65,7 +66,7 @@ public final class FakeCluster implements ClusterAccess {
     private SetAsideLogs setAside = SetAsideLogs.NONE;
     private boolean planning;
     private boolean storesSecretsWithChanges;
-    private CompletableFuture<Boolean> caughtUp = CompletableFuture.completedFuture(false);
+    private Optional<PendingActions> pending = Optional.empty();
     private LocalAgents agents = LocalAgents.NONE;
     private PlanRecords plans = PlanRecords.NONE;
     private NodeReports reports = NodeReports.NONE;
@@ -108,14 +109,15 @@ public final class FakeCluster implements ClusterAccess {
         }
     }
 
-    public FakeCluster catchingUp(CompletableFuture<Boolean> result) {
-        caughtUp = result;
+    /** What the coordinator responds. */
+    public FakeCluster withPending(PendingActions actions) {
+        pending = Optional.of(actions);
         return this;
     }
 
     @Override
-    public CompletableFuture<Boolean> catchUp(Duration timeout) {
-        return caughtUp;
+    public CompletableFuture<Optional<PendingActions>> pendingActions(Duration timeout) {
+        return CompletableFuture.completedFuture(pending);
     }
 
     @Override

@@ -67,7 +67,10 @@ public final class Planning {
     private SortedSet<NodeId> askedPresent = new TreeSet<>();
     private SortedSet<NodeId> askedEarly = new TreeSet<>();
     private long askedAt;
+    private long askedIndex;
     private ClusterState base;
+    private long baseIndex;
+    private SortedSet<NodeId> baseEarly = new TreeSet<>();
     private Plan plan;
     private List<String> blocked = List.of();
     private List<Action.ClusterAction> chores = List.of();
@@ -102,6 +105,11 @@ public final class Planning {
         return Optional.ofNullable(plan);
     }
 
+    public Optional<PlanProgress> progress() {
+        long index = base == known.state ? known.position.index() : baseIndex;
+        return newest().map(newest -> new PlanProgress(newest, index, baseEarly, notices.areOwed()));
+    }
+
     /** Why no plan could be made, and what blocks steps of the newest one, which may be for an earlier state. */
     Stream<String> blocked() {
         return Stream.concat(Stream.of(trouble).filter(why -> !why.isEmpty()), blocked.stream());
@@ -130,6 +138,7 @@ public final class Planning {
             askedPresent = present;
             askedEarly = early;
             askedAt = known.nowMillis;
+            askedIndex = known.position.index();
             PlanRequest request = new PlanRequest(
                     known.nextPlanNumber(),
                     PlanRequest.Manner.TOGETHER,
@@ -226,6 +235,8 @@ public final class Planning {
         inVain = plan.steps().isEmpty() && askedAt - madeAt <= 2 * GATHER_MILLIS ? inVain + 1 : 0;
         madeAt = known.nowMillis;
         base = event.request().state();
+        baseIndex = askedIndex;
+        baseEarly = event.request().early();
         returning = returning.after(plan, base);
         known.brain.configuration(known.state.view());
         notices.planned(plan);

@@ -30,6 +30,7 @@ public final class Dispatch implements NodeServices.Service {
     public static final byte CHECK = 'C';
     public static final byte CLOCK = 'T';
     public static final byte INDEX = 'Z';
+    public static final byte PENDING = 'p';
     public static final byte PLANS = 'P';
     public static final byte KEYS = 'K';
     public static final byte OUTLIVE = 'O';

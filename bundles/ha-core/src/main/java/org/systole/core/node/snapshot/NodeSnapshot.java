@@ -18,6 +18,7 @@ import org.systole.core.command.Measures;
 import org.systole.core.console.PluginView;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.controller.NodeController;
+import org.systole.core.controller.planning.PlanProgress;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
 import org.systole.core.model.Problem;
@@ -59,7 +60,8 @@ public record NodeSnapshot(
         ClusterState displayed,
         boolean membersMissing,
         boolean keepsResources,
-        List<Wait> waits) {
+        List<Wait> waits,
+        Optional<PlanProgress> progress) {
     /** Of a node that has done nothing without a majority. */
     public NodeSnapshot(
             NodeId self,
@@ -71,7 +73,21 @@ public record NodeSnapshot(
             List<Problem> problems,
             long time,
             Votes votes) {
-        this(self, state, view, leadership, quorate, plan, problems, time, votes, state, false, quorate, List.of());
+        this(
+                self,
+                state,
+                view,
+                leadership,
+                quorate,
+                plan,
+                problems,
+                time,
+                votes,
+                state,
+                false,
+                quorate,
+                List.of(),
+                Optional.empty());
     }
 
     public static NodeSnapshot of(NodeId self, NodeController controller) {
@@ -88,7 +104,8 @@ public record NodeSnapshot(
                 controller.displayedState(),
                 controller.hasMissingMembers(),
                 controller.keepsResources(),
-                controller.waits());
+                controller.waits(),
+                controller.progress());
     }
 
     /** The view without the workers. */

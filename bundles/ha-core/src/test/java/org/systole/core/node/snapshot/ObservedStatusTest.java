@@ -105,7 +105,8 @@ class ObservedStatusTest {
                 state,
                 membersMissing,
                 true,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     @Test

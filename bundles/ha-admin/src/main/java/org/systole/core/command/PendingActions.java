@@ -1,0 +1,58 @@
+package org.systole.core.command;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.systole.policy.Action;
+import org.systole.policy.Plan;
+
+/**
+ * What the cluster still has to do. Blocked steps do not count.
+ *
+ * @param resources those with pending operations
+ * @param other whether anything else is pending, such as a fencing or a shutdown
+ * @param next what is waited for, in words; can be empty
+ */
+public record PendingActions(SortedSet<String> resources, boolean other, String next) {
+    public PendingActions {
+        resources = Collections.unmodifiableSortedSet(new TreeSet<>(resources));
+    }
+
+    /** Something that is no step of a plan. */
+    public static PendingActions waitingFor(String what) {
+        return new PendingActions(new TreeSet<>(), true, what);
+    }
+
+    /** @param blocked the resources that a failed first probe keeps from starting */
+    public static PendingActions of(Plan plan, List<String> blocked) {
+        SortedSet<String> resources = new TreeSet<>();
+        boolean other = false;
+        for (Plan.Step step : plan.runnable(action -> action instanceof Action.ResourceAction start
+                && start.operation() == Action.Operation.START
+                && blocked.contains(start.resource().value()))) {
+            if (!(step.action() instanceof Action.ResourceAction action)) {
+                other |= !(step.action() instanceof Action.Pseudo);
+            } else if (action.operation() != Action.Operation.DELETE && action.operation() != Action.Operation.CANCEL) {
+                resources.add(action.resource().value());
+            }
+        }
+        List<String> steps = other || !resources.isEmpty() ? Steps.inOrder(plan) : List.of();
+        return new PendingActions(
+                resources, other, steps.isEmpty() ? "" : steps.getFirst() + " (" + steps.size() + " left)");
+    }
+
+    /** The same, with something else that comes first. */
+    public PendingActions after(String what) {
+        return new PendingActions(resources, true, what);
+    }
+
+    public boolean isEmpty() {
+        return isEmptyExceptFor(Set.of());
+    }
+
+    public boolean isEmptyExceptFor(Set<String> ignoredResources) {
+        return !other && ignoredResources.containsAll(resources);
+    }
+}

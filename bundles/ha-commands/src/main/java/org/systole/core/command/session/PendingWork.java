@@ -1,0 +1,21 @@
+package org.systole.core.command.session;
+
+import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.PendingActions;
+
+/** Tells a command what the cluster still has to do. */
+public final class PendingWork {
+    private PendingWork() {}
+
+    /** The coordinator's response, or else {@link #withoutCoordinator}. */
+    public static PendingActions of(Session session) {
+        return session.cluster().pendingActions(Session.PATIENCE).join().orElseGet(() -> withoutCoordinator(session));
+    }
+
+    /** For a file, a node without quorum and a coordinator of 0.3.0: the same rule, with a plan that is made here. */
+    public static PendingActions withoutCoordinator(Session session) {
+        Snapshot now = session.snapshot();
+        PendingActions steps = PendingActions.of(session.forecast().plan(now), now.blockedResources());
+        return now.isNotifying() ? steps.after("the notification of a clone") : steps;
+    }
+}

@@ -1,0 +1,129 @@
+package org.systole.core.node.rpc;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.systole.api.model.NodeId;
+import org.systole.core.command.PendingActions;
+import org.systole.core.controller.planning.PlanProgress;
+import org.systole.core.model.Problem;
+import org.systole.core.model.Wait;
+import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.service.NodeTimer;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.report.DiagnosticText;
+
+/**
+ * Asks the coordinator what it still has to do. It responds with the first plan that includes all entries which it had
+ * applied when it was asked. So the response covers every acknowledged change, however busy the log is. Thread-safe.
+ */
+public final class PendingActionsQuery implements NodeServices.Service {
+    private static final Duration PLAN_LIMIT = Duration.ofSeconds(8);
+    private static final Duration RESPONSE_LIMIT = PLAN_LIMIT.plusSeconds(2);
+    private static final Duration POLL = Duration.ofMillis(5);
+    private static final PendingActions NO_RESPONSE = PendingActions.waitingFor("a response from the coordinator");
+
+    private final Supplier<NodeSnapshot> now;
+    private final Dispatch dispatch;
+    private final OwnChanges own;
+    private final NodeTimer timer;
+
+    public PendingActionsQuery(Supplier<NodeSnapshot> now, Dispatch dispatch, OwnChanges own, NodeTimer timer) {
+        this.now = now;
+        this.dispatch = dispatch;
+        this.own = own;
+        this.timer = timer;
+    }
+
+    @Override
+    public void register(NodeServices services) {
+        services.onRequest(Dispatch.PENDING, (_, _) -> here().thenApply(pending -> encode(pending, own.shown())));
+    }
+
+    /** See {@link org.systole.core.command.ClusterAccess#pendingActions}. */
+    public CompletableFuture<Optional<PendingActions>> ask(Duration timeout) {
+        NodeSnapshot seen = now.get();
+        Optional<NodeId> leader = seen.leadership().leader();
+        Optional<PendingActions> otherwise = Optional.of(NO_RESPONSE)
+                .filter(_ -> seen.votes().hasMajority() && seen.state().level() >= LogLevel.PENDING_ACTIONS_QUERY);
+        if (leader.isEmpty()) {
+            return CompletableFuture.completedFuture(otherwise);
+        }
+        CompletableFuture<PendingActions> response = leader.get().equals(seen.self())
+                ? here()
+                : dispatch.ask(leader.get(), Dispatch.PENDING, new byte[0], RESPONSE_LIMIT)
+                        .thenCompose(this::whenShown);
+        return timer.completeAfter(
+                response.thenApply(Optional::of).exceptionally(_ -> otherwise), timeout, Optional.of(NO_RESPONSE));
+    }
+
+    private CompletableFuture<PendingActions> here() {
+        CompletableFuture<PendingActions> response = new CompletableFuture<>();
+        timer.completeAfter(response, PLAN_LIMIT, PendingActions.waitingFor("the coordinator's next plan"));
+        respond(response, own.shown());
+        return response;
+    }
+
+    private void respond(CompletableFuture<PendingActions> response, long index) {
+        NodeSnapshot seen = now.get();
+        Optional<PlanProgress> progress = seen.progress().filter(newest -> newest.index() >= index);
+        if (!seen.leadership().self() || !seen.votes().hasMajority()) {
+            response.completeExceptionally(new IOException(seen.self() + " is not the coordinator"));
+        } else if (progress.isPresent()) {
+            response.complete(of(progress.get(), seen.state(), seen.waits()));
+        } else if (!response.isDone()) {
+            timer.after(POLL, () -> respond(response, index));
+        }
+    }
+
+    static PendingActions of(PlanProgress progress, ClusterState state, List<Wait> waits) {
+        PendingActions steps = PendingActions.of(
+                progress.plan(),
+                state.newResources().problems().stream().map(Problem::subject).toList());
+        return waits.stream()
+                .filter(wait -> wait.deadline().isPresent() && (!steps.isEmpty() || postponesRecovery(wait, state)))
+                .map(Wait::reason)
+                .findFirst()
+                .or(() -> progress.leaving().stream().findFirst().map(node -> "the shutdown of " + node))
+                .or(() -> Optional.of("the notification of a clone")
+                        .filter(_ -> !steps.other() && (progress.owesNotices() || state.isNotifying())))
+                .map(steps::after)
+                .orElse(steps);
+    }
+
+    /** The plan has no steps for the resources of an absent node until that is declared lost. */
+    private static boolean postponesRecovery(Wait wait, ClusterState state) {
+        return wait.kind().action() == Wait.Action.LOSS
+                && wait.nodes().stream()
+                        .flatMap(node -> state.node(new NodeId(node)).resources().values().stream())
+                        .anyMatch(record -> !record.certainlyInactive());
+    }
+
+    private static byte[] encode(PendingActions pending, long index) {
+        return String.join(
+                        "\n",
+                        String.valueOf(index),
+                        String.valueOf(pending.other()),
+                        String.join(" ", pending.resources()),
+                        DiagnosticText.sanitize(pending.next()))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The caller looks at the result next, so this node must show it. */
+    private CompletableFuture<PendingActions> whenShown(byte[] response) {
+        String[] lines = new String(response, StandardCharsets.UTF_8).split("\n", 4);
+        PendingActions pending = new PendingActions(
+                new TreeSet<>(lines[2].isEmpty() ? List.of() : List.of(lines[2].split(" "))),
+                Boolean.parseBoolean(lines[1]),
+                lines[3]);
+        return own.whenShown(Long.parseLong(lines[0]), OwnChanges.PATIENCE)
+                .thenApply(shown -> shown ? pending : pending.after("this node to catch up with the cluster"));
+    }
+}

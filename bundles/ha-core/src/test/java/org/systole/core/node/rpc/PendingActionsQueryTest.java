@@ -1,0 +1,102 @@
+package org.systole.core.node.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.Test;
+import org.systole.api.model.NodeId;
+import org.systole.core.command.PendingActions;
+import org.systole.core.controller.planning.PlanProgress;
+import org.systole.core.model.Leadership;
+import org.systole.core.model.View;
+import org.systole.core.model.Votes;
+import org.systole.core.model.Wait;
+import org.systole.core.node.service.NodeTimer;
+import org.systole.core.node.snapshot.NodeSnapshot;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.LogLevel;
+import org.systole.core.state.NodeRecord;
+import org.systole.core.transport.Messenger;
+import org.systole.policy.Plan;
+
+class PendingActionsQueryTest {
+    private static final NodeId SELF = new NodeId("node1");
+    private static final NodeId LEADER = new NodeId("node2");
+    private static final Plan IDLE = new Plan(List.of(), new TreeMap<>(), List.of(), List.of());
+
+    /** As a coordinator of 0.3.0 does, or one that has just failed. */
+    private static final class Failing implements Messenger {
+        @Override
+        public CompletableFuture<byte[]> ask(NodeId node, byte[] question, Duration timeout) {
+            return CompletableFuture.failedFuture(new IOException("request of unknown kind"));
+        }
+
+        @Override
+        public void answerWith(BiFunction<NodeId, byte[], CompletableFuture<byte[]>> answerer) {}
+    }
+
+    private static Optional<PendingActions> ask(int level, int votes, Optional<NodeId> leader) {
+        ClusterState state =
+                ClusterState.empty().withNode(NodeRecord.unseen(SELF).withLevel(level));
+        NodeSnapshot seen = new NodeSnapshot(
+                SELF,
+                state,
+                new View(1, new TreeMap<>()),
+                new Leadership(1, leader, false),
+                leader.isPresent(),
+                Optional.empty(),
+                List.of(),
+                0,
+                new Votes(votes, 3));
+        OwnChanges own = new OwnChanges(OwnChanges.PATIENCE, NodeTimer.SYSTEM);
+        return new PendingActionsQuery(() -> seen, new Dispatch(SELF, null, new Failing()), own, NodeTimer.SYSTEM)
+                .ask(Duration.ofMinutes(1))
+                .join();
+    }
+
+    @Test
+    void anOlderCoordinatorAndAMinorityCannotTell() {
+        assertThat(ask(LogLevel.OLDEST_PEER, 3, Optional.of(LEADER))).isEmpty();
+        assertThat(ask(LogLevel.NEWEST, 1, Optional.empty())).isEmpty();
+    }
+
+    @Test
+    void anElectionAndAMissingResponseArePending() {
+        assertThat(ask(LogLevel.NEWEST, 2, Optional.empty()).orElseThrow().isEmpty())
+                .isFalse();
+        assertThat(ask(LogLevel.NEWEST, 3, Optional.of(LEADER)).orElseThrow().isEmpty())
+                .isFalse();
+    }
+
+    @Test
+    void anEmptyPlanIsNotIdleBeforeAShutdownOrANotification() {
+        ClusterState state = ClusterState.empty();
+
+        assertThat(PendingActionsQuery.of(
+                                new PlanProgress(IDLE, 1, new TreeSet<>(Set.of(SELF)), false), state, List.of())
+                        .isEmpty())
+                .isFalse();
+        assertThat(PendingActionsQuery.of(new PlanProgress(IDLE, 1, new TreeSet<>(), true), state, List.of())
+                        .isEmpty())
+                .isFalse();
+    }
+
+    @Test
+    void anAbsentNodeWithoutResourcesIsNotWaitedFor() {
+        Wait startup = new Wait(Wait.Kind.STARTUP, List.of("node3"), "initdead", Optional.of(Instant.EPOCH), "");
+        PlanProgress idle = new PlanProgress(IDLE, 1, new TreeSet<>(), false);
+
+        assertThat(PendingActionsQuery.of(idle, ClusterState.empty(), List.of(startup))
+                        .isEmpty())
+                .isTrue();
+    }
+}
