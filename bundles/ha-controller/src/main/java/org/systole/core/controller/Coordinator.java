@@ -86,7 +86,7 @@ public final class Coordinator {
     private final NodeShutdowns shutdowns;
     private final Cleanups cleanups;
     private final LastResortRecovery recovery;
-    private final AbandonedDrills drills;
+    private final AbandonedConstraints abandoned;
 
     /** The due operations of the newest plan that wait. When one is released, another plan is needed. */
     private List<Intent> postponed = List.of();
@@ -111,7 +111,7 @@ public final class Coordinator {
         this.shutdowns = new NodeShutdowns(known, planning);
         this.cleanups = new Cleanups(known);
         this.recovery = new LastResortRecovery(known);
-        this.drills = new AbandonedDrills(known);
+        this.abandoned = new AbandonedConstraints(known);
     }
 
     Optional<Plan> plan() {
@@ -300,7 +300,7 @@ public final class Coordinator {
         }
         cleanups.decide(planning);
         recovery.decide();
-        drills.decide();
+        abandoned.decide(planning.current());
         unfencing.decide();
     }
 

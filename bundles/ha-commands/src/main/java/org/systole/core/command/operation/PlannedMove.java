@@ -1,5 +1,6 @@
 package org.systole.core.command.operation;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,18 +10,22 @@ import java.util.function.UnaryOperator;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Failure;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.PendingWork;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.state.report.MoveConstraint;
 import org.systole.policy.Plan;
 
 /**
  * A move that waits until it is done and then cleans up after itself: where the resource would stay without the
- * constraint, the constraint is removed; where it would go back, it stays and the operator is told.
+ * constraint, the constraint is removed; where it would go back, it stays and the operator is told. Until then the
+ * constraint is a {@link MoveConstraint}, which the coordinator deletes if this node fails.
  */
 public final class PlannedMove {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
@@ -29,13 +34,20 @@ public final class PlannedMove {
     private final String id;
     private final String node;
     private final String constraint;
+    private final Element temporary;
     private boolean failedThere;
+    private boolean cancelsWhenLate;
 
     public PlannedMove(Session session, String id, String node) {
         this.session = session;
         this.id = id;
         this.node = node;
         this.constraint = ResourceMoves.preferenceId(id);
+        NodeId self = session.snapshot().self();
+        this.temporary = session.cluster()
+                .incarnation()
+                .map(own -> new MoveConstraint(id, node, self, own.counter()).element())
+                .orElseGet(() -> preference(id, node));
     }
 
     public static ExitCode run(Session session, String id, String node) throws Refusal, UsageError {
@@ -47,7 +59,13 @@ public final class PlannedMove {
         return ResourceMoves.constraint(ResourceMoves.preferenceId(id), id, node, "INFINITY");
     }
 
-    public ExitCode run() throws Refusal, UsageError {
+    /** The same, but a move that does not arrive in time is cancelled. */
+    public void runOrCancel() throws Refusal, UsageError {
+        cancelsWhenLate = true;
+        run();
+    }
+
+    private ExitCode run() throws Refusal, UsageError {
         List<String> places = ResourceMoves.runningOn(session, id);
         if (places.equals(List.of(node))) {
             return session.unchanged(id + " is already on " + node + "; nothing to do.");
@@ -61,23 +79,67 @@ public final class PlannedMove {
                             + " with --promoted, run: systole resource ban " + top.id() + " NODE");
         }
         warnOfMissingAgents();
-        warnIfNotPlanned();
+        requirePlanned();
         List<Failure> earlier = failuresThere();
-        ResourceMoves.putForMove(session, ResourceMoves.banId(id, node), List.of(preference(id, node)));
-        if (session.isDryRun()) {
-            return ExitCode.OK;
+        try {
+            ResourceMoves.putForMove(session, ResourceMoves.banId(id, node), List.of(temporary));
+            if (!session.isDryRun()) {
+                finish(earlier);
+            }
+        } catch (UncheckedIOException e) { // the caller is gone, and the move was requested
+            if (!session.isDryRun() && isStored()) {
+                finish(earlier);
+            }
+            throw e;
         }
-        waitUntilThere(earlier);
-        session.println(id + " is on " + node + ".");
+        return ExitCode.OK;
+    }
+
+    /** Changes the constraint before it prints, because the caller may be gone. */
+    private void finish(List<Failure> earlier) throws Refusal, UsageError {
+        Duration patience = session.waitLimit(PATIENCE);
+        long end = session.nanoTime() + patience.toNanos();
+        waitUntilThere(earlier, patience, end);
         Optional<String> effect = effectOfRemoval();
         if (effect.isPresent()) {
-            session.println("Without the constraint " + constraint + " it would " + effect.get()
-                    + ", so the constraint is kept. To remove it: systole resource clear " + id);
-            return ExitCode.OK;
+            // A change of the configuration lets the services that this move has displaced choose their nodes again.
+            session.await(
+                    end,
+                    () -> !isTemporary() || PendingWork.of(session).resources().isEmpty());
+            keep();
+        } else {
+            delete();
         }
-        session.delete("rsc_location", constraint);
-        session.println("It stays there without a constraint, so the temporary constraint was removed.");
-        return ExitCode.OK;
+        session.println(id + " is on " + node + ".");
+        session.println(effect.map(what -> "Without the constraint " + constraint + " it would " + what
+                        + ", so the constraint is kept. To remove it: systole resource clear " + id)
+                .orElse("It stays there without a constraint, so the temporary constraint was removed."));
+    }
+
+    /** False if a later move or the coordinator has replaced or deleted it. */
+    private boolean isStored() {
+        return session.cib()
+                .childOrEmpty("configuration")
+                .childOrEmpty("constraints")
+                .children("rsc_location")
+                .anyMatch(stored -> stored.id().equals(constraint)
+                        && MoveConstraint.parse(stored).equals(MoveConstraint.parse(temporary)));
+    }
+
+    private boolean isTemporary() {
+        return isStored() && MoveConstraint.parse(temporary).isPresent();
+    }
+
+    private void keep() throws Refusal {
+        if (isTemporary()) {
+            session.change(Operation.REPLACE, preference(id, node));
+        }
+    }
+
+    private void delete() throws Refusal {
+        if (isStored()) {
+            session.delete("rsc_location", constraint);
+        }
     }
 
     private void warnOfMissingAgents() throws Refusal {
@@ -91,15 +153,17 @@ public final class PlannedMove {
     }
 
     /** Otherwise the command would wait without a word for a start that the scheduler does not plan. */
-    private void warnIfNotPlanned() throws Refusal {
+    private void requirePlanned() throws Refusal {
         String ban = ResourceMoves.banId(id, node);
         Plan plan = planWith(constraints -> constraints
                 .mapChildren(c -> c.id().equals(constraint) || c.id().equals(ban) ? null : c)
                 .and(preference(id, node)));
         SortedSet<String> places = places(plan);
-        if (isBannedByFailures(plan)) {
-            session.warn("Warning: " + id + " cannot run on " + node + " because of earlier failures. Fix their cause,"
-                    + " then run: systole resource cleanup " + id);
+        if (!places.contains(node) && isBannedByFailures(plan)) {
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed: " + id + " cannot run on " + node + " because of earlier failures. Fix their"
+                            + " cause, then run: systole resource cleanup " + id);
         } else if (!places.isEmpty() && !places.contains(node)) {
             session.warn("Warning: " + id + " cannot move to " + node + " now, so it moves when that becomes possible."
                     + " For the reason, run: systole why " + id + " " + node);
@@ -122,9 +186,7 @@ public final class PlannedMove {
     }
 
     /** @param earlier the failures on the target before the move, which an operator may still clean up */
-    private void waitUntilThere(List<Failure> earlier) throws Refusal, UsageError {
-        Duration patience = session.waitLimit(PATIENCE);
-        long end = session.nanoTime() + patience.toNanos();
+    private void waitUntilThere(List<Failure> earlier, Duration patience, long end) throws Refusal {
         boolean arrived = session.await(end, () -> {
             List<Failure> failures = failuresThere();
             failedThere |= !failures.isEmpty();
@@ -135,6 +197,13 @@ public final class PlannedMove {
         });
         if (!arrived) {
             cancelIfFailedThere();
+            if (cancelsWhenLate || !session.terminal().isConnected()) {
+                delete();
+                throw new Refusal(
+                        ExitCode.TIMEOUT,
+                        id + " did not reach " + node + " in time, so the move was cancelled; see systole why " + id);
+            }
+            keep();
             throw new Refusal(
                     ExitCode.TIMEOUT,
                     id + " is not on " + node + " after " + patience.toSeconds()
@@ -146,7 +215,7 @@ public final class PlannedMove {
     /** The constraint would send the resource back to the faulty node whenever its failure expires. */
     private void cancelIfFailedThere() throws Refusal {
         if (failedThere) {
-            session.delete("rsc_location", constraint);
+            delete();
             throw new Refusal(
                     ExitCode.TIMEOUT,
                     id + " has failed on " + node + ", so the move was cancelled; see systole why " + id);

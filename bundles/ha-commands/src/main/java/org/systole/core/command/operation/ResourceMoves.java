@@ -24,6 +24,7 @@ import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.state.report.DrillConstraint;
+import org.systole.core.state.report.MoveConstraint;
 
 /**
  * Moves and bans a resource with location constraints. Their ids show their origin, so that they can be cleared.
@@ -32,7 +33,7 @@ import org.systole.core.state.report.DrillConstraint;
  * @param lifetime how long a constraint applies, as an ISO 8601 duration
  */
 public record ResourceMoves(Session session, String id, boolean promoted, Optional<String> lifetime) {
-    private static final String PREFER = "cli-prefer-";
+    private static final String PREFER = MoveConstraint.PREFIX;
     private static final String BAN = "cli-ban-";
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'").withZone(ZoneOffset.UTC);

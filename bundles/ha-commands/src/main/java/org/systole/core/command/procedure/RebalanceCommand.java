@@ -46,29 +46,11 @@ public record RebalanceCommand(Session session) {
             if (session.isDryRun()) {
                 session.println(id + " would move to " + node + ".");
             }
-            move(id, node);
+            new PlannedMove(session, id, node).runOrCancel();
             moved.add(id);
         }
         session.data("moves", moved, "resource node", id -> List.of(id, preferred.get(id)));
         return moved.isEmpty() ? session.unchanged("Nothing to move.") : ExitCode.OK;
-    }
-
-    /** A leftover preference would send the resource back to the faulty node whenever its failure expires. */
-    private void move(String id, String node) throws Refusal, UsageError {
-        try {
-            new PlannedMove(session, id, node).run();
-        } catch (Refusal e) {
-            String constraint = ResourceMoves.preferenceId(id);
-            if (e.code() != ExitCode.TIMEOUT
-                    || !ResourceMoves.leftBy(session.cib(), id, Optional.of(node))
-                            .contains(constraint)) {
-                throw e;
-            }
-            session.delete("rsc_location", constraint);
-            throw new Refusal(
-                    e.code(),
-                    id + " did not reach " + node + " in time, so the move was cancelled; see systole why " + id);
-        }
     }
 
     /** For each running group or primitive, the node with its highest location score. The current node wins a tie. */

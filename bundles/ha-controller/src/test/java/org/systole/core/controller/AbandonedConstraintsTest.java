@@ -2,16 +2,24 @@ package org.systole.core.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Entry;
 import org.systole.core.state.report.DrillConstraint;
+import org.systole.core.state.report.MoveConstraint;
+import org.systole.policy.Action;
+import org.systole.policy.Plan;
 
 /** The command runs on node1, and its deadline is at second 700. */
-class AbandonedDrillsTest {
+class AbandonedConstraintsTest {
     private static final Element CONSTRAINT =
             new DrillConstraint("web", Members.NODE1, 1, 42, Instant.ofEpochSecond(700)).preferring("node2", List.of());
 
@@ -30,7 +38,7 @@ class AbandonedDrillsTest {
     }
 
     private List<String> constraintsAfterDeciding() {
-        new AbandonedDrills(members.known).decide();
+        new AbandonedConstraints(members.known).decide(Optional.empty());
         members.effects();
         return members.known.state.configuration().childOrEmpty("constraints").children().stream()
                 .map(Element::id)
@@ -75,12 +83,35 @@ class AbandonedDrillsTest {
     }
 
     @Test
+    void theMoveOfALostNodeIsCompletedBeforeItsConstraintIsDeleted() {
+        members = with(
+                new MoveConstraint("web", "node2", Members.NODE1, 1).element().toString());
+        ResourceId web = new ResourceId("web");
+        Action start = new Action.ResourceAction(
+                Action.Operation.START, web, web, Members.NODE2, Duration.ZERO, Duration.ofSeconds(20));
+        AbandonedConstraints abandoned = new AbandonedConstraints(members.known);
+
+        abandoned.decide(plan());
+        members.lost(Members.NODE1);
+        abandoned.decide(Optional.empty());
+        abandoned.decide(plan(new Plan.Step(0, start, new TreeSet<>(), true, "", "")));
+        assertThat(members.submitted()).isEmpty();
+
+        abandoned.decide(plan());
+        assertThat(constraintsAfterDeciding()).containsExactly("cli-ban-web-on-node3");
+    }
+
+    private static Optional<Plan> plan(Plan.Step... steps) {
+        return Optional.of(new Plan(List.of(steps), new TreeMap<>(), List.of(), List.of()));
+    }
+
+    @Test
     void proposesOnceAtATime() {
         members.lost(Members.NODE1);
-        AbandonedDrills drills = new AbandonedDrills(members.known);
+        AbandonedConstraints drills = new AbandonedConstraints(members.known);
 
-        drills.decide();
-        drills.decide();
+        drills.decide(Optional.empty());
+        drills.decide(Optional.empty());
 
         assertThat(members.submitted()).hasSize(1);
     }
