@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
 import org.systole.core.state.Entry;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Shell;
@@ -16,10 +17,15 @@ import org.systole.simulator.story.Step;
 public final class OutcomeCheck implements Check {
     private static final String RESTART = "systole resource restart \\S+|crm_resource -r \\S+ --restart";
 
+    private static final String MOVE = "systole move \\S+ \\S+";
+
     private final Facts facts;
 
     /** The fail counts of this episode, as node and resource. One can expire before a command ends. */
     private final Set<String> counted = new TreeSet<>();
+
+    /** The number of observations when {@code --wait} for a standby or a drain succeeded. */
+    private long waitEnded = Long.MAX_VALUE;
 
     public OutcomeCheck(Facts facts) {
         this.facts = facts;
@@ -35,15 +41,26 @@ public final class OutcomeCheck implements Check {
     @Override
     public void settled() {
         counted.clear();
+        waitEnded = Long.MAX_VALUE;
     }
 
     @Override
     public void afterCommand(Step step, Shell.Result result) {
+        if (result.succeeded() && step.text().matches(".*\\$ systole (standby|drain) node\\d+ --wait")) {
+            waitEnded = facts.episode().observations.size();
+        }
         if (result.succeeded()
                 && step.startsWith("systole resource fail \\S+ \\S+")
                 && !step.words().contains("--dry-run")
                 && !isMarked(step.words())) {
             facts.cluster.report("not-done", "'" + step.text() + "' has exited with 0, and no failure is counted");
+        }
+        if (step.startsWith(MOVE)
+                && facts.episode().steps.size() == 1
+                && result.errors().contains("the move was cancelled")
+                && !hasSeen(Observation.Kind.FAILED, step.words().get(2))
+                && !hasSeen(Observation.Kind.STOPPED, step.words().get(2))) {
+            facts.cluster.report("waited-in-vain", "'" + step.text() + "' has waited for a node with a failure");
         }
         if (result.succeeded()
                 && facts.episode().steps.size() == 1
@@ -100,7 +117,74 @@ public final class OutcomeCheck implements Check {
                 .filter(step ->
                         facts.episode().succeeded(step) && !step.words().contains("--dry-run") && !isDoneInTheEnd(step))
                 .map(step -> new Violation("not-done", "'" + step.text() + "' has exited with 0, and has no effect"))
-                .or(this::leftDisabled);
+                .or(this::leftDisabled)
+                .or(this::leftPinned)
+                .or(this::stoppedEarly)
+                .or(this::waitEndedEarly);
+    }
+
+    private Optional<Violation> waitEndedEarly() {
+        return facts.episode()
+                .onlyCause()
+                .flatMap(step -> facts.episode().observations.stream()
+                        .skip(waitEnded)
+                        .filter(stop -> stop.kind() == Observation.Kind.STOPPED
+                                && step.words().contains(stop.node().value()))
+                        .findFirst()
+                        .map(stop ->
+                                new Violation("wait-ended-early", stop + " after '" + step.text() + "' had ended")));
+    }
+
+    /** The cluster removes the constraint of a move that has arrived after the node of its command has failed. */
+    private Optional<Violation> leftPinned() {
+        Episode episode = facts.episode();
+        List<Step> commands = episode.steps.stream()
+                .filter(step -> step.command().isPresent())
+                .toList();
+        if (commands.size() != 1
+                || !commands.getFirst().startsWith(MOVE + "|systole rebalance")
+                || episode.result(commands.getFirst()).stream()
+                        .noneMatch(result -> result.errors().contains("The node is stopping"))
+                || facts.cluster.processes().stream()
+                        .noneMatch(process -> process.controller().coordinating())) {
+            return Optional.empty();
+        }
+        List<String> before = episode.configurations
+                .getFirst()
+                .constraints("rsc_location")
+                .map(Element::id)
+                .toList();
+        return facts.configured()
+                .constraints("rsc_location")
+                .filter(pin -> pin.id().startsWith("cli-prefer-") && !before.contains(pin.id()))
+                .filter(pin -> hasSeen(Observation.Kind.STARTED, pin.attribute("rsc", "")))
+                .filter(_ -> facts.unclean().isEmpty())
+                .filter(_ -> !facts.configured().is("maintenance-mode"))
+                .findFirst()
+                .map(pin -> new Violation("left-pinned", pin.id() + " has outlasted its command"));
+    }
+
+    /** A move to a node that is booting stops nothing before that node has probed the service. */
+    private Optional<Violation> stoppedEarly() {
+        Episode episode = facts.episode();
+        List<Step> steps = episode.steps;
+        if (steps.size() != 2
+                || !steps.get(1).startsWith(MOVE)
+                || !steps.get(0).text().equals("repair " + steps.get(1).words().get(3))
+                || episode.seen(Observation.Kind.STOPPED, Observation.Kind.FAILED, Observation.Kind.DIED)
+                        .anyMatch(seen -> seen.kind() != Observation.Kind.STOPPED
+                                || !seen.resource().equals(steps.get(1).words().get(2)))) {
+            return Optional.empty();
+        }
+        List<String> words = steps.get(1).words();
+        return episode.seen(Observation.Kind.CALLED)
+                .filter(call -> call.resource().equals(words.get(2)))
+                .dropWhile(call -> !call.detail().equals("stop"))
+                .filter(call ->
+                        call.detail().equals("probe") && call.node().value().equals(words.get(3)))
+                .findFirst()
+                .map(_ ->
+                        new Violation("stopped-early", words.get(2) + " was stopped before its target had probed it"));
     }
 
     /** Whatever becomes of its caller, a restart disables nothing. */

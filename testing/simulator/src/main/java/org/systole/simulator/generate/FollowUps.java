@@ -15,6 +15,7 @@ final class FollowUps {
 
     private static final Pattern MOVE = Pattern.compile(".*\\$ .*(move|ban|standby|rebalance).*");
     private static final Pattern RESTART = Pattern.compile("\\S+@(\\S+)\\$ .*(resource |--)restart.*");
+    private static final Pattern PLANNED_MOVE = Pattern.compile("\\S+@(\\S+)\\$ systole (move|rebalance).*");
     private static final Pattern CAUSES_PROBES = Pattern.compile("(repair|reset) .*|.*\\$ .*(refresh|cleanup).*");
 
     private static final Pattern HIDES_A_SERVICE = Pattern.compile("remove-program .*|fail .* half-stop .*");
@@ -38,6 +39,10 @@ final class FollowUps {
                 .findFirst();
         if (cutOffWorker.isPresent() && moment.dice.chance(0.3)) {
             return Optional.of("copy " + cutOffWorker.get() + " same");
+        }
+        Matcher move = PLANNED_MOVE.matcher(previous);
+        if (move.matches() && moment.cluster.isBusy() && moment.dice.chance(0.3)) {
+            return Optional.of("power-cut " + move.group(1));
         }
         if (MOVE.matcher(previous).matches() && moment.cluster.isBusy()) {
             return moment.dice.pick(ResourceEvents.redirections()).draw().apply(moment);
