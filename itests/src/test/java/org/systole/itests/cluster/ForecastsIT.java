@@ -89,7 +89,7 @@ class ForecastsIT {
 
         assertThat(nodesOf(cluster, "a")).isEmpty();
         cluster.require("node2", "systole online " + node);
-        cluster.require("node2", "systole resource delete a b c --force --yes && systole wait");
+        batch(cluster, "resource delete a --force", "resource delete b --force", "resource delete c --force");
     }
 
     /** The agent's delay keeps the stop in progress until the caller's node is off. */

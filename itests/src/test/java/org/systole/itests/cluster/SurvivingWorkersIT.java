@@ -121,7 +121,7 @@ class SurvivingWorkersIT {
         cluster.require(VOTER, "cp /var/tmp/ha.cf " + BASE + "; " + newKey);
         cluster.startSoftware(VOTER);
         awaitOutput(VOTER, "systole worker add 'node[1-2]'", "2 workers may join");
-        cluster.require(VOTER, "cibadmin -R -o resources -x /var/tmp/resources.xml");
+        cluster.require(VOTER, "cibadmin -R -o resources -x /var/tmp/resources.xml --force");
         cluster.require(VOTER, "cibadmin -R -o constraints -x /var/tmp/constraints.xml");
 
         cluster.require("node1", newKey);

@@ -81,6 +81,8 @@ public final class PlannedMove {
         warnOfMissingAgents();
         requirePlanned();
         List<Failure> earlier = failuresThere();
+        // The rule's id names this node, and a preview's token must hold on every node.
+        temporary.child("rule").ifPresent(rule -> session.effect().substitute(rule.id(), "move"));
         try {
             ResourceMoves.putForMove(session, ResourceMoves.banId(id, node), List.of(temporary));
             if (!session.isDryRun()) {
