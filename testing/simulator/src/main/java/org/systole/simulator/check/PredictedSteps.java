@@ -105,7 +105,8 @@ final class PredictedSteps {
                 .map(stop -> stop + " unannounced");
         if (unannounced.isPresent()) {
             report(kind, unannounced.get(), text);
-        } else if (whole && !(raced ? withoutNodes(predicted).equals(withoutNodes(actual)) : predicted.equals(actual))) {
+        } else if (whole
+                && !(raced ? withoutNodes(predicted).equals(withoutNodes(actual)) : predicted.equals(actual))) {
             report(kind, "its steps lead to " + predicted + ", but the machines have " + actual, text);
         } else if (whole && !raced) {
             PLACE.matcher(text)

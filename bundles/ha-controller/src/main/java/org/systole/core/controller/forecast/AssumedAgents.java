@@ -122,7 +122,8 @@ final class AssumedAgents {
         }
         return intent.operation().equals("start")
                 && names.anyMatch(name -> !AttributeWriters.isScore(name)
-                        && state.nodes().values().stream().anyMatch(node -> node.attributes().containsKey(name)))
+                        && state.nodes().values().stream()
+                                .anyMatch(node -> node.attributes().containsKey(name)))
                 && withWriters.stream()
                         .flatMap(node -> AttributeWriters.of(node, primitive(intent.resource())).keySet().stream())
                         .allMatch(AttributeWriters::isScore);
@@ -212,7 +213,8 @@ final class AssumedAgents {
                     "it depends on the attributes that the agent of " + String.join(" or ", writers) + " will write");
         }
         if (!raced.isEmpty()) {
-            unknown.add("the choice of a node for " + raced.first() + " depends on which agent writes its attribute first");
+            unknown.add(
+                    "the choice of a node for " + raced.first() + " depends on which agent writes its attribute first");
         }
         state.nodes().values().stream()
                 .filter(NodeRecord::online)
