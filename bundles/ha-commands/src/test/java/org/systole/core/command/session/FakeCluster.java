@@ -66,6 +66,7 @@ public final class FakeCluster implements ClusterAccess {
     private SetAsideLogs setAside = SetAsideLogs.NONE;
     private boolean planning;
     private boolean storesSecretsWithChanges;
+    private CompletableFuture<Boolean> caughtUp = CompletableFuture.completedFuture(false);
     private Optional<PendingActions> pending = Optional.empty();
     private LocalAgents agents = LocalAgents.NONE;
     private PlanRecords plans = PlanRecords.NONE;
@@ -107,6 +108,16 @@ public final class FakeCluster implements ClusterAccess {
         } catch (IOException | Xml.Malformed e) {
             throw new IllegalStateException(resource, e);
         }
+    }
+
+    public FakeCluster catchingUp(CompletableFuture<Boolean> result) {
+        caughtUp = result;
+        return this;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> catchUp(Duration timeout) {
+        return caughtUp;
     }
 
     /** What the coordinator responds. */
