@@ -97,7 +97,8 @@ class StatusExchangeTest {
                     state,
                     false,
                     true,
-                    waits);
+                    waits,
+                    Optional.empty());
         }
 
         List<String> shown() {
