@@ -103,7 +103,7 @@ class ForecastsIT {
         cluster.require("node3", "setsid systole resource restart web > /run/restart.out 2>&1 < /dev/null &");
         await().atMost(TestCluster.LIMIT)
                 .until(() -> cluster.status().text("node1").contains("Stopping"));
-        cluster.cutPower("node3");
+        cluster.bed().powerCut("node3");
 
         await().atMost(TestCluster.LIMIT)
                 .until(() -> cluster.run("node1", "test /run/web.state -nt /run/before-restart")
@@ -120,7 +120,7 @@ class ForecastsIT {
         assertThat(cluster.require("node1", "systole simulate --node-fail node2"))
                 .contains("would have no quorum", "web: node1 -> stopped");
 
-        cluster.cutPower("node2");
+        cluster.bed().powerCut("node2");
 
         await().atMost(TestCluster.LIMIT).until(() -> !runs(cluster, "node1", "web"));
     }

@@ -104,14 +104,8 @@ final class AssignmentOrder {
 
     /** Where a move that has begun leads. It must not lose its turn halfway, or the next plan would undo it. */
     private Stream<NodeId> destinations(Instance instance) {
-        if (!snapshot.origin().staysWithoutStickiness()) {
-            return Stream.empty();
-        }
-        Stream<NodeId> migrating = instance.active().stream()
-                .flatMap(state -> state.migrationTarget().stream())
-                .flatMap(name -> health.nodes().stream()
-                        .map(NodeStatus::id)
-                        .filter(node -> node.value().equals(name)));
-        return Stream.concat(migrating, snapshot.returning(instance.id()).stream());
+        return snapshot.origin().staysWithoutStickiness()
+                ? Stream.concat(health.migrationTargets(instance), snapshot.returning(instance.id()).stream())
+                : Stream.empty();
     }
 }

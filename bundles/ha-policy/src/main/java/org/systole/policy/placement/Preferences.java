@@ -264,7 +264,11 @@ final class Preferences {
      * not be touched sticks for good, and what goes with it can only come to it.
      */
     private void stick(Instance instance, int[] scores) {
-        Optional<NodeStatus> returning = snapshot.returning(instance.id())
+        // It sticks to the target of its live migration, because any other node would cost it a restart.
+        Optional<NodeStatus> returning = health.migrationTargets(instance)
+                .filter(_ -> snapshot.origin().staysWithoutStickiness())
+                .findFirst()
+                .or(() -> snapshot.returning(instance.id()))
                 .filter(n -> !pins.all().contains(instance))
                 .filter(n -> instance.active().size() != 1
                         || !instance.active().get(0).node().equals(n))

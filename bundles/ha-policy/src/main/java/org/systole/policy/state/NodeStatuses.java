@@ -331,4 +331,13 @@ public final class NodeStatuses {
     List<NodeStatus> pending() {
         return pending;
     }
+
+    /** The nodes to which a live migration of the instance is in progress. */
+    public Stream<NodeId> migrationTargets(Instance instance) {
+        return instance.active().stream()
+                .flatMap(state -> state.migrationTarget().stream())
+                .flatMap(name -> nodes().stream()
+                        .map(NodeStatus::id)
+                        .filter(node -> node.value().equals(name)));
+    }
 }

@@ -47,6 +47,11 @@ public final class DisturbanceCheck implements Check {
                             kind("needless-restart"),
                             stop.resource() + " was stopped on " + stop.node()
                                     + " and runs there again, without a reason"));
+            episode.seen(Observation.Kind.MIGRATED)
+                    .filter(this::isAbandoned)
+                    .findFirst()
+                    .ifPresent(migration ->
+                            facts.cluster.report(kind("abandoned-migration"), migration + ", and was then restarted"));
         }
         hadFailures = !facts.failures.isEmpty();
         outdated = facts.configured().primitives().stream()
@@ -54,6 +59,20 @@ public final class DisturbanceCheck implements Check {
                 .filter(primitive -> isOutdated(primitive) || awaitsRestart(primitive))
                 .map(Resource::id)
                 .toList();
+    }
+
+    /** Whether it was stopped on its target before {@code migrate_from}, although nothing has failed. */
+    private boolean isAbandoned(Observation migration) {
+        Episode episode = facts.episode();
+        return episode.seen(Observation.Kind.FAILED, Observation.Kind.DIED).findAny().isEmpty()
+                && episode.seen(Observation.Kind.STARTED).anyMatch(start -> start.resource().equals(migration.resource()))
+                && episode.seen(Observation.Kind.CALLED)
+                        .filter(call -> call.at() >= migration.at()
+                                && call.node().equals(migration.node())
+                                && call.resource().equals(migration.resource())
+                                && call.detail().matches("stop|migrate_from"))
+                        .limit(1)
+                        .anyMatch(call -> call.detail().equals("stop"));
     }
 
     /** A hold that begins after the request postpones the restart. */

@@ -138,6 +138,25 @@ class ForecastCommandsTest {
     }
 
     @Test
+    void whatTheRestartOfAWriterStopsIsNotKnown() {
+        assertThat(output(WEB + PING, "systole resource restart ping-clone --dry-run"))
+                .contains("is not known", "how long ping takes to restart");
+    }
+
+    @Test
+    void aFailedDeviceCheckCastsDoubtOnAFencing() {
+        String story = WEB + "idle: break-devices\nidle: root@node1$ systole fencing drill\n";
+
+        assertThat(output(story, "systole simulate --node-fail node2")).contains("the fencing of node2 may fail");
+    }
+
+    @Test
+    void aBlockedStartNamesTheFencingThatHasFailed() {
+        assertThat(output(WEB + "idle: break-devices\nidle: power-cut node2\n", "systole simulate"))
+                .containsPattern("could not start web on node\\d: an attempt to fence node2 has failed");
+    }
+
+    @Test
     void whatAnAgentWritesWithOtherParametersIsNotKnown() {
         assertThat(output(WEB + PING, "systole resource update ping size=2 --dry-run"))
                 .contains("is not known", "the agent of ping");

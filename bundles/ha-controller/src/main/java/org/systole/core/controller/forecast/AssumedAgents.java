@@ -3,9 +3,11 @@ package org.systole.core.controller.forecast;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -54,6 +56,15 @@ final class AssumedAgents {
     /** The resources that have started or been promoted after several agents have raced to write an attribute. */
     private final SortedSet<ResourceId> raced = new TreeSet<>();
 
+    /** The writers whose stop has withdrawn an attribute other than a score, as node and resource. */
+    private final Set<List<Object>> withdrawing = new LinkedHashSet<>();
+
+    /** Whether another resource has stopped since the first of those. */
+    private boolean stoppedMeanwhile;
+
+    /** The writers that have started again on the same node. */
+    private final SortedSet<ResourceId> restarted = new TreeSet<>();
+
     AssumedAgents(ClusterState initial) {
         this.initial = initial;
         this.withWriters = initial.nodes().values().stream()
@@ -100,6 +111,7 @@ final class AssumedAgents {
             default -> before;
         };
         changed.put(key, after);
+        followWriter(node, intent);
         if (followsRace(state, intent)) {
             raced.add(intent.resource());
         }
@@ -111,6 +123,20 @@ final class AssumedAgents {
         }
         int found = after == Known.STOPPED ? NOT_RUNNING : after == Known.PROMOTED ? PROMOTED : 0;
         return new Event.Execution(false, OperationRecord.Ended.DONE, intent.isProbe() ? found : 0, "", 0);
+    }
+
+    private void followWriter(NodeRecord node, Intent intent) {
+        List<Object> key = List.of(intent.node(), intent.resource());
+        if (intent.operation().equals("start") && withdrawing.contains(key)) {
+            restarted.add(intent.resource());
+        } else if (intent.operation().matches("stop|demote|migrate_to")) {
+            Set<String> names = AttributeWriters.of(node, primitive(intent.resource())).keySet();
+            if (names.stream().allMatch(AttributeWriters::isScore)) {
+                stoppedMeanwhile |= !withdrawing.isEmpty();
+            } else {
+                withdrawing.add(key);
+            }
+        }
     }
 
     private boolean followsRace(ClusterState state, Intent intent) {
@@ -211,6 +237,10 @@ final class AssumedAgents {
         if (!writers.isEmpty()) {
             unknown.add(
                     "it depends on the attributes that the agent of " + String.join(" or ", writers) + " will write");
+        }
+        if (stoppedMeanwhile && !restarted.isEmpty()) {
+            unknown.add("what stops depends on how long " + restarted.first()
+                    + " takes to restart, and on the delay (dampen) of its attribute");
         }
         if (!raced.isEmpty()) {
             unknown.add(

@@ -18,6 +18,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.resource.Resource;
 import org.systole.core.controller.ConfigurationPatch;
+import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.controller.NodeController;
 import org.systole.core.controller.event.ControllerSettings;
 import org.systole.core.controller.event.Effect;
@@ -78,6 +79,7 @@ final class ForecastRun {
     private static final long REQUEST_TICKET = 1;
 
     private final ClusterState initial;
+    private final View initialView;
     private final long at;
     private final PlanMaker planner;
     private final AssumedAgents agents;
@@ -101,6 +103,7 @@ final class ForecastRun {
 
     ForecastRun(ClusterState state, View view, long at, PlanMaker planner) {
         this.initial = state;
+        this.initialView = view;
         this.state = state;
         this.view = view;
         this.at = at;
@@ -514,6 +517,10 @@ final class ForecastRun {
         }
         Plan plan = settled ? steps.plan(remaining, leader.map(_ -> waits()), initial) : steps.unfinished();
         List<String> unknown = new ArrayList<>(agents.unknown(state));
+        if (!steps.fencedNodes().isEmpty()) {
+            AssumedDevices.doubt(new FailoverReadiness(initial, initialView, at), steps.fencedNodes())
+                    .ifPresent(unknown::add);
+        }
         LastResortRecovery.retried(steps.latest(), state).stream()
                 .filter(id -> leader.isPresent() && agents.ranAtFirst(AssumedAgents.primitive(id)))
                 .findFirst()

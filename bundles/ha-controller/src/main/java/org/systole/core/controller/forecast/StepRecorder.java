@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Wait;
@@ -70,6 +71,15 @@ final class StepRecorder {
         add(executed, new Action.Fence(node, how), "", "");
     }
 
+    /** The nodes that have been switched off or cut off. */
+    List<NodeId> fencedNodes() {
+        return executed.stream()
+                .flatMap(step -> step.action() instanceof Action.Fence fence && fence.cuts()
+                        ? Stream.of(fence.node())
+                        : Stream.empty())
+                .toList();
+    }
+
     private static void add(List<Plan.Step> steps, Action action, String blocked, String reason) {
         steps.add(new Plan.Step(steps.size(), action, new TreeSet<>(), false, blocked, reason));
     }
@@ -98,7 +108,10 @@ final class StepRecorder {
         for (Plan.Step step : left) {
             if (step.action() instanceof Action.Fence fence && initial.nodes().containsKey(fence.node())) {
                 fencings.put(step.id(), steps.size());
-                add(steps, fence, obstacle(step, waits.get(), fence.node()), step.reason());
+                String obstacle = AssumedDevices.canFence(initial, fence.node())
+                        ? obstacle(step, waits.get(), fence.node())
+                        : "an attempt to fence " + fence.node() + " has failed; see systole fence history";
+                add(steps, fence, obstacle, step.reason());
             }
         }
         SortedMap<Integer, Integer> awaited = awaitedFencings(fencings.keySet());

@@ -37,6 +37,7 @@ public record Returning(Element configuration, SortedMap<ResourceId, NodeId> pla
      */
     public Returning after(Plan plan, ClusterState state) {
         SortedMap<ResourceId, NodeId> starting = operations(plan, Action.Operation.START);
+        starting.putAll(operations(plan, Action.Operation.MIGRATE_FROM));
         starting.keySet().removeIf(r -> !state.facts().exclusive(r));
         SortedSet<ResourceId> leaving = stopping(state);
         leaving.addAll(operations(plan, Action.Operation.STOP).keySet());
