@@ -3,10 +3,13 @@ package org.systole.core.command.operation;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -244,15 +247,17 @@ public final class PlannedMove {
         if (!places.isEmpty()) {
             return Optional.of("move to " + String.join(" ", places));
         }
-        return placed(without).containsAll(placed(planWith(kept -> kept))) ? Optional.empty() : Optional.of("stop");
+        return placement(without).size() >= placement(planWith(kept -> kept)).size() ? Optional.empty() : Optional.of("stop");
     }
 
-    private List<String> placed(Plan plan) throws Refusal {
-        return ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id)).stream()
-                .filter(member -> !plan.placement()
-                        .getOrDefault(new ResourceId(member), new TreeSet<>())
-                        .isEmpty())
-                .toList();
+    /** The instances of the resource that have a node. Those of a clone are numbered. */
+    private Map<ResourceId, SortedSet<NodeId>> placement(Plan plan) throws Refusal {
+        List<String> members = ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id));
+        Map<ResourceId, SortedSet<NodeId>> own = new TreeMap<>(plan.placement());
+        own.entrySet()
+                .removeIf(entry -> entry.getValue().isEmpty()
+                        || !members.contains(ResourceTree.primitiveId(entry.getKey().value())));
+        return own;
     }
 
     private Plan planWith(UnaryOperator<Element> constraints) throws Refusal {
@@ -263,12 +268,9 @@ public final class PlannedMove {
     }
 
     private SortedSet<String> places(Plan plan) throws Refusal {
-        SortedSet<String> places = new TreeSet<>();
-        for (String member : ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id))) {
-            plan.placement().getOrDefault(new ResourceId(member), new TreeSet<>()).stream()
-                    .map(NodeId::value)
-                    .forEach(places::add);
-        }
-        return places;
+        return placement(plan).values().stream()
+                .flatMap(SortedSet::stream)
+                .map(NodeId::value)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }
