@@ -203,7 +203,7 @@ class RebootIT {
 
     /** Fails unless the command would use the harmless program, and no init system could be reached anyway. */
     private void verifyProgram(String node) {
-        assertThat(cluster.require(node, REBOOT + "--dry-run")).endsWith("It would reboot with: " + PROGRAM + "\n");
+        assertThat(cluster.require(node, REBOOT + "--dry-run").lines()).contains("It would reboot with: " + PROGRAM);
         cluster.require(node, "test ! -e /run/systemd -a ! -e /run/dbus -a ! -e /run/initctl");
         assertThat(cluster.require(node, "readlink /proc/self/ns/pid").strip()).isNotEqualTo(ownPidNamespace());
     }
