@@ -48,6 +48,7 @@ public enum Definitions {
      */
     private static boolean tells(HistoryEntry entry) {
         return entry.operation().equals("demote")
+                && !entry.pending()
                 && entry.element().attribute("crm-debug-origin", "").equals("systole");
     }
 

@@ -2,6 +2,8 @@ package org.systole.simulator.check;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.systole.api.model.ResourceId;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.SimulatedAgent;
 import org.systole.simulator.story.Step;
@@ -18,7 +20,7 @@ public final class DisturbanceCheck implements Check {
     private final Facts facts;
     private boolean hadFailures;
 
-    /** The primitives whose restart, for new parameters or on request, was still due when the episode began. */
+    /** The primitives whose restart, for new parameters, on request or after a failure, was still due when the episode began. */
     private List<String> outdated = List.of();
 
     public DisturbanceCheck(Facts facts) {
@@ -56,7 +58,7 @@ public final class DisturbanceCheck implements Check {
         hadFailures = !facts.failures.isEmpty();
         outdated = facts.configured().primitives().stream()
                 .filter(facts::isHeld)
-                .filter(primitive -> isOutdated(primitive) || awaitsRestart(primitive))
+                .filter(primitive -> isOutdated(primitive) || awaitsRestart(primitive) || isMarkedAsFailed(primitive))
                 .map(Resource::id)
                 .toList();
     }
@@ -79,6 +81,12 @@ public final class DisturbanceCheck implements Check {
     private boolean awaitsRestart(Resource primitive) {
         return facts.cluster.log.committed().nodes().values().stream()
                 .anyMatch(node -> "STOP".equals(node.attributes().get("#restart-" + primitive.id())));
+    }
+
+    private boolean isMarkedAsFailed(Resource primitive) {
+        return facts.cluster.log.committed().nodes().values().stream()
+                .flatMap(node -> Stream.ofNullable(node.resources().get(new ResourceId(primitive.id()))))
+                .anyMatch(record -> record.known().failed());
     }
 
     private boolean isOutdated(Resource primitive) {

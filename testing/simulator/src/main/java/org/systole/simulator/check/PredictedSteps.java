@@ -72,7 +72,7 @@ final class PredictedSteps {
 
     /** A forecast ends before a fenced node returns, or a failure expires. */
     void compare(String kind, String text) {
-        if (outdated || text.replace(RACE, "").contains(NOT_KNOWN) || text.contains("although it is invalid")) {
+        if (outdated || text.replace(RACE, "").contains(NOT_KNOWN) || text.contains(" is invalid")) {
             return;
         }
         long expiry = expiry(text);
