@@ -23,6 +23,9 @@ import org.systole.policy.state.NodeStatuses;
  * What others want of it comes later.
  */
 final class Preferences {
+    /** Above the usual preferences, and below that of a move. */
+    private static final int MIGRATION_SCORE = 10_000;
+
     static final int MAX_NODES_WITH_CAUSES = 32;
 
     private final ClusterSnapshot snapshot;
@@ -264,11 +267,11 @@ final class Preferences {
      * not be touched sticks for good, and what goes with it can only come to it.
      */
     private void stick(Instance instance, int[] scores) {
-        // It sticks to the target of its live migration, because any other node would cost it a restart.
-        Optional<NodeStatus> returning = health.migrationTargets(instance)
+        Optional<NodeId> target = health.migrationTargets(instance)
                 .filter(_ -> snapshot.origin().staysWithoutStickiness())
-                .findFirst()
-                .or(() -> snapshot.returning(instance.id()))
+                .findFirst();
+        target.map(health::node).ifPresent(node -> completeMigration(instance, node, scores));
+        Optional<NodeStatus> returning = target.or(() -> snapshot.returning(instance.id()))
                 .filter(n -> !pins.all().contains(instance))
                 .filter(n -> instance.active().size() != 1
                         || !instance.active().get(0).node().equals(n))
@@ -308,6 +311,12 @@ final class Preferences {
                     "it runs on node " + node.id() + " and resource-stickiness " + Score.text(stickiness)
                             + " keeps it there");
         }
+    }
+
+    /** Any other node would cost it a restart. It can migrate again when it has arrived. */
+    private void completeMigration(Instance instance, NodeStatus node, int[] scores) {
+        scores[node.index()] = Score.add(scores[node.index()], MIGRATION_SCORE);
+        causes.add(instance, node, "STICKINESS", "", MIGRATION_SCORE, "it is being migrated to node " + node.id());
     }
 
     private void returnTo(Instance instance, NodeStatus node, int[] scores) {
