@@ -20,6 +20,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
@@ -46,6 +47,9 @@ final class RebootClaims {
     private final Map<NodeId, Claims> claims = new HashMap<>();
     private final Map<NodeId, Refusal> refusals = new TreeMap<>();
 
+    /** Since when each worker's recorded boot has been the only one that is heard, and when it was heard last. */
+    private final Map<NodeId, Overlap> alone = new HashMap<>();
+
     /** The latest disproved boots of each node. They outlast its fencing, which switches off another machine. */
     private final Map<NodeId, Deque<String>> copies = new HashMap<>();
 
@@ -70,7 +74,7 @@ final class RebootClaims {
         }
     }
 
-    /** The time for which a new boot was heard without a gap, and the recorded boot was in the view. */
+    /** A time for which a boot was heard. For a new boot it has no gap, and the recorded boot was in the view. */
     private record Overlap(long sinceNanos, long untilNanos) {}
 
     private record Refusal(String address, long nanos) {}
@@ -93,6 +97,7 @@ final class RebootClaims {
                         .filter(all -> all.isNewBoot(sender) && all.isExhausted() && node.life() != Life.DOWN)
                         .isPresent()) {
             refusals.put(node.node(), new Refusal(address, nanoTime.getAsLong()));
+            alone.remove(node.node());
             throw new IOException("another machine has joined as " + node.node() + " with the same identifiers,"
                     + " so this one is refused. " + remedy(node.node()));
         }
@@ -102,7 +107,7 @@ final class RebootClaims {
     private static String remedy(NodeId node) {
         return "If it is a copy, switch it off, or give it its own host name and identifiers. If it is the real " + node
                 + ", first switch off the other machine, which the fence device does not control. Then run on a voter:"
-                + " systole fence " + node + ". If that cannot reboot it, reboot it yourself";
+                + " systole fence confirm " + node + " --is-off, and reboot this machine";
     }
 
     /**
@@ -114,6 +119,8 @@ final class RebootClaims {
     synchronized void heard(Incarnation sender, NodeRecord node, Optional<Incarnation> member, Duration deadtime) {
         against(node).ifPresent(known -> {
             if (sender.sameBoot(known.recorded)) {
+                long now = nanoTime.getAsLong();
+                alone.merge(node.node(), new Overlap(now, now), (earlier, _) -> new Overlap(earlier.sinceNanos(), now));
                 List.copyOf(known.open.keySet()).forEach(boot -> disprove(node.node(), known, boot));
             } else if (known.isNewBoot(sender)) {
                 long now = nanoTime.getAsLong();
@@ -182,6 +189,28 @@ final class RebootClaims {
                                 entries.add(new Entry.SetAttribute(name, attribute, Optional.of("1"), state.time())));
             });
         });
+        return entries;
+    }
+
+    /**
+     * The entries that record beside which workers this voter refuses a copy. That ends only when the worker has been
+     * heard without it, because a network failure can hide both.
+     */
+    synchronized List<Entry> sightings(ClusterState state, NodeId voter) {
+        String attribute = DuplicateMachines.COPY_HEARD_BY + voter;
+        alone.keySet().removeIf(name -> !state.isWorker(name));
+        List<Entry> entries = new ArrayList<>();
+        for (NodeId name : state.roll().workers()) {
+            NodeRecord node = state.node(name);
+            boolean recorded = node.attributes().containsKey(attribute);
+            boolean ended = alone.containsKey(name)
+                    && alone.get(name).untilNanos() - alone.get(name).sinceNanos() >= REPORTED_FOR.toNanos();
+            boolean heard = refusals.containsKey(name)
+                    && nanoTime.getAsLong() - refusals.get(name).nanos() < REPORTED_FOR.toNanos();
+            if (recorded ? ended : heard && !ended && node.incarnation().isPresent() && node.life() != Life.DOWN) {
+                entries.add(new Entry.SetAttribute(name, attribute, Optional.of("1").filter(_ -> !recorded), state.time()));
+            }
+        }
         return entries;
     }
 

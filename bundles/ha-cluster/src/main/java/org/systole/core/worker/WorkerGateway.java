@@ -224,6 +224,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         lease = currentLease().encode();
         if (refresh) {
             reboots.missingEntries(current).forEach(submitter);
+            reboots.sightings(current, self).forEach(submitter);
             listener.bind();
             listener.closeRevoked();
             conditions.update(membership.view().members().keySet(), listener::addressOfEachNetwork);

@@ -17,7 +17,9 @@ import org.systole.core.model.Position;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.machine.Applier;
 import org.systole.core.state.machine.BackupState;
 
@@ -35,7 +37,7 @@ class RebootClaimsTest {
     @BeforeEach
     void join() {
         Element cib = Element.of("cib").and(Element.of(BackupState.ELEMENT, "workers", WORKER.value()));
-        commit(new Entry.Seed("cluster", cib, List.of(VOTER), 1));
+        commit(new Entry.Seed("cluster", cib, List.of(VOTER), 1, LogLevel.NEWEST));
         commit(new Entry.Barrier(1, VOTER, 1));
         commit(new Entry.Joined(1, WORKER, RECORDED, 1));
     }
@@ -64,12 +66,37 @@ class RebootClaimsTest {
         assertThat(claims.problems(state)).isEmpty();
     }
 
-    /** If the copy has joined, the device switches off the refused machine, and the copy's resources start twice. */
+    private boolean isFenceable() {
+        claims.sightings(state, VOTER).forEach(this::commit);
+        return DuplicateMachines.fencingObstacle(state, WORKER).isEmpty();
+    }
+
     @Test
-    void aFencingIsAdvisedOnlyAfterTheJoinedMachineIsOff() throws IOException {
+    void aWorkerIsNotFencedUntilItHasBeenHeardWithoutItsCopy() throws IOException {
+        commit(new Entry.Joined(1, VOTER, new Incarnation("voter", "boot", 1), 1));
         heartbeat(COPY, RECORDED);
         heartbeat(RECORDED, RECORDED);
-        String[] steps = {"If it is the real worker", "first switch off the other machine", "systole fence worker"};
+        assertThat(isFenceable()).isTrue();
+
+        assertThatIOException().isThrownBy(() -> heartbeat(COPY, RECORDED));
+        assertThat(isFenceable()).isFalse();
+
+        seconds = 100; // a network failure hides both
+        assertThat(isFenceable()).isFalse();
+        heartbeat(RECORDED, RECORDED);
+        assertThat(isFenceable()).isFalse();
+
+        seconds = 130;
+        heartbeat(RECORDED, RECORDED);
+        assertThat(isFenceable()).isTrue();
+    }
+
+    /** If the copy has joined, the device switches off the refused machine, and the copy's resources start twice. */
+    @Test
+    void aConfirmationIsAdvisedOnlyAfterTheJoinedMachineIsOff() throws IOException {
+        heartbeat(COPY, RECORDED);
+        heartbeat(RECORDED, RECORDED);
+        String[] steps = {"If it is the real worker", "first switch off the other machine", "systole fence confirm worker"};
 
         assertThatIOException()
                 .isThrownBy(() -> heartbeat(COPY, RECORDED))

@@ -17,6 +17,9 @@ import org.systole.core.model.ProblemCode;
  * cluster cannot know which machine it reaches. See docs/internals/membership.md.
  */
 public final class DuplicateMachines {
+    /** Followed by a voter's name: the attribute of a worker beside which that voter hears a machine with its identifiers. */
+    public static final String COPY_HEARD_BY = NodeRecord.PRIVATE + "#second-machine-";
+
     private static final int MAX_PER_NAME = 16;
     private static final int SHOWN_LENGTH = 8;
 
@@ -57,8 +60,21 @@ public final class DuplicateMachines {
                 : Optional.empty();
     }
 
+    /** Whether a voter that is online refuses a machine that has the worker's identifiers. */
+    public static boolean hasIdenticalCopy(ClusterState state, NodeId node) {
+        return state.level() >= LogLevel.IDENTICAL_COPIES
+                && state.node(node).attributes().subMap(COPY_HEARD_BY, COPY_HEARD_BY + Character.MAX_VALUE).keySet().stream()
+                        .map(name -> name.substring(COPY_HEARD_BY.length()))
+                        .anyMatch(voter -> !voter.isBlank() && state.node(new NodeId(voter)).online());
+    }
+
     /** Why a fencing of the node would prove nothing. */
     public static Optional<String> fencingObstacle(ClusterState state, NodeId node) {
+        if (hasIdenticalCopy(state, node)) {
+            return Optional.of(node + " cannot be fenced, because its fence device may switch off another machine with"
+                    + " its identifiers. Switch off the wrong one. If " + node + " has failed, make sure that the"
+                    + " machine that had joined is off, and run: systole fence confirm " + node + " --is-off");
+        }
         return isUnresolved(state, node)
                 ? Optional.of(node + " cannot be fenced, because its fence device may switch off another machine of"
                         + " that name; run: systole identify " + node + " MACHINE")

@@ -30,6 +30,9 @@ public final class LogLevel {
     /** A coordinator restores the secrets for which a change has stars inside a value. */
     public static final int MASKED_PARTS = 7;
 
+    /** A worker is not fenced while a machine with its identifiers is being refused. */
+    public static final int IDENTICAL_COPIES = 7;
+
     /** A node runs the agent's recommended monitor where none is configured. No entry depends on it. */
     public static final int RECOMMENDED_MONITORS = 7;
 
