@@ -206,7 +206,7 @@ class ConsoleIT {
                 .untilAsserted(() -> assertThat(running()).hasSize(9).doesNotContainValue("node3"));
         awaitShown("document.getElementById('problems').textContent.includes('Node node3 is standby')");
         assertThat(cluster.require("node1", "cat /var/lib/systole/var/log/audit.log"))
-                .contains("user=admin way=web command=\"systole standby node3\"");
+                .contains("user=admin way=web command=\"systole standby node3 --expect=");
         browser.ask("document.getElementById('dialog').close(); return 0");
         cluster.require("node1", "crm_attribute -n cluster-name -v '" + CLUSTER + "'");
         awaitShown("document.getElementById('cluster').textContent === '" + CLUSTER + "'");

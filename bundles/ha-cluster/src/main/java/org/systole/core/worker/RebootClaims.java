@@ -208,7 +208,8 @@ final class RebootClaims {
             boolean heard = refusals.containsKey(name)
                     && nanoTime.getAsLong() - refusals.get(name).nanos() < REPORTED_FOR.toNanos();
             if (recorded ? ended : heard && !ended && node.incarnation().isPresent() && node.life() != Life.DOWN) {
-                entries.add(new Entry.SetAttribute(name, attribute, Optional.of("1").filter(_ -> !recorded), state.time()));
+                entries.add(
+                        new Entry.SetAttribute(name, attribute, Optional.of("1").filter(_ -> !recorded), state.time()));
             }
         }
         return entries;

@@ -96,7 +96,9 @@ class RebootClaimsTest {
     void aConfirmationIsAdvisedOnlyAfterTheJoinedMachineIsOff() throws IOException {
         heartbeat(COPY, RECORDED);
         heartbeat(RECORDED, RECORDED);
-        String[] steps = {"If it is the real worker", "first switch off the other machine", "systole fence confirm worker"};
+        String[] steps = {
+            "If it is the real worker", "first switch off the other machine", "systole fence confirm worker"
+        };
 
         assertThatIOException()
                 .isThrownBy(() -> heartbeat(COPY, RECORDED))

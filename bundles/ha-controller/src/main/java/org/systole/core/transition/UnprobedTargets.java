@@ -3,7 +3,7 @@ package org.systole.core.transition;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class UnprobedTargets {
      * @param due the operations that begin now; a probe that is not among them may itself be waiting for a stop
      */
     static SortedMap<Integer, Action.ResourceAction> postponed(Plan plan, ClusterState state, List<Intent> due) {
-        Set<Map.Entry<ResourceId, NodeId>> probed = new HashSet<>();
+        Set<Map.Entry<ResourceId, NodeId>> probed = new LinkedHashSet<>();
         due.stream().filter(Intent::isProbe).forEach(probe -> probed.add(Map.entry(probe.resource(), probe.node())));
         plan.steps().stream()
                 .filter(Plan.Step::inFlight)
@@ -66,7 +66,7 @@ final class UnprobedTargets {
 
     /** A required stop can depend on any other, so nothing is postponed during a recovery, a shutdown or a stop. */
     private static boolean onlyMoves(Plan plan, ClusterState state) {
-        Set<ResourceId> started = new HashSet<>();
+        Set<ResourceId> started = new LinkedHashSet<>();
         plan.steps().forEach(step -> start(step).ifPresent(start -> started.add(start.instance())));
         return plan.steps().stream()
                 .allMatch(step -> !(step.action() instanceof Action.Fence fence && fence.cuts())

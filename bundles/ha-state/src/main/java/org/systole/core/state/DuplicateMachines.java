@@ -63,9 +63,15 @@ public final class DuplicateMachines {
     /** Whether a voter that is online refuses a machine that has the worker's identifiers. */
     public static boolean hasIdenticalCopy(ClusterState state, NodeId node) {
         return state.level() >= LogLevel.IDENTICAL_COPIES
-                && state.node(node).attributes().subMap(COPY_HEARD_BY, COPY_HEARD_BY + Character.MAX_VALUE).keySet().stream()
+                && state
+                        .node(node)
+                        .attributes()
+                        .subMap(COPY_HEARD_BY, COPY_HEARD_BY + Character.MAX_VALUE)
+                        .keySet()
+                        .stream()
                         .map(name -> name.substring(COPY_HEARD_BY.length()))
-                        .anyMatch(voter -> !voter.isBlank() && state.node(new NodeId(voter)).online());
+                        .anyMatch(voter -> !voter.isBlank()
+                                && state.node(new NodeId(voter)).online());
     }
 
     /** Why a fencing of the node would prove nothing. */

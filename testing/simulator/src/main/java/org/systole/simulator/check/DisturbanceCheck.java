@@ -2,6 +2,8 @@ package org.systole.simulator.check;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.simulator.cluster.Observation;
@@ -66,8 +68,11 @@ public final class DisturbanceCheck implements Check {
     /** Whether it was stopped on its target before {@code migrate_from}, although nothing has failed. */
     private boolean isAbandoned(Observation migration) {
         Episode episode = facts.episode();
-        return episode.seen(Observation.Kind.FAILED, Observation.Kind.DIED).findAny().isEmpty()
-                && episode.seen(Observation.Kind.STARTED).anyMatch(start -> start.resource().equals(migration.resource()))
+        return episode.seen(Observation.Kind.FAILED, Observation.Kind.DIED)
+                        .findAny()
+                        .isEmpty()
+                && episode.seen(Observation.Kind.STARTED)
+                        .anyMatch(start -> start.resource().equals(migration.resource()))
                 && episode.seen(Observation.Kind.CALLED)
                         .filter(call -> call.at() >= migration.at()
                                 && call.node().equals(migration.node())
@@ -141,10 +146,17 @@ public final class DisturbanceCheck implements Check {
                         && configured.related(resource).stream()
                                 .flatMap(related -> configured.constraintsOn(related, "rsc_location"))
                                 .anyMatch(location -> location.toString().contains("pingd")))
-                || configured
+                || hasChangedNeed(configured, resource, new TreeSet<>());
+    }
+
+    /** The stops for a restart begin at the far end of a chain. */
+    private boolean hasChangedNeed(Configured configured, Resource resource, Set<String> seen) {
+        return seen.add(resource.id())
+                && configured
                         .needsOf(resource)
                         .filter(need -> need.kind() != Dependency.Kind.PREFERENCE)
-                        .anyMatch(need -> hasChanged(need.primary()));
+                        .anyMatch(
+                                need -> hasChanged(need.primary()) || hasChangedNeed(configured, need.primary(), seen));
     }
 
     private boolean hasFailed(Resource primitive) {

@@ -103,7 +103,8 @@ public final class MembershipCheck implements Check {
                                         !facts.cluster.machine(node).faults.canFail()
                                                 && new Permission(facts, primitive, node, false).isGiven()));
         return lost.size() > 3
-                || DuplicateMachines.fencingObstacle(facts.cluster.log.committed(), worker).isPresent()
+                || DuplicateMachines.fencingObstacle(facts.cluster.log.committed(), worker)
+                        .isPresent()
                 || (mayBeServing && !canFailOver);
     }
 

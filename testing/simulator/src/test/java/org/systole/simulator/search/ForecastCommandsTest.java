@@ -157,6 +157,18 @@ class ForecastCommandsTest {
     }
 
     @Test
+    void aCancelledMoveRestoresTheConstraintOfAnEarlierOne() {
+        String story = WEB + """
+                configure constraint location web prefers node3=10000
+                idle: root@node1$ systole move web node1
+                idle: fail node2 web start 9
+                idle: root@node1$ systole move web node2
+                """;
+
+        assertThat(output(story, "crm_resource --locate -r web")).contains("running on: node1");
+    }
+
+    @Test
     void whatAnAgentWritesWithOtherParametersIsNotKnown() {
         assertThat(output(WEB + PING, "systole resource update ping size=2 --dry-run"))
                 .contains("is not known", "the agent of ping");

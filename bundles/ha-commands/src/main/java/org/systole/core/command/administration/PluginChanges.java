@@ -45,6 +45,17 @@ final class PluginChanges {
             session.record("refused: " + e.getMessage());
             throw e;
         }
+        // A preview's token must not hold after someone has installed another version.
+        session.effect()
+                .announce(
+                        session
+                                .snapshot()
+                                .plugins()
+                                .plugin(request.name())
+                                .flatMap(PluginView.Plugin::installed)
+                                .stream()
+                                .map(PluginView.Jar::sha256)
+                                .toList());
         session.submit(request);
         if (dryRun) {
             return ExitCode.OK;

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -38,6 +39,10 @@ public final class PlannedMove {
     private final String node;
     private final String constraint;
     private final Element temporary;
+
+    /** The constraint that an earlier move has kept, which returns if this one is cancelled. */
+    private final Optional<Element> replaced;
+
     private boolean failedThere;
     private boolean cancelsWhenLate;
 
@@ -46,6 +51,8 @@ public final class PlannedMove {
         this.id = id;
         this.node = node;
         this.constraint = ResourceMoves.preferenceId(id);
+        this.replaced = stored().filter(earlier -> MoveConstraint.parse(earlier).isEmpty())
+                .findFirst();
         NodeId self = session.snapshot().self();
         this.temporary = session.cluster()
                 .incarnation()
@@ -123,12 +130,25 @@ public final class PlannedMove {
 
     /** False if a later move or the coordinator has replaced or deleted it. */
     private boolean isStored() {
+        return stored().anyMatch(found -> MoveConstraint.parse(found).equals(MoveConstraint.parse(temporary)));
+    }
+
+    private Stream<Element> stored() {
         return session.cib()
                 .childOrEmpty("configuration")
                 .childOrEmpty("constraints")
                 .children("rsc_location")
-                .anyMatch(stored -> stored.id().equals(constraint)
-                        && MoveConstraint.parse(stored).equals(MoveConstraint.parse(temporary)));
+                .filter(found -> found.id().equals(constraint));
+    }
+
+    private void cancel() throws Refusal {
+        Optional<Element> earlier =
+                replaced.filter(found -> !found.attribute("node", "").equals(node));
+        if (earlier.isPresent() && isStored()) {
+            session.change(Operation.REPLACE, earlier.get());
+        } else {
+            delete();
+        }
     }
 
     private boolean isTemporary() {
@@ -203,7 +223,7 @@ public final class PlannedMove {
         if (!arrived) {
             cancelIfFailedThere();
             if (cancelsWhenLate || !session.terminal().isConnected()) {
-                delete();
+                cancel();
                 throw new Refusal(
                         ExitCode.TIMEOUT,
                         id + " did not reach " + node + " in time, so the move was cancelled; see systole why " + id);
@@ -220,7 +240,7 @@ public final class PlannedMove {
     /** The constraint would send the resource back to the faulty node whenever its failure expires. */
     private void cancelIfFailedThere() throws Refusal {
         if (failedThere) {
-            delete();
+            cancel();
             throw new Refusal(
                     ExitCode.TIMEOUT,
                     id + " has failed on " + node + ", so the move was cancelled; see systole why " + id);
@@ -247,7 +267,9 @@ public final class PlannedMove {
         if (!places.isEmpty()) {
             return Optional.of("move to " + String.join(" ", places));
         }
-        return placement(without).size() >= placement(planWith(kept -> kept)).size() ? Optional.empty() : Optional.of("stop");
+        return placement(without).size() >= placement(planWith(kept -> kept)).size()
+                ? Optional.empty()
+                : Optional.of("stop");
     }
 
     /** The instances of the resource that have a node. Those of a clone are numbered. */
@@ -256,7 +278,8 @@ public final class PlannedMove {
         Map<ResourceId, SortedSet<NodeId>> own = new TreeMap<>(plan.placement());
         own.entrySet()
                 .removeIf(entry -> entry.getValue().isEmpty()
-                        || !members.contains(ResourceTree.primitiveId(entry.getKey().value())));
+                        || !members.contains(
+                                ResourceTree.primitiveId(entry.getKey().value())));
         return own;
     }
 

@@ -130,7 +130,8 @@ final class AssumedAgents {
         if (intent.operation().equals("start") && withdrawing.contains(key)) {
             restarted.add(intent.resource());
         } else if (intent.operation().matches("stop|demote|migrate_to")) {
-            Set<String> names = AttributeWriters.of(node, primitive(intent.resource())).keySet();
+            Set<String> names =
+                    AttributeWriters.of(node, primitive(intent.resource())).keySet();
             if (names.stream().allMatch(AttributeWriters::isScore)) {
                 stoppedMeanwhile |= !withdrawing.isEmpty();
             } else {

@@ -1,6 +1,5 @@
 package org.systole.core.controller.forecast;
 
-import java.util.Collection;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.FailoverReadiness;
@@ -17,12 +16,11 @@ final class AssumedDevices {
                 && now.fencing().demand(target).stream().allMatch(demand -> demand.tries() == 0);
     }
 
-    /** Why one of these fencings, which were assumed to succeed, may fail. */
-    static Optional<String> doubt(FailoverReadiness now, Collection<NodeId> fenced) {
-        return fenced.stream()
-                .flatMap(node -> now.ifLost(node).obstacle().stream()
-                        .filter(problem -> problem.code() == ProblemCode.FAILOVER_NO_FENCING)
-                        .map(problem -> "the fencing of " + node + " may fail: " + problem.cause()))
-                .findFirst();
+    /** Why a fencing that is assumed to succeed may fail. */
+    static Optional<String> doubt(FailoverReadiness now, NodeId target) {
+        return now.ifLost(target)
+                .obstacle()
+                .filter(problem -> problem.code() == ProblemCode.FAILOVER_NO_FENCING)
+                .map(problem -> "the fencing of " + target + " may fail: " + problem.cause());
     }
 }

@@ -79,7 +79,6 @@ final class ForecastRun {
     private static final long REQUEST_TICKET = 1;
 
     private final ClusterState initial;
-    private final View initialView;
     private final long at;
     private final PlanMaker planner;
     private final AssumedAgents agents;
@@ -95,6 +94,7 @@ final class ForecastRun {
     private Position position;
     private Optional<NodeId> leader;
     private Optional<Answer.Refused> refusal = Optional.empty();
+    private Optional<String> doubt = Optional.empty();
     private long nowMillis;
     private long waitedMillis;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
@@ -103,7 +103,6 @@ final class ForecastRun {
 
     ForecastRun(ClusterState state, View view, long at, PlanMaker planner) {
         this.initial = state;
-        this.initialView = view;
         this.state = state;
         this.view = view;
         this.at = at;
@@ -420,6 +419,9 @@ final class ForecastRun {
                 .filter(attempt -> AssumedDevices.canFence(initial, attempt.target()))
                 .findFirst();
         next.ifPresent(attempt -> {
+            if (attempt.cuts() && doubt.isEmpty()) {
+                doubt = AssumedDevices.doubt(new FailoverReadiness(state, view, seconds()), attempt.target());
+            }
             steps.fenced(attempt.target(), attempt.how());
             commit(new Entry.FenceResult(
                     attempt.target(), attempt.id(), attempt.executor(), Fencing.Outcome.CONFIRMED, "", seconds()));
@@ -517,10 +519,7 @@ final class ForecastRun {
         }
         Plan plan = settled ? steps.plan(remaining, leader.map(_ -> waits()), initial) : steps.unfinished();
         List<String> unknown = new ArrayList<>(agents.unknown(state));
-        if (!steps.fencedNodes().isEmpty()) {
-            AssumedDevices.doubt(new FailoverReadiness(initial, initialView, at), steps.fencedNodes())
-                    .ifPresent(unknown::add);
-        }
+        doubt.ifPresent(unknown::add);
         LastResortRecovery.retried(steps.latest(), state).stream()
                 .filter(id -> leader.isPresent() && agents.ranAtFirst(AssumedAgents.primitive(id)))
                 .findFirst()

@@ -12,7 +12,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Wait;
@@ -69,15 +68,6 @@ final class StepRecorder {
 
     void fenced(NodeId node, String how) {
         add(executed, new Action.Fence(node, how), "", "");
-    }
-
-    /** The nodes that have been switched off or cut off. */
-    List<NodeId> fencedNodes() {
-        return executed.stream()
-                .flatMap(step -> step.action() instanceof Action.Fence fence && fence.cuts()
-                        ? Stream.of(fence.node())
-                        : Stream.empty())
-                .toList();
     }
 
     private static void add(List<Plan.Step> steps, Action action, String blocked, String reason) {
