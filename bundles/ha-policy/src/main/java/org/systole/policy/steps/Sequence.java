@@ -79,7 +79,7 @@ public final class Sequence {
         DependentProbes dependents = new DependentProbes(snapshot, draft, probes, decisions.works(), byWork);
         if (snapshot.origin().stopsAfterProbes() && health.quorate()) {
             toAssumeRunning = new StopsAfterProbes(instances, draft, byWork).add(snapshot.configuration(), probes);
-            RecoveryStops.skipRemoteProbes(draft, byWork, probes);
+            RecoveryStops.skipRemoteProbes(snapshot, draft, byWork, probes);
             decisions.relations().wholes().forEach(dependents::add);
         }
         decisions.orphans().stopBeforeProbes(draft, byWork, probes, dependents);
