@@ -393,7 +393,7 @@ class WorkerSessionTest
                         REBOOTED.equals(gateway.membership().view().members().get(WORKER)));
             } else {
                 await().until(() -> !gateway.membership().view().members().containsKey(WORKER));
-                awaitRefusal(second, "systole fence worker");
+                awaitRefusal(second, "systole fence confirm worker");
             }
         }
     }

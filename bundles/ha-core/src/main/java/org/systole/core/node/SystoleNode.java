@@ -45,6 +45,7 @@ import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
 import org.systole.core.executor.LeftoverPrograms;
 import org.systole.core.executor.OperationLedger;
+import org.systole.core.model.Incarnation;
 import org.systole.core.node.bootstrap.RunningPacemaker;
 import org.systole.core.node.bootstrap.SeedSearch;
 import org.systole.core.node.bootstrap.Seeds;
@@ -207,6 +208,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     @Override
     public CompletableFuture<Optional<PendingActions>> pendingActions(Duration timeout) {
         return running().pendingActions(timeout);
+    }
+
+    @Override
+    public Optional<Incarnation> incarnation() {
+        return running().incarnation();
     }
 
     @Override
