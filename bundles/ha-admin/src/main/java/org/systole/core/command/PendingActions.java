@@ -25,7 +25,7 @@ public record PendingActions(SortedSet<String> resources, boolean other, String 
         return new PendingActions(new TreeSet<>(), true, what);
     }
 
-    /** @param blocked the resources that a failed first probe keeps from starting */
+    /** Takes the resources that a failed first probe keeps from starting. */
     public static PendingActions of(Plan plan, List<String> blocked) {
         SortedSet<String> resources = new TreeSet<>();
         boolean other = false;

@@ -247,8 +247,8 @@ final class NodeLossForecasts {
     }
 
     /**
-     * The clones of which no instance starts anywhere until the lost worker is fenced: those with coupled instances, and
-     * those whose instance or primary must move to another node.
+     * The clones of which no instance starts anywhere until the lost worker is fenced: those with coupled instances,
+     * and those whose instance or primary must move to another node.
      */
     synchronized List<String> waitingClones(String worker) {
         if (!isWorker(worker) || configuration().scopes().isEmpty()) {
@@ -261,7 +261,7 @@ final class NodeLossForecasts {
                 waiting.add(id);
             }
         });
-        return waiting;
+        return List.copyOf(waiting);
     }
 
     private boolean movesFrom(String worker, CloneSet clone, List<String> next) {

@@ -17,7 +17,7 @@ import org.systole.core.model.ProblemCode;
  * cluster cannot know which machine it reaches. See docs/internals/membership.md.
  */
 public final class DuplicateMachines {
-    /** Followed by a voter's name: the attribute of a worker beside which that voter hears a machine with its identifiers. */
+    /** With a voter's name, the attribute of a worker beside which it hears a machine with the same identifiers. */
     public static final String COPY_HEARD_BY = NodeRecord.PRIVATE + "#second-machine-";
 
     private static final int MAX_PER_NAME = 16;

@@ -22,7 +22,7 @@ public final class DisturbanceCheck implements Check {
     private final Facts facts;
     private boolean hadFailures;
 
-    /** The primitives whose restart, for new parameters, on request or after a failure, was still due when the episode began. */
+    /** The primitives whose restart was still due when the episode began. */
     private List<String> outdated = List.of();
 
     public DisturbanceCheck(Facts facts) {

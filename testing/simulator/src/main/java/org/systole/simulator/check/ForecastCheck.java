@@ -10,7 +10,7 @@ import org.systole.simulator.cluster.Violation;
 import org.systole.simulator.story.Step;
 import org.yaml.snakeyaml.Yaml;
 
-/** The loss of one node or several has the result that {@code systole status} and {@code systole simulate} have predicted. */
+/** The loss of nodes has the result that {@code systole status} and {@code systole simulate} have predicted. */
 public final class ForecastCheck implements Check {
     private final Facts facts;
     private Optional<Prediction> prediction = Optional.empty();

@@ -142,7 +142,7 @@ final class AssumedAgents {
 
     private boolean followsRace(ClusterState state, Intent intent) {
         Stream<String> names = gained.entrySet().stream()
-                .filter(attribute -> attribute.getValue().size() > 1)
+                .filter(attribute -> attribute.getValue().size() > 1 || isRegainedScore(attribute))
                 .map(Map.Entry::getKey);
         if (intent.operation().equals("promote")) {
             return names.anyMatch(AttributeWriters::isScore);
@@ -154,6 +154,12 @@ final class AssumedAgents {
                 && withWriters.stream()
                         .flatMap(node -> AttributeWriters.of(node, primitive(intent.resource())).keySet().stream())
                         .allMatch(AttributeWriters::isScore);
+    }
+
+    /** Another instance can be promoted before a restarted one has its score again. */
+    private boolean isRegainedScore(Map.Entry<String, SortedSet<NodeId>> attribute) {
+        return AttributeWriters.isScore(attribute.getKey())
+                && initial.node(attribute.getValue().first()).attributes().containsKey(attribute.getKey());
     }
 
     private boolean writesWithOtherParameters(ClusterState state, ResourceId resource) {

@@ -12,6 +12,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.model.Wait;
@@ -51,6 +53,24 @@ final class StepRecorder {
 
     Plan latest() {
         return latest;
+    }
+
+    /** Whether a resource has stopped and found no room, while others have moved. */
+    boolean hasDisplaced() {
+        List<Action.ResourceAction> actions = executed.stream()
+                .flatMap(step -> step.action() instanceof Action.ResourceAction action ? Stream.of(action) : Stream.empty())
+                .toList();
+        Set<ResourceId> stopped = actions.stream()
+                .filter(action -> action.operation() == Action.Operation.STOP)
+                .map(Action.ResourceAction::instance)
+                .collect(Collectors.toCollection(TreeSet::new));
+        boolean moved = actions.stream()
+                .filter(action -> action.operation() == Action.Operation.START || action.operation() == Action.Operation.MIGRATE_FROM)
+                .anyMatch(action -> stopped.contains(action.instance()));
+        return moved
+                && latest.reasons().stream()
+                        .filter(reason -> reason.rule().equals("UTILIZATION") && stopped.contains(reason.resource()))
+                        .anyMatch(reason -> latest.placement().getOrDefault(reason.resource(), new TreeSet<>()).isEmpty());
     }
 
     /** An operation that was in progress at the beginning is in no plan. */

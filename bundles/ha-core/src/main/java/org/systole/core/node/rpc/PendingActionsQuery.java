@@ -66,7 +66,7 @@ public final class PendingActionsQuery implements NodeServices.Service {
 
     private CompletableFuture<PendingActions> here() {
         CompletableFuture<PendingActions> response = new CompletableFuture<>();
-        timer.completeAfter(response, PLAN_LIMIT, PendingActions.waitingFor("the coordinator's next plan"));
+        var _ = timer.completeAfter(response, PLAN_LIMIT, PendingActions.waitingFor("the coordinator's next plan"));
         respond(response, own.shown());
         return response;
     }
