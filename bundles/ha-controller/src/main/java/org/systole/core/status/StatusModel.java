@@ -1,7 +1,10 @@
 package org.systole.core.status;
 
+import static org.systole.core.controller.forecast.Forecast.NODE_CHOICE;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -344,14 +347,17 @@ public final class StatusModel {
                                 .anyMatch(instance -> !instance.agent().startsWith("stonith:")))
                         .map(Item::id)
                         .toList();
+        Map<Boolean, List<String>> byIsChoice = result.unknown().stream()
+                .collect(Collectors.partitioningBy(
+                        what -> what.startsWith(NODE_CHOICE)));
         return new Forecast(
                 Optional.empty(),
-                method,
+                byIsChoice.get(true).stream().reduce(method, (text, choice) -> text + "; " + choice),
                 destinations,
                 lost,
                 failedChecks(destinations),
                 fileRisk(node, destinations),
-                result.unknown().stream().findFirst());
+                byIsChoice.get(false).stream().findFirst());
     }
 
     private String notes(String node) {

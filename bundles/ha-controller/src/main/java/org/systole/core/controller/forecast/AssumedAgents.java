@@ -141,12 +141,17 @@ final class AssumedAgents {
     }
 
     private boolean followsRace(ClusterState state, Intent intent) {
-        Stream<String> names = gained.entrySet().stream()
-                .filter(attribute -> attribute.getValue().size() > 1 || isRegainedScore(attribute))
-                .map(Map.Entry::getKey);
         if (intent.operation().equals("promote")) {
-            return names.anyMatch(AttributeWriters::isScore);
+            String score = AttributeWriters.scoreOf(intent.resource());
+            return gained.containsKey(score)
+                    && state.nodes().values().stream()
+                            .anyMatch(node -> !node.node().equals(intent.node())
+                                    && node.online()
+                                    && node.attributes().containsKey(score));
         }
+        Stream<String> names = gained.entrySet().stream()
+                .filter(attribute -> attribute.getValue().size() > 1)
+                .map(Map.Entry::getKey);
         return intent.operation().equals("start")
                 && names.anyMatch(name -> !AttributeWriters.isScore(name)
                         && state.nodes().values().stream()
@@ -154,12 +159,6 @@ final class AssumedAgents {
                 && withWriters.stream()
                         .flatMap(node -> AttributeWriters.of(node, primitive(intent.resource())).keySet().stream())
                         .allMatch(AttributeWriters::isScore);
-    }
-
-    /** Another instance can be promoted before a restarted one has its score again. */
-    private boolean isRegainedScore(Map.Entry<String, SortedSet<NodeId>> attribute) {
-        return AttributeWriters.isScore(attribute.getKey())
-                && initial.node(attribute.getValue().first()).attributes().containsKey(attribute.getKey());
     }
 
     private boolean writesWithOtherParameters(ClusterState state, ResourceId resource) {
@@ -251,7 +250,7 @@ final class AssumedAgents {
         }
         if (!raced.isEmpty()) {
             unknown.add(
-                    "the choice of a node for " + raced.first() + " depends on which agent writes its attribute first");
+                    Forecast.NODE_CHOICE + raced.first() + " depends on which agent writes its attribute first");
         }
         state.nodes().values().stream()
                 .filter(NodeRecord::online)

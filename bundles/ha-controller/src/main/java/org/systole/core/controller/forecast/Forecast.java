@@ -32,6 +32,9 @@ public record Forecast(
         List<String> unknown,
         Optional<Answer.Refused> refusal,
         boolean complete) {
+    /** Begins a sentence of {@link #unknown} that leaves open only on which node a resource runs. */
+    public static final String NODE_CHOICE = "the choice of a node for ";
+
     /** For a document without a cluster, of which only the scheduler's plan is known. */
     public static Forecast of(Plan plan, boolean quorate, List<String> unknown) {
         return new Forecast(

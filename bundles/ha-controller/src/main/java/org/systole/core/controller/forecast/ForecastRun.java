@@ -520,6 +520,9 @@ final class ForecastRun {
         Plan plan = settled ? steps.plan(remaining, leader.map(_ -> waits()), initial) : steps.unfinished();
         List<String> unknown = new ArrayList<>(agents.unknown(state));
         doubt.ifPresent(unknown::add);
+        if (leader.isEmpty() && steps.hasStarted()) {
+            unknown.add("quorum may end before these starts have begun");
+        }
         if (steps.hasDisplaced()) {
             unknown.add("capacity is scarce, and a plan that is made during the moves may fill the nodes differently");
         }

@@ -55,6 +55,12 @@ final class StepRecorder {
         return latest;
     }
 
+    boolean hasStarted() {
+        return executed.stream()
+                .anyMatch(step -> step.action() instanceof Action.ResourceAction action
+                        && action.operation() == Action.Operation.START);
+    }
+
     /** Whether a resource has stopped and found no room, while others have moved. */
     boolean hasDisplaced() {
         List<Action.ResourceAction> actions = executed.stream()
