@@ -347,9 +347,8 @@ public final class StatusModel {
                                 .anyMatch(instance -> !instance.agent().startsWith("stonith:")))
                         .map(Item::id)
                         .toList();
-        Map<Boolean, List<String>> byIsChoice = result.unknown().stream()
-                .collect(Collectors.partitioningBy(
-                        what -> what.startsWith(NODE_CHOICE)));
+        Map<Boolean, List<String>> byIsChoice =
+                result.unknown().stream().collect(Collectors.partitioningBy(what -> what.startsWith(NODE_CHOICE)));
         return new Forecast(
                 Optional.empty(),
                 byIsChoice.get(true).stream().reduce(method, (text, choice) -> text + "; " + choice),

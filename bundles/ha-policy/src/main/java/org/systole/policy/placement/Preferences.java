@@ -270,7 +270,9 @@ final class Preferences {
     private void stick(Instance instance, int[] scores) {
         Optional<NodeId> target = health.migrationTargets(instance)
                 .filter(_ -> snapshot.origin().staysWithoutStickiness())
-                .filter(_ -> instance.active().stream().noneMatch(state -> state.failed() || health.node(state.node()).unclean()))
+                .filter(_ -> instance.active().stream()
+                        .noneMatch(state ->
+                                state.failed() || health.node(state.node()).unclean()))
                 .findFirst();
         target.map(health::node).ifPresent(node -> completeMigration(instance, node, scores));
         Optional<NodeStatus> returning = target.or(() -> snapshot.returning(instance.id()))

@@ -19,7 +19,8 @@ import org.systole.policy.steps.actions.ResourceActions;
 final class RecoveryStops {
     private RecoveryStops() {}
 
-    static void skipRemoteProbes(ClusterSnapshot snapshot, Draft draft, Map<ResourceActions, Steps> byWork, Probes probes) {
+    static void skipRemoteProbes(
+            ClusterSnapshot snapshot, Draft draft, Map<ResourceActions, Steps> byWork, Probes probes) {
         List<Integer> goals = byWork.entrySet().stream()
                 .filter(entry -> entry.getKey().instance.active().stream().anyMatch(ResourceState::failed))
                 .flatMap(entry -> Stream.concat(entry.getValue().demotes.stream(), entry.getValue().stops.stream()))
@@ -29,7 +30,9 @@ final class RecoveryStops {
         }
         Set<Integer> dispensable = new LinkedHashSet<>();
         byWork.keySet().stream()
-                .filter(work -> work.active() || work.instance.primitive().cloned() || snapshot.returning(work.instance.id()).isPresent())
+                .filter(work -> work.active()
+                        || work.instance.primitive().cloned()
+                        || snapshot.returning(work.instance.id()).isPresent())
                 .forEach(work -> dispensable.addAll(probes.of(work.instance)));
         for (int step : Prerequisites.closure(goals, draft::awaited)) {
             draft.dropOptional(step, first -> dispensable.contains(first) && !onSameNode(draft, first, step));

@@ -76,7 +76,9 @@ public final class ForecastCheck implements Check {
                                 status.succeeded() && ((List<?>) data.get("problems")).isEmpty(),
                                 loss.get("survived").equals(true),
                                 known && loss.get("summary").toString().startsWith("not survived by"),
-                                loss.get("summary").toString().contains("the choice of a node") ? Map.of() : (Map<?, ?>) loss.get("destinations"),
+                                loss.get("summary").toString().contains("the choice of a node")
+                                        ? Map.of()
+                                        : (Map<?, ?>) loss.get("destinations"),
                                 running));
     }
 

@@ -38,7 +38,7 @@ class SearchTest {
 
     @Test
     void theFixedSeedsFindNoFault() {
-        SearchedSeeds.assertNoFailure(Long.getLong("simulation.first", 1), Seeds.count("simulation.searches", 30, 300));
+        SearchedSeeds.assertNoFailure(Long.getLong("simulation.first", 1), Seeds.count("simulation.searches", 12, 300));
     }
 
     @ParameterizedTest

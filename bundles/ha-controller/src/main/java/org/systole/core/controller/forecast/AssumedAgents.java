@@ -249,8 +249,7 @@ final class AssumedAgents {
                     + " takes to restart, and on the delay (dampen) of its attribute");
         }
         if (!raced.isEmpty()) {
-            unknown.add(
-                    Forecast.NODE_CHOICE + raced.first() + " depends on which agent writes its attribute first");
+            unknown.add(Forecast.NODE_CHOICE + raced.first() + " depends on which agent writes its attribute first");
         }
         state.nodes().values().stream()
                 .filter(NodeRecord::online)

@@ -518,11 +518,20 @@ final class ForecastRun {
             }
         }
         Plan plan = settled ? steps.plan(remaining, leader.map(_ -> waits()), initial) : steps.unfinished();
+        return new Forecast(plan, remaining, leader.isPresent(), reset, unknown(settled), refusal, settled);
+    }
+
+    private List<String> unknown(boolean settled) {
         List<String> unknown = new ArrayList<>(agents.unknown(state));
         doubt.ifPresent(unknown::add);
         if (leader.isEmpty() && steps.hasStarted()) {
             unknown.add("quorum may end before these starts have begun");
         }
+        view.members().keySet().stream()
+                .filter(node -> leader.isEmpty()
+                        && state.layout().isWitness(node)
+                        && state.layout().reliesOnWatchdogOf(node))
+                .forEach(node -> unknown.add("the witness " + node + " resets itself if it has a watchdog"));
         if (steps.hasDisplaced()) {
             unknown.add("capacity is scarce, and a plan that is made during the moves may fill the nodes differently");
         }
@@ -533,6 +542,6 @@ final class ForecastRun {
         if (!settled) {
             unknown.add("the forecast has reached its limit, and shows only the first plans");
         }
-        return new Forecast(plan, remaining, leader.isPresent(), reset, unknown, refusal, settled);
+        return unknown;
     }
 }

@@ -64,19 +64,23 @@ final class StepRecorder {
     /** Whether a resource has stopped and found no room, while others have moved. */
     boolean hasDisplaced() {
         List<Action.ResourceAction> actions = executed.stream()
-                .flatMap(step -> step.action() instanceof Action.ResourceAction action ? Stream.of(action) : Stream.empty())
+                .flatMap(step ->
+                        step.action() instanceof Action.ResourceAction action ? Stream.of(action) : Stream.empty())
                 .toList();
         Set<ResourceId> stopped = actions.stream()
                 .filter(action -> action.operation() == Action.Operation.STOP)
                 .map(Action.ResourceAction::instance)
                 .collect(Collectors.toCollection(TreeSet::new));
         boolean moved = actions.stream()
-                .filter(action -> action.operation() == Action.Operation.START || action.operation() == Action.Operation.MIGRATE_FROM)
+                .filter(action -> action.operation() == Action.Operation.START
+                        || action.operation() == Action.Operation.MIGRATE_FROM)
                 .anyMatch(action -> stopped.contains(action.instance()));
         return moved
                 && latest.reasons().stream()
                         .filter(reason -> reason.rule().equals("UTILIZATION") && stopped.contains(reason.resource()))
-                        .anyMatch(reason -> latest.placement().getOrDefault(reason.resource(), new TreeSet<>()).isEmpty());
+                        .anyMatch(reason -> latest.placement()
+                                .getOrDefault(reason.resource(), new TreeSet<>())
+                                .isEmpty());
     }
 
     /** An operation that was in progress at the beginning is in no plan. */
