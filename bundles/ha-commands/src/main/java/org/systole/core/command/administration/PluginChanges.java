@@ -102,7 +102,7 @@ final class PluginChanges {
         try {
             PluginJars.Inspected inspected =
                     jars().inspect(file.endsWith(".cfg") ? jars().packageSettings(file, content) : content, !dryRun);
-            if (file.endsWith(".cfg")) { // each run salts its checksum anew
+            if (file.endsWith(".cfg")) { // its checksum has a new salt in each run
                 session.effect().substitute(inspected.jar().toString(), "settings");
             }
             return distribute(inspected.name(), inspected.jar());
