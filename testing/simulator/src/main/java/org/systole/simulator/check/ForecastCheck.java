@@ -65,6 +65,7 @@ public final class ForecastCheck implements Check {
         List<Resource> running = facts.configured().tops().stream()
                 .filter(top ->
                         !facts.places(top, top.isPromotable()).isEmpty() && (top.isPromotable() || !top.isCloned()))
+                .filter(top -> !isDisabled(top))
                 .toList();
         return ((List<?>) data.get("failover"))
                 .stream()
@@ -80,6 +81,12 @@ public final class ForecastCheck implements Check {
                                         ? Map.of()
                                         : (Map<?, ?>) loss.get("destinations"),
                                 running));
+    }
+
+    /** It still runs if it is unmanaged, but the status promises nothing for it. */
+    private static boolean isDisabled(Resource service) {
+        List<String> roles = service.metaValues("target-role");
+        return !roles.isEmpty() && roles.stream().allMatch("Stopped"::equalsIgnoreCase);
     }
 
     @Override

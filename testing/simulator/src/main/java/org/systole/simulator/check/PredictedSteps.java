@@ -129,8 +129,9 @@ final class PredictedSteps {
         facts.cluster.report(kind + Circumstances.of(facts), difference + "; the forecast was:\n" + text);
     }
 
+    /** A deleted one can still run, as on a node in maintenance. */
     private boolean isService(String id) {
-        return facts.episode().configurations.stream()
+        return initialRoles.keySet().stream().anyMatch(key -> key.startsWith(key(id, ""))) || facts.episode().configurations.stream()
                 .flatMap(configured -> configured.resource(id).stream())
                 .anyMatch(resource -> resource.isPrimitive() && !resource.isDevice());
     }

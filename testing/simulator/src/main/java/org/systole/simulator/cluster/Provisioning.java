@@ -94,7 +94,7 @@ public final class Provisioning {
         };
         cluster.machine(node).witness = role.equals("witness");
         cluster.log.leader().flatMap(cluster::process).ifPresent(host -> {
-            var _ = host.access().submit(verb, Duration.ofSeconds(30));
+            var _ = host.access().runAs(USER, () -> host.access().submit(verb, Duration.ofSeconds(30)));
         });
     }
 

@@ -18,7 +18,6 @@ import org.systole.core.command.AuditTrail.Kept;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ConfigurationVersions;
-import org.systole.core.command.ExitCode;
 import org.systole.core.command.FencingTools;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.PendingActions;
@@ -166,12 +165,12 @@ public final class SimulatedAccess implements ClusterAccess {
     }
 
     /** Runs a command. Another one may begin and end while it waits. */
-    ExitCode runAs(String caller, Supplier<ExitCode> command) {
+    <T> T runAs(String caller, Supplier<T> command) {
         String outer = user;
         user = caller;
-        ExitCode code = command.get();
+        T result = command.get();
         user = outer;
-        return code;
+        return result;
     }
 
     /** Blocks the command while virtual time advances. */
