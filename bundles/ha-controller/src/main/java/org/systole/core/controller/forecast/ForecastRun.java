@@ -89,6 +89,11 @@ final class ForecastRun {
     private final Deque<Map.Entry<NodeId, PlanRequest>> planRequests = new ArrayDeque<>();
     private final SortedSet<NodeId> gone = new TreeSet<>();
     private final SortedSet<NodeId> reset = new TreeSet<>();
+
+    /** What the new controllers propose at once. The real ones have not done so, and a request meets their state. */
+    private final List<Map.Entry<NodeId, Effect.Submit>> postponed = new ArrayList<>();
+
+    private boolean warmingUp;
     private ClusterState state;
     private View view;
     private Position position;
@@ -136,6 +141,7 @@ final class ForecastRun {
     }
 
     private void begin(Scenario scenario) {
+        warmingUp = true;
         // The real controllers have seen the members that are missing now.
         View real = view;
         SortedMap<NodeId, Incarnation> recorded = new TreeMap<>(real.members());
@@ -151,6 +157,7 @@ final class ForecastRun {
         }
         follow(real);
         deliver();
+        warmingUp = false;
         scenario.configuration().ifPresent(configuration -> {
             Element edited = state.configurationDocument().replacing(configuration);
             KeptSecrets secrets = SecretReferences.withRenamed(state, configuration, scenario.secrets());
@@ -163,6 +170,8 @@ final class ForecastRun {
             Event asked = new Event.Asked(REQUEST_TICKET, request.verb());
             leader.ifPresentOrElse(node -> tell(node, asked), () -> tellAll(asked));
         });
+        deliver();
+        postponed.forEach(proposal -> execute(proposal.getKey(), proposal.getValue()));
         deliver();
         scenario.incidents(Incident.Boot.class).map(Incident.Boot::node).forEach(this::boot);
         lose(scenario.incidents(Incident.Loss.class).map(Incident.Loss::node).toList());
@@ -310,6 +319,7 @@ final class ForecastRun {
 
     private void execute(NodeId node, Effect effect) {
         switch (effect) {
+            case Effect.Submit submit when warmingUp -> postponed.add(Map.entry(node, submit));
             case Effect.Submit submit
             when leader.isPresent() -> tell(node, new Event.Submitted(submit.ticket(), commit(submit.entry())));
             case Effect.Operate operate -> operations.add(Map.entry(node, operate));
