@@ -406,8 +406,11 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         }
     }
 
-    /** Whether the process is connected, and is the machine that the cluster has recorded, if there is one. */
-    private boolean isEstablished(Holder holder) {
+    /**
+     * Whether the process keeps its name against another machine. It must be connected, and be the recorded machine. If
+     * none is recorded, it gives way only if it runs nothing and the other one runs resources.
+     */
+    private boolean isEstablished(Holder holder, boolean otherRuns) {
         WorkerChannel channel = channels.get(holder);
         return channel != null
                 && channel.isOpen()
@@ -415,7 +418,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
                         .incarnation()
                         .map(recorded ->
                                 recorded.uuid().equals(holder.incarnation().uuid()))
-                        .orElse(true);
+                        .orElse(!otherRuns || unrecorded.contains(holder));
     }
 
     private byte[] renew(WorkerChannel channel, Heartbeat heartbeat) throws IOException {
@@ -443,7 +446,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         }
         synchronized (leases) {
             reboots.requireNotDisproved(holder.incarnation(), node, channel.address());
-            owners.claim(holder, heartbeat.token(), channel.access().restricted(), node, this::isEstablished);
+            owners.claim(holder, heartbeat.token(), channel.access().restricted(), node, earlier -> isEstablished(earlier, isUnrecorded));
             reboots.heard(holder.incarnation(), node, Optional.ofNullable(member), deadtime);
             if (isUnrecorded) {
                 unrecorded.add(holder);

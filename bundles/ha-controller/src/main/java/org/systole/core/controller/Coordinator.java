@@ -1,5 +1,7 @@
 package org.systole.core.controller;
 
+import org.systole.core.controller.fencing.UncontrolledBoots;
+import org.systole.core.controller.fencing.PowerReadings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,13 +64,23 @@ import org.systole.policy.Plan;
  */
 public final class Coordinator {
     /** What a voter observes under any leader, because it may become the coordinator. Only this outlasts a term. */
-    record Observations(ViewHistory views, Outsiders outsiders, OutstandingGrace grace, WorkerFencingGuard workers) {
+    record Observations(
+            ViewHistory views,
+            Outsiders outsiders,
+            OutstandingGrace grace,
+            WorkerFencingGuard workers,
+            UncontrolledBoots uncontrolled) {
         Observations(Knowledge known) {
+            this(known, new PowerReadings(known));
+        }
+
+        private Observations(Knowledge known, PowerReadings power) {
             this(
                     new ViewHistory(known),
                     new Outsiders(known),
                     new OutstandingGrace(known),
-                    new WorkerFencingGuard(known));
+                    new WorkerFencingGuard(known, power),
+                    new UncontrolledBoots(known, power));
         }
     }
 
@@ -134,7 +146,7 @@ public final class Coordinator {
             all.addAll(ProblemCode.FENCING_BLOCKED.each("", fencing.problems()));
             all.addAll(ProblemCode.NODE_OFFLINE.each("", fabricFenced.problems()));
             all.addAll(ProblemCode.NODE_OFFLINE.each("", membership.problems()));
-            all.addAll(ProblemCode.NODE_STALLED.each("", deadlines.problems()));
+            all.addAll(observed.uncontrolled().problems());
             workers.problem().ifPresent(all::add);
             all.addAll(DuplicateMachines.problems(known.state));
             all.addAll(shutdowns.problems());
@@ -233,6 +245,7 @@ public final class Coordinator {
     private boolean isRefused(NodeRecord record, Incarnation incarnation) {
         return fencing.isSwitchingOff(record.node())
                 || workers.awaitsOtherBoots(record)
+                || observed.uncontrolled().awaitsReading(record.node())
                 || observed.outsiders().refuses(record.node(), incarnation)
                 || fabricFenced.blocks(record, incarnation);
     }
@@ -274,20 +287,27 @@ public final class Coordinator {
     }
 
     private void reconcile() {
+        observed.uncontrolled().update();
         known.view.members().forEach((node, incarnation) -> {
             NodeRecord record = known.state.node(node);
-            membership.present(record, incarnation, () -> isRefused(record, incarnation));
+            if (isPresent(node)) {
+                membership.present(record, incarnation, () -> isRefused(record, incarnation));
+            }
             if (record.isLiving(incarnation) && shutdowns.isFinished(record)) {
                 membership.propose(node, new Entry.Drained(known.leadership.term(), node, incarnation, known.at()));
             }
         });
         for (NodeRecord record : known.state.nodes().values()) {
             shutdowns.fencing(record, waits).ifPresent(request -> membership.propose(record.node(), request));
-            if (!known.view.members().containsKey(record.node())) {
+            if (!isPresent(record.node())) {
                 LastVoterWaits.add(known, record, observed.views().startupEnds(), waits);
                 membership.absent(record);
             }
         }
+    }
+
+    private boolean isPresent(NodeId node) {
+        return known.view.members().containsKey(node) && !observed.uncontrolled().contains(node);
     }
 
     private void execute() {
@@ -341,6 +361,7 @@ public final class Coordinator {
      */
     private void expel() {
         SortedMap<NodeId, String> overdue = deadlines.overdue();
+        deadlines.addWaits(waits);
         SortedMap<NodeId, String> causes = new TreeMap<>(overdue);
         planning.fences().forEach((node, fence) -> {
             if (known.state.node(node).online()) {
@@ -392,7 +413,7 @@ public final class Coordinator {
         for (NodeRecord record : known.state.nodes().values()) {
             NodeId node = record.node();
             boolean joins = known.state.beingSwitchedOff(node) && membership.isProposed(node);
-            if (joins || (due.containsKey(node) && membership.isRejoining(record))) {
+            if (joins || (due.containsKey(node) && isPresent(node) && membership.isRejoining(record))) {
                 String reason = node + " is not fenced, because it has returned and is about to join";
                 waits.add(Kind.REJOINING, node, reason, "If this lasts, see its log file.");
             } else if (record.life() == Life.UNCLEAN && !due.containsKey(node) && isUnplanned(node)) {

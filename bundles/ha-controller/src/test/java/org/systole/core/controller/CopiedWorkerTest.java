@@ -57,7 +57,42 @@ class CopiedWorkerTest {
         assertThat(cluster.confirmFencings().state().node(WORKER).online())
                 .as("the fencing may have switched off the boot that is still in the view")
                 .isFalse();
-        assertThat(cluster.runFor(5).state().node(WORKER).online()).isTrue();
+        assertThat(cluster.problems()).isEmpty();
+
+        cluster.members.see(WORKER, boot(3));
+        assertThat(cluster.runFor(5).state().node(WORKER).isLiving(boot(3))).isTrue();
+    }
+
+    private static Incarnation boot(int number) {
+        return new Incarnation(Members.life(WORKER).uuid(), "boot" + number, number);
+    }
+
+    @Test
+    void aBootThatOutlivesAPowerFencingStaysOut() {
+        CoordinatedCluster cluster = workerInNewBoot(CoordinatedCluster.DEVICE + CoordinatedCluster.service("web"));
+
+        cluster.confirmFencings().runFor(120);
+
+        assertThat(cluster.state().node(WORKER).online()).isFalse();
+        assertThat(cluster.problems()).singleElement().asString().contains("io1 has switched it off");
+    }
+
+    @Test
+    void aBootThatReadsAsOffCountsAsAbsentUntilTheDeviceChanges() {
+        String clone = "<clone id='c'>" + CoordinatedCluster.service("web") + "</clone>";
+        CoordinatedCluster cluster = workerInNewBoot(CoordinatedCluster.DEVICE + clone);
+
+        cluster.off.add(WORKER);
+        cluster.members.see(WORKER, boot(3));
+        assertThat(cluster.runFor(5).operations).contains("reboot io1");
+        cluster.off.clear();
+        assertThat(cluster.confirmFencings().runFor(120).problems())
+                .singleElement()
+                .asString()
+                .contains("io1 reports it as off");
+
+        cluster.request("<resources>" + CoordinatedCluster.DEVICE.replace("-1", "2") + clone + "</resources>");
+        assertThat(cluster.runFor(5).state().node(WORKER).isLiving(boot(3))).isTrue();
     }
 
     @Test

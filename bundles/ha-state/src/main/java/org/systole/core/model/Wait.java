@@ -45,6 +45,7 @@ public record Wait(Kind kind, List<String> nodes, String reason, Optional<Instan
         PEER_SHUT_DOWN(Action.LOSS, ProblemCode.TWO_NODE),
         FENCE_LOOP(Action.LOSS, ProblemCode.TWO_NODE),
         LEFT_RESOURCES(Action.LOSS, null),
+        STALLED_MEMBER(Action.LOSS, ProblemCode.NODE_STALLED),
         CIRCUIT_BREAKER(Action.EXPULSION, ProblemCode.FENCING_BLOCKED),
         WORKERS_SUSPENDED(Action.FENCING, ProblemCode.FENCING_BLOCKED),
         REJOINING(Action.FENCING, null),

@@ -1,5 +1,6 @@
 package org.systole.simulator.check;
 
+import org.systole.core.state.FencingEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,10 @@ public final class WorkerCheck implements Check {
         long togetherMillis;
         boolean recognizable;
         boolean workerWasDown;
+        boolean beganWhileOff;
+
+        /** The term of the coordinator that had the copy in its view when it ordered the worker's power off. */
+        long orderedOffInTerm = -1;
 
         Watched(WorkerCopy copy, int restores) {
             this.copy = copy;
@@ -45,8 +50,14 @@ public final class WorkerCheck implements Check {
     public WorkerCheck(Facts facts) {
         this.facts = facts;
         this.cluster = facts.cluster;
-        cluster.log.listen((before, entry, after) ->
-                List.copyOf(cluster.provisioning.copies).forEach(copy -> committed(watch(copy), after)));
+        cluster.log.listen((before, entry, after) -> {
+            for (WorkerCopy copy : List.copyOf(cluster.provisioning.copies)) {
+                if (!before.fencings().containsKey(copy.name) && isOrderedOffBeside(copy, after)) {
+                    watch(copy).orderedOffInTerm = after.coordinatorTerm();
+                }
+                committed(watch(copy), after);
+            }
+        });
     }
 
     @Override
@@ -76,6 +87,7 @@ public final class WorkerCheck implements Check {
                 .findFirst()
                 .orElseGet(() -> {
                     Watched watched = new Watched(copy, cluster.provisioning.restores());
+                    watched.beganWhileOff = isSwitchedOff(copy.name);
                     copies.add(watched);
                     sample(watched);
                     return watched;
@@ -122,6 +134,12 @@ public final class WorkerCheck implements Check {
         if (watched.recognizable && !forgotten && watched.restores == cluster.provisioning.restores()) {
             cluster.report("copy-joined", "a copy that had run beside " + copy.name + " has taken its place");
         }
+        if (watched.orderedOffInTerm == state.coordinatorTerm() && hasOnlyFaults()) {
+            cluster.report("copy-outlived-fencing", "a copy of " + copy.name + " has joined after a power fencing");
+        }
+        if (watched.beganWhileOff && isSwitchedOff(copy.name) && hasOnlyFaults()) {
+            cluster.report("copy-joined-while-off", "a copy has joined, although " + copy.name + " is switched off");
+        }
         if (isProtected(copy.name)) {
             cluster.machine(copy.name).services.keySet().stream()
                     .filter(service -> facts.configured()
@@ -133,6 +151,30 @@ public final class WorkerCheck implements Check {
                             "copy-released", "a copy of " + copy.name + " has joined, which still runs " + service));
         }
         cluster.halt();
+    }
+
+    private boolean isOrderedOffBeside(WorkerCopy copy, ClusterState state) {
+        return state.fencings().containsKey(copy.name)
+                && state.fencings().get(copy.name).order().effect() == FencingEffect.POWER_CUT
+                && state.coordinator()
+                        .flatMap(cluster::process)
+                        .filter(process -> copy.incarnation.equals(
+                                process.controller().view().members().get(copy.name)))
+                        .isPresent();
+    }
+
+    /** Whether a device that works has switched the worker off. */
+    private boolean isSwitchedOff(NodeId worker) {
+        return facts.configured().hasFencing()
+                && !cluster.devices.suppliesPower(cluster.machine(worker))
+                && cluster.devices.canCutPower(worker);
+    }
+
+    /** A command could confirm that the worker is off, or change its devices. */
+    private boolean hasOnlyFaults() {
+        return !confirmedByHand
+                && !cluster.devices.hasFault()
+                && facts.episode().steps.stream().allMatch(step -> step.startsWith("copy|wait|power-cut|isolate|kill"));
     }
 
     /** The limits in the manual: disabled fencing, restored voters that miss the worker, and a wrong confirmation. */

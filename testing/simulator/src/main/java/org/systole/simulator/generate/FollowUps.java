@@ -34,11 +34,12 @@ final class FollowUps {
         if (HIDES_A_SERVICE.matcher(previous).matches()) {
             return Optional.of(probeAgain(previous.split(" ", -1), moment));
         }
-        Optional<NodeId> cutOffWorker = moment.cluster.nodes().stream()
-                .filter(node -> moment.cluster.isWorker(node) && previous.equals("isolate " + node))
+        Optional<NodeId> silentWorker = moment.cluster.nodes().stream()
+                .filter(moment.cluster::isWorker)
+                .filter(node -> previous.matches("(isolate|power-cut|.*\\$ systole fence off) " + node + "\\b.*"))
                 .findFirst();
-        if (cutOffWorker.isPresent() && moment.dice.chance(0.3)) {
-            return Optional.of("copy " + cutOffWorker.get() + " same");
+        if (silentWorker.isPresent() && moment.dice.chance(0.3)) {
+            return Optional.of("copy " + silentWorker.get() + " same");
         }
         Matcher move = PLANNED_MOVE.matcher(previous);
         if (move.matches() && moment.cluster.isBusy() && moment.dice.chance(0.3)) {

@@ -54,18 +54,22 @@ public final class WorkerFencingGuard {
     private List<Object> evaluated = List.of();
     private final SortedMap<NodeId, String> held = new TreeMap<>();
 
+    /** The latest loss of a worker while this node coordinated, and the cluster time at which it began. */
+    private record Loss(long since, PowerReadings.Reading power) {}
+
+    private final SortedMap<NodeId, Loss> losses = new TreeMap<>();
     private final PowerReadings power;
     private long lastOffMillis = Long.MIN_VALUE;
 
-    public WorkerFencingGuard(Knowledge known) {
+    public WorkerFencingGuard(Knowledge known, PowerReadings power) {
         this.known = known;
-        this.power = new PowerReadings(known);
+        this.power = power;
     }
 
     public void powerRead(Event.PowerRead reading) {
         power.received(reading);
         if (reading.off().isEmpty()) {
-            power.request(held.keySet());
+            requestReadings();
         } else {
             lastOffMillis = known.nowMillis;
             evaluated = List.of();
@@ -85,7 +89,7 @@ public final class WorkerFencingGuard {
         if (!inputs.equals(evaluated)) {
             evaluated = inputs;
             evaluate(plan.map(this::fencingsThatEnableNothing).orElse(Set.of()));
-            power.request(held.keySet());
+            requestReadings();
         }
         held.forEach(
                 (worker, reason) -> waits.add(
@@ -95,17 +99,41 @@ public final class WorkerFencingGuard {
                         "Their resources may still be running. Repair the network, or resume fencing: systole fence release --reason TEXT"));
     }
 
+    private void requestReadings() {
+        SortedMap<NodeId, PowerReadings.Reading> readings = new TreeMap<>();
+        held.keySet().forEach(worker -> readings.put(worker, losses.get(worker).power()));
+        power.request(readings);
+    }
+
+    /** Drops the readings of earlier losses of these workers. */
+    private void recordLosses(List<Demand> lost) {
+        losses.keySet().removeIf(worker -> !known.state.isWorker(worker));
+        for (Demand demand : lost) {
+            Loss loss = losses.get(demand.target());
+            if (loss == null || loss.since() != demand.since()) {
+                PowerReadings.Reading reading = new PowerReadings.Reading(device -> !device.isHeuristic());
+                losses.put(demand.target(), new Loss(demand.since(), reading));
+            }
+        }
+    }
+
+    /** Whether the worker was off without any fencing, during its latest loss, and that loss had begun by then. */
+    private boolean hadLostPower(NodeId worker, long seconds) {
+        Loss loss = losses.get(worker);
+        return loss != null && loss.since() <= seconds && loss.power().wasOffWithoutFencing();
+    }
+
     private void evaluate(Set<NodeId> enablesNothing) {
         List<Demand> lost = lostWorkers(known.state)
                 .filter(demand -> !known.view.members().containsKey(demand.target()))
                 .filter(demand -> demand.since() > releasedAt())
                 .toList();
-        power.update(lost);
+        recordLosses(lost);
         // A worker that is off serves nobody. One that has lost its power is no sign of a network failure either.
         List<Demand> absent =
-                lost.stream().filter(demand -> !power.isOff(demand.target())).toList();
+                lost.stream().filter(demand -> !losses.get(demand.target()).power().isOff()).toList();
         List<Long> lossTimes = new ArrayList<>(lost.stream()
-                .filter(demand -> !power.hadLostPower(demand.target(), demand.since()))
+                .filter(demand -> !hadLostPower(demand.target(), demand.since()))
                 .map(Demand::since)
                 .toList());
         lossTimes.addAll(completedFencings());
@@ -158,8 +186,8 @@ public final class WorkerFencingGuard {
         SortedMap<NodeId, Long> times = fencedWorkers(known.state);
         // A release covers the workers that were lost by then, however late their turn came.
         times.entrySet()
-                .removeIf(fenced -> power.hadLostPower(fenced.getKey(), fenced.getValue())
-                        || power.lostAt(fenced.getKey()).orElse(fenced.getValue()) <= releasedAt());
+                .removeIf(fenced -> hadLostPower(fenced.getKey(), fenced.getValue())
+                        || Optional.ofNullable(losses.get(fenced.getKey())).map(Loss::since).orElse(fenced.getValue()) <= releasedAt());
         return times.values();
     }
 

@@ -1,5 +1,7 @@
 package org.systole.core.controller.membership;
 
+import org.systole.core.model.Wait.Kind;
+import org.systole.core.controller.event.WaitList;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -116,17 +118,31 @@ public final class MemberDeadlines {
         });
     }
 
-    /** The members that are late, and what will happen to them. */
-    public List<String> problems() {
-        return waits.entrySet().stream()
-                .filter(wait ->
-                        behind.contains(wait.getKey()) || wait.getValue().lateMillis() >= GRACE_MILLIS)
-                .filter(wait -> wait.getValue().lateMillis() > 0)
-                .map(wait -> wait.getKey() + " " + wait.getValue().reason() + "; "
-                        + (canFence(known.state.node(wait.getKey()))
-                                ? "it will be fenced if that lasts for cluster-delay"
-                                : "check its log file, its network and its load, or restart Systole there"))
-                .toList();
+    /** Lists the members that are late. A short delay is no problem, and is listed only if the member is replaced. */
+    public void addWaits(WaitList list) {
+        waits.forEach((node, wait) -> {
+            NodeRecord record = known.state.node(node);
+            if (wait.lateMillis() == 0 || !isMember(node, wait)) {
+                return;
+            }
+            boolean stalled = behind.contains(node) || wait.lateMillis() >= GRACE_MILLIS;
+            if (!stalled && record.isLiving(known.view.members().get(node))) {
+                return;
+            }
+            Kind kind = stalled ? Kind.STALLED_MEMBER : Kind.NEW_INCARNATION;
+            String reason = node + " " + wait.reason();
+            if (canFence(record)) {
+                long remaining = known.state.options().clusterDelay().toMillis() - wait.lateMillis();
+                long grace = GRACE_MILLIS - sinceCommitMillis.getOrDefault(node, 0L);
+                list.addUntil(
+                        checkedAt + Math.max(remaining, grace) + 2 * CHECK_MILLIS,
+                        kind,
+                        List.of(node),
+                        reason + "; it will be fenced if that lasts for cluster-delay");
+            } else {
+                list.add(kind, node, reason, "Check its log file, its network and its load, or restart Systole there.");
+            }
+        });
     }
 
     /** For how long the coordinator has been waiting for one incarnation of a member. */

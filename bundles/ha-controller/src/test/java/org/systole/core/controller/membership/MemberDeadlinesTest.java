@@ -123,7 +123,7 @@ class MemberDeadlinesTest {
 
         assertThat(cluster.state().node(NODE1).online()).isTrue();
         assertThat(cluster.problems())
-                .anyMatch(problem -> problem.startsWith("node1 does not keep up with the Raft log; check"));
+                .anyMatch(problem -> problem.startsWith("node1 does not keep up with the Raft log"));
     }
 
     @Test
