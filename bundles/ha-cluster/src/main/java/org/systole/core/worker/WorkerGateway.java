@@ -446,7 +446,12 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         }
         synchronized (leases) {
             reboots.requireNotDisproved(holder.incarnation(), node, channel.address());
-            owners.claim(holder, heartbeat.token(), channel.access().restricted(), node, earlier -> isEstablished(earlier, isUnrecorded));
+            owners.claim(
+                    holder,
+                    heartbeat.token(),
+                    channel.access().restricted(),
+                    node,
+                    earlier -> isEstablished(earlier, isUnrecorded));
             reboots.heard(holder.incarnation(), node, Optional.ofNullable(member), deadtime);
             if (isUnrecorded) {
                 unrecorded.add(holder);

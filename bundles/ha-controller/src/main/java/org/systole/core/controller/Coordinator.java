@@ -1,7 +1,5 @@
 package org.systole.core.controller;
 
-import org.systole.core.controller.fencing.UncontrolledBoots;
-import org.systole.core.controller.fencing.PowerReadings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +20,9 @@ import org.systole.core.controller.event.WaitList;
 import org.systole.core.controller.fencing.FabricFencedNodes;
 import org.systole.core.controller.fencing.FencingDecisions;
 import org.systole.core.controller.fencing.InterruptedReboots;
+import org.systole.core.controller.fencing.PowerReadings;
 import org.systole.core.controller.fencing.Takeover;
+import org.systole.core.controller.fencing.UncontrolledBoots;
 import org.systole.core.controller.fencing.Unfencing;
 import org.systole.core.controller.fencing.WorkerFencingGuard;
 import org.systole.core.controller.fencing.WorkerUnfencing;
@@ -307,7 +307,8 @@ public final class Coordinator {
     }
 
     private boolean isPresent(NodeId node) {
-        return known.view.members().containsKey(node) && !observed.uncontrolled().contains(node);
+        return known.view.members().containsKey(node)
+                && !observed.uncontrolled().contains(node);
     }
 
     private void execute() {

@@ -131,8 +131,9 @@ final class PredictedSteps {
 
     /** A deleted one can still run, as on a node in maintenance. */
     private boolean isService(String id) {
-        return initialRoles.keySet().stream().anyMatch(key -> key.startsWith(key(id, ""))) || facts.episode().configurations.stream()
-                .flatMap(configured -> configured.resource(id).stream())
-                .anyMatch(resource -> resource.isPrimitive() && !resource.isDevice());
+        return initialRoles.keySet().stream().anyMatch(key -> key.startsWith(key(id, "")))
+                || facts.episode().configurations.stream()
+                        .flatMap(configured -> configured.resource(id).stream())
+                        .anyMatch(resource -> resource.isPrimitive() && !resource.isDevice());
     }
 }

@@ -1,11 +1,11 @@
 package org.systole.simulator.check;
 
-import org.systole.core.state.FencingEffect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.FencingEffect;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.simulator.cluster.FenceDevices;

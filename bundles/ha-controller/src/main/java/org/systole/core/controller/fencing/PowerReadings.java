@@ -78,8 +78,10 @@ public final class PowerReadings {
         if (readings.isEmpty()) {
             return;
         }
-        List<Object> inputs =
-                List.of(known.fencingDevices(), known.state.fencing().reports(), known.me().agents());
+        List<Object> inputs = List.of(
+                known.fencingDevices(),
+                known.state.fencing().reports(),
+                known.me().agents());
         SortedMap<String, SortedMap<NodeId, Reading>> wanted = new TreeMap<>();
         readings.forEach((worker, reading) -> {
             if (!inputs.equals(reading.resolvedFrom)) {

@@ -130,8 +130,9 @@ public final class WorkerFencingGuard {
                 .toList();
         recordLosses(lost);
         // A worker that is off serves nobody. One that has lost its power is no sign of a network failure either.
-        List<Demand> absent =
-                lost.stream().filter(demand -> !losses.get(demand.target()).power().isOff()).toList();
+        List<Demand> absent = lost.stream()
+                .filter(demand -> !losses.get(demand.target()).power().isOff())
+                .toList();
         List<Long> lossTimes = new ArrayList<>(lost.stream()
                 .filter(demand -> !hadLostPower(demand.target(), demand.since()))
                 .map(Demand::since)
@@ -187,7 +188,10 @@ public final class WorkerFencingGuard {
         // A release covers the workers that were lost by then, however late their turn came.
         times.entrySet()
                 .removeIf(fenced -> hadLostPower(fenced.getKey(), fenced.getValue())
-                        || Optional.ofNullable(losses.get(fenced.getKey())).map(Loss::since).orElse(fenced.getValue()) <= releasedAt());
+                        || Optional.ofNullable(losses.get(fenced.getKey()))
+                                        .map(Loss::since)
+                                        .orElse(fenced.getValue())
+                                <= releasedAt());
         return times.values();
     }
 

@@ -1,7 +1,5 @@
 package org.systole.core.controller.membership;
 
-import org.systole.core.model.Wait.Kind;
-import org.systole.core.controller.event.WaitList;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +11,9 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
+import org.systole.core.controller.event.WaitList;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Wait.Kind;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
