@@ -1,5 +1,7 @@
 package org.systole.core.state;
 
+import org.systole.cib.Xml;
+import org.systole.cib.Element;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.state.StateBuilder.cluster;
 import static org.systole.core.state.StateBuilder.life;
@@ -106,6 +108,22 @@ class NothingStartsTwiceTest {
 
         cluster.absent("power", "n1").started("power", "n1");
         assertThat(cluster.known("power", "n1")).isEqualTo(Known.STARTED);
+    }
+
+    @Test
+    void refusesAnInstanceBeyondCloneMaxUntilAnotherHasStopped() throws Xml.Malformed {
+        Element cib = Xml.parse("test", """
+                <cib><configuration><resources><clone id="one">
+                  <meta_attributes id="m"><nvpair id="max" name="clone-max" value="1"/></meta_attributes>
+                  <primitive id="only" class="ocf" provider="x" type="Y"/>
+                </clone></resources></configuration></cib>""");
+        StateBuilder cluster = cluster(cib, "n1", "n2").joined("n1").joined("n2");
+
+        cluster.absent("only", "n1", "n2").started("only", "n1").intent("start", "only", "n2");
+        assertThat(cluster.last().text()).contains("clone-max is reached", "n1");
+
+        cluster.intent("stop", "only", "n1").result("only", "n1", 0).started("only", "n2");
+        assertThat(cluster.known("only", "n2")).isEqualTo(Known.STARTED);
     }
 
     @Test

@@ -1,10 +1,10 @@
 package org.systole.core.state.machine;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -66,7 +66,7 @@ public class Admission {
 
     private static Optional<String> refusalSinceLevel7(ClusterState state, Intent intent) {
         return MissingSecrets.refusal(state, intent)
-                .or(() -> uncountedInstance(state, intent))
+                .or(() -> excessInstance(state, intent))
                 .or(() -> Orphans.refusal(state, intent))
                 .flatMap(why -> because(intent, why));
     }
@@ -175,15 +175,14 @@ public class Admission {
 
     /** The scheduler does not count a clone's instance on a node that has shut down towards {@code clone-max}. */
     private static Optional<String> leftInstance(ClusterState state, Intent intent) {
-        return reachesCloneMax(state, intent, NodeRecord::hasLeftResources)
-                .map(left -> "clone-max is reached with the instance that " + left + " has left running");
+        return usingUpCloneMax(state, intent).stream()
+                .filter(NodeRecord::hasLeftResources)
+                .findFirst()
+                .map(left -> "clone-max is reached with the instance that " + left.node() + " has left running");
     }
 
-    /**
-     * Nor does it count the instance on a lost worker if fencing is disabled, or one that is not in the history of
-     * its member.
-     */
-    private static Optional<String> uncountedInstance(ClusterState state, Intent intent) {
+    /** Every instance that may be active counts towards {@code clone-max}, whatever a plan has assumed of it. */
+    private static Optional<String> excessInstance(ClusterState state, Intent intent) {
         boolean startsInstance = intent.operation().equals("start")
                 && state.facts()
                         .of(intent.resource())
@@ -192,35 +191,28 @@ public class Admission {
         if (!startsInstance) {
             return Optional.empty();
         }
-        return reachesCloneMax(state, intent, node -> node.life() == Life.UNCLEAN)
-                .map(lost -> "clone-max is reached with the instance on " + lost + ": that node must be fenced"
-                        + " first; if you are certain that it is off, run: systole fence confirm " + lost)
-                .or(() -> reachesCloneMax(state, intent, node -> isUncounted(node, intent.resource()))
-                        .map(node -> "clone-max is reached with the instance that may still be active on " + node));
+        List<NodeRecord> others = usingUpCloneMax(state, intent);
+        return others.stream()
+                .filter(node -> node.life() == Life.UNCLEAN)
+                .findFirst()
+                .map(lost -> "clone-max is reached with the instance on " + lost.node() + ": that node must be fenced"
+                        + " first; if you are certain that it is off, run: systole fence confirm " + lost.node())
+                .or(() -> others.stream()
+                        .min(Comparator.comparing(
+                                node -> node.resources().get(intent.resource()).runs()))
+                        .map(node -> "clone-max is reached with the instance that may still be active on "
+                                + node.node()));
     }
 
-    /** The history lacks an instance after a cleanup, and one that an abandoned migration has delivered. */
-    private static boolean isUncounted(NodeRecord node, ResourceId resource) {
-        ResourceRecord record = node.resources().get(resource);
-        return node.awaitsProbeOf(resource)
-                || (record.known().brought() && record.pending().isPresent());
-    }
-
-    /** An uncounted node whose instance counts towards a {@code clone-max} that the other nodes have used up. */
-    private static Optional<NodeId> reachesCloneMax(
-            ClusterState state, Intent intent, Predicate<NodeRecord> uncounted) {
+    /** The other nodes on which an instance may be active, or none if {@code clone-max} allows a further one. */
+    private static List<NodeRecord> usingUpCloneMax(ClusterState state, Intent intent) {
         List<NodeRecord> others = state.nodes().values().stream()
                 .filter(other -> !other.node().equals(intent.node()))
                 .filter(other -> other.resources().containsKey(intent.resource()))
                 .filter(state.mayBeActive(intent.resource()))
                 .toList();
-        return others.stream()
-                .filter(uncounted)
-                .findFirst()
-                .filter(any -> others.size()
-                        >= state.facts()
-                                .cloneMax(intent.resource(), state.nodes().size()))
-                .map(NodeRecord::node);
+        int most = state.facts().cloneMax(intent.resource(), state.nodes().size());
+        return others.size() >= most ? others : List.of();
     }
 
     /** Why nothing may become active on the node. */
