@@ -7,11 +7,13 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.FakePluginCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.console.PluginView;
+import org.systole.core.console.PreviewToken;
 import org.systole.core.request.Caller;
 
 /** Also covers {@link PluginListing}, {@link PluginInspection} and {@link PluginChanges}. */
@@ -122,6 +124,24 @@ class PluginCommandTest {
         assertThat(terminal.err()).contains("reads the settings demo").doesNotContain("other");
         assertThat(run("plugin remove demo --yes")).isEqualTo(ExitCode.OK);
         assertThat(terminal.err()).isEmpty();
+    }
+
+    /** The other jar has the same version, so only its checksum tells it apart. */
+    @ParameterizedTest
+    @ValueSource(strings = {"plugin install a.jar", "plugin remove demo --yes", "plugin rollback demo"})
+    void aPreviewTokenHoldsOnlyWhileTheSameJarIsInstalled(String command) {
+        assertThat(run(command + " --dry-run")).isEqualTo(ExitCode.OK);
+        String expecting = command + " --expect " + PreviewToken.in(terminal.out()).orElseThrow();
+        PluginView.Jar previewed = cluster.installed;
+
+        cluster.installed = new PluginView.Jar(previewed.version(), "4".repeat(64));
+        assertThat(run(expecting).number()).isEqualTo(120);
+        assertThat(cluster.requests).isEmpty();
+        assertThat(cluster.stored).isEmpty();
+
+        cluster.installed = previewed;
+        assertThat(run(expecting)).as(terminal::err).isEqualTo(ExitCode.OK);
+        assertThat(cluster.requests).hasSize(1);
     }
 
     @Test

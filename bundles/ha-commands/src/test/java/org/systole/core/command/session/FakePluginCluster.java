@@ -37,6 +37,7 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
     public final List<PluginView.Plugin> others = new ArrayList<>();
     public final List<String> problems = new ArrayList<>(List.of("demo differs"));
     public SortedMap<Path, String> rejected = new TreeMap<>();
+    public PluginView.Jar installed = new PluginView.Jar("2.0.0", "2".repeat(64));
     public boolean succeeds = true;
     public boolean available = true;
 
@@ -61,7 +62,7 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
     public Snapshot snapshot() {
         PluginView.Plugin demo = new PluginView.Plugin(
                 "demo",
-                Optional.of(new PluginView.Jar("2.0.0", "2".repeat(64))),
+                Optional.of(installed),
                 Optional.of(new PluginView.Jar(OLD.version(), OLD.sha256())),
                 false,
                 List.of(
