@@ -90,6 +90,11 @@ public record Origin(boolean systole, List<Rule> adopted) {
         return systole;
     }
 
+    /** A restart is remembered by no plan, so dependents stop before their prerequisite starts again. */
+    public boolean stopsDependentsFirst() {
+        return systole;
+    }
+
     /** An interleaved clone is placed with the clone that it is ordered after. */
     public boolean placesInterleaved() {
         return systole;

@@ -30,7 +30,6 @@ public final class Sequence {
     private final NodeStatuses health;
     private final Decisions decisions;
     private final Draft draft;
-    private final boolean hasWorkers;
     private final Map<ResourceActions, Steps> byWork = new LinkedHashMap<>();
     private Set<ResourceId> toAssumeRunning = Set.of();
 
@@ -40,8 +39,6 @@ public final class Sequence {
         this.health = health;
         this.decisions = decisions;
         this.draft = new Draft();
-        this.hasWorkers = snapshot.origin().scopesFencing()
-                && health.nodes().stream().anyMatch(node -> node.report().node().worker());
     }
 
     /** Orders the steps. {@code assumingRunning} decides again if {@link StopsAfterProbes} asks for that. */
@@ -138,7 +135,7 @@ public final class Sequence {
                     && relation.thenAct().up()) {
                 awaitDeparture(work, relation.then(), then.of(relation.thenAct()));
             }
-            if (hasWorkers && relation.renewsWith(work)) {
+            if (snapshot.origin().stopsDependentsFirst() && relation.renewsWith(work)) {
                 stopBeforeRenewal(then.of(relation.thenAct().opposite()), first.of(relation.firstAct()));
             }
             Moving.order(draft, relation, first, then, counts);
@@ -177,8 +174,8 @@ public final class Sequence {
     }
 
     /**
-     * What depends on a lost worker's resource stops only after the fencing, when that resource has no stop left to
-     * order it by. Once the resource has started again, no plan would know that the restart is still due.
+     * A prerequisite that was fenced, or that a probe has found stopped, has no stop left to order its dependents by.
+     * Once it has started again, no plan would know that their restart is still due.
      */
     private void stopBeforeRenewal(List<Integer> stops, List<Integer> starts) {
         stops.stream()

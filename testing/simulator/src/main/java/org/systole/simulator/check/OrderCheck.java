@@ -12,6 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.operation.ResourceRecord;
 import org.systole.simulator.cluster.Machine;
 import org.systole.simulator.cluster.Observation;
 
@@ -86,6 +87,7 @@ public final class OrderCheck implements Check {
                     (configured, resource) -> activeDependent(configured, resource, seen.node(), promotion));
         }
         if (seen.detail().equals("start") && !active) {
+            report("order/restart", seen, (configured, resource) -> staleDependent(configured, resource, seen.node()));
             report("capacity/start", seen, (configured, resource) -> overload(configured, resource, machine));
         }
     }
@@ -200,6 +202,29 @@ public final class OrderCheck implements Check {
                 })
                 .findFirst()
                 .map(order -> "breaks the order '" + order + "'");
+    }
+
+    /** What has run on the previous instance of a prerequisite stops before the next one starts. */
+    private Optional<String> staleDependent(Configured configured, Resource resource, NodeId node) {
+        ClusterState decided = decidedIn.get(List.of(resource.id(), node.value()));
+        return configured
+                .dependentsOf(resource)
+                .filter(order -> order.kind() == Dependency.Kind.ORDER
+                        && !order.primaryPromoted()
+                        && !order.dependentPromoted()
+                        && !order.primary().isCloned()
+                        && order.primary().primitives().getLast().id().equals(resource.id())
+                        && !isDoubtful(order.dependent()))
+                .filter(order -> order.dependent().primitives().stream()
+                        .anyMatch(dependent -> facts.places(dependent.id(), false).stream()
+                                .anyMatch(place -> decided != null && isKnownToRun(decided, dependent, place))))
+                .findFirst()
+                .map(order -> "leaves the dependent of the order '" + order + "' running");
+    }
+
+    private static boolean isKnownToRun(ClusterState state, Resource primitive, NodeId node) {
+        ResourceRecord record = state.node(node).resources().get(new ResourceId(primitive.id()));
+        return record != null && record.runs();
     }
 
     /**
