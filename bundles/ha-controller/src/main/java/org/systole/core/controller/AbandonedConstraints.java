@@ -41,26 +41,26 @@ final class AbandonedConstraints {
         drill.ifPresent(found -> reasonToEndDrill(found).ifPresent(reason -> delete(found, "drill", reason)));
         for (Element found : moves) {
             MoveConstraint move = MoveConstraint.parse(found).orElseThrow();
-            absence(move.owner(), move.incarnation())
+            reasonToEnd(move.owner(), move.incarnation(), move.deadline())
                     .filter(_ -> plan.isPresent() && !isUnderWay(move, plan.get()))
                     .ifPresent(reason -> delete(found, "move", reason));
         }
     }
 
     private Optional<String> reasonToEndDrill(Element found) {
-        Optional<DrillConstraint> parsed = DrillConstraint.parse(found);
-        if (parsed.isEmpty()) {
-            return Optional.of("its constraint has no owner or no deadline");
-        }
-        return absence(parsed.get().owner(), parsed.get().incarnation())
-                .or(() -> Optional.of("its time limit has expired")
-                        .filter(_ -> known.at() >= parsed.get().deadline().getEpochSecond()));
+        return DrillConstraint.parse(found)
+                .map(parsed -> reasonToEnd(parsed.owner(), parsed.incarnation(), parsed.deadline().getEpochSecond()))
+                .orElse(Optional.of("its constraint has no owner or no deadline"));
     }
 
-    private Optional<String> absence(NodeId owner, long counter) {
+    /** During maintenance, an absent node is not declared lost. */
+    private Optional<String> reasonToEnd(NodeId owner, long counter, long deadline) {
         NodeRecord record = known.state.node(owner);
-        return record.online() && record.incarnation().stream().anyMatch(current -> current.counter() == counter)
-                ? Optional.empty()
+        boolean runs = record.online()
+                && record.incarnation().stream().anyMatch(current -> current.counter() == counter)
+                && (!known.inMaintenance() || known.view.members().containsKey(owner));
+        return runs
+                ? Optional.of("its time limit has expired").filter(_ -> known.at() >= deadline)
                 : Optional.of(owner + ", which ran the command, has left the cluster or restarted");
     }
 

@@ -85,7 +85,7 @@ class AbandonedConstraintsTest {
     @Test
     void theMoveOfALostNodeIsCompletedBeforeItsConstraintIsDeleted() {
         members = with(
-                new MoveConstraint("web", "node2", Members.NODE1, 1).element().toString());
+                new MoveConstraint("web", "node2", Members.NODE1, 1, 700).element().toString());
         ResourceId web = new ResourceId("web");
         Action start = new Action.ResourceAction(
                 Action.Operation.START, web, web, Members.NODE2, Duration.ZERO, Duration.ofSeconds(20));
@@ -97,6 +97,20 @@ class AbandonedConstraintsTest {
         abandoned.decide(plan(new Plan.Step(0, start, new TreeSet<>(), true, "", "")));
         assertThat(members.submitted()).isEmpty();
 
+        abandoned.decide(plan());
+        assertThat(constraintsAfterDeciding()).containsExactly("cli-ban-web-on-node3");
+    }
+
+    @Test
+    void aMoveWhoseCommandCouldNotDeleteItsConstraintEndsAtItsDeadline() {
+        members = with(new MoveConstraint("web", "node2", Members.NODE1, 1, 700).element().toString());
+        AbandonedConstraints abandoned = new AbandonedConstraints(members.known);
+
+        advanceTo(699);
+        abandoned.decide(plan());
+        assertThat(members.submitted()).isEmpty();
+
+        advanceTo(700);
         abandoned.decide(plan());
         assertThat(constraintsAfterDeciding()).containsExactly("cli-ban-web-on-node3");
     }

@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Failure;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.PendingActions;
 import org.systole.core.command.session.PendingWork;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
@@ -29,24 +29,29 @@ import org.systole.policy.Plan;
 /**
  * A move that waits until it is done and then cleans up after itself: where the resource would stay without the
  * constraint, the constraint is removed; where it would go back, it stays and the operator is told. Until then the
- * constraint is a {@link MoveConstraint}, which the coordinator deletes if this node fails.
+ * constraint is a {@link MoveConstraint}, which the coordinator deletes if this command cannot.
  */
 public final class PlannedMove {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
+
+    /** The time for the requests before and after the wait. */
+    private static final Duration MARGIN = Duration.ofSeconds(60);
 
     private final Session session;
     private final String id;
     private final String node;
     private final String constraint;
+    private final Duration patience;
     private final Element temporary;
 
     /** The constraint that an earlier move has kept, which returns if this one is cancelled. */
     private final Optional<Element> replaced;
 
-    private boolean failedThere;
+    private Optional<Failure> failedThere = Optional.empty();
+    private Optional<Map.Entry<Element, Plan>> planned = Optional.empty();
     private boolean cancelsWhenLate;
 
-    public PlannedMove(Session session, String id, String node) {
+    public PlannedMove(Session session, String id, String node) throws UsageError {
         this.session = session;
         this.id = id;
         this.node = node;
@@ -54,9 +59,11 @@ public final class PlannedMove {
         this.replaced = stored().filter(earlier -> MoveConstraint.parse(earlier).isEmpty())
                 .findFirst();
         NodeId self = session.snapshot().self();
+        this.patience = session.waitLimit(PATIENCE);
+        long deadline = session.clock().instant().plus(patience).plus(MARGIN).getEpochSecond();
         this.temporary = session.cluster()
                 .incarnation()
-                .map(own -> new MoveConstraint(id, node, self, own.counter()).element())
+                .map(own -> new MoveConstraint(id, node, self, own.counter(), deadline).element())
                 .orElseGet(() -> preference(id, node));
     }
 
@@ -88,10 +95,9 @@ public final class PlannedMove {
                             + ", so it cannot move to one node. To take an instance off its node, or to move the promoted role"
                             + " with --promoted, run: systole resource ban " + top.id() + " NODE");
         }
-        warnOfMissingAgents();
         requirePlanned();
         List<Failure> earlier = failuresThere();
-        // The rule's id names this node, and a preview's token must hold on every node.
+        // The rule's id names this node and a time, and a preview's token depends on neither.
         temporary.child("rule").ifPresent(rule -> session.effect().substitute(rule.id(), "move"));
         try {
             ResourceMoves.putForMove(session, ResourceMoves.banId(id, node), List.of(temporary));
@@ -108,10 +114,9 @@ public final class PlannedMove {
     }
 
     /** Changes the constraint before it prints, because the caller may be gone. */
-    private void finish(List<Failure> earlier) throws Refusal, UsageError {
-        Duration patience = session.waitLimit(PATIENCE);
+    private void finish(List<Failure> earlier) throws Refusal {
         long end = session.nanoTime() + patience.toNanos();
-        waitUntilThere(earlier, patience, end);
+        waitUntilThere(earlier, end);
         Optional<String> effect = effectOfRemoval();
         if (effect.isPresent()) {
             // A change of the configuration lets the services that this move has displaced choose their nodes again.
@@ -167,16 +172,6 @@ public final class PlannedMove {
         }
     }
 
-    private void warnOfMissingAgents() throws Refusal {
-        SortedSet<String> offered = session.snapshot().agents().getOrDefault(new NodeId(node), new TreeSet<>());
-        ResourceMoves.instances(session, id).stream()
-                .map(instance -> instance.agent())
-                .distinct()
-                .filter(agent -> !offered.isEmpty() && !AgentTemplate.covers(offered, agent))
-                .forEach(agent -> session.warn("Warning: " + node + " lacks the agent " + agent + ", so " + id
-                        + " cannot run there; install it first."));
-    }
-
     /** Otherwise the command would wait without a word for a start that the scheduler does not plan. */
     private void requirePlanned() throws Refusal {
         String ban = ResourceMoves.banId(id, node);
@@ -184,67 +179,123 @@ public final class PlannedMove {
                 .mapChildren(c -> c.id().equals(constraint) || c.id().equals(ban) ? null : c)
                 .and(preference(id, node)));
         SortedSet<String> places = places(plan);
-        if (!places.contains(node) && isBannedByFailures(plan)) {
-            throw new Refusal(
-                    ExitCode.UNSAFE,
-                    "Nothing was changed: " + id + " cannot run on " + node + " because of earlier failures. Fix their"
-                            + " cause, then run: systole resource cleanup " + id);
+        Optional<String> unfit = whyUnfit(plan);
+        if (unfit.isPresent()) {
+            throw new Refusal(ExitCode.UNSAFE, "Nothing was changed: " + unfit.get());
         } else if (!places.isEmpty() && !places.contains(node)) {
             session.warn("Warning: " + id + " cannot move to " + node + " now, so it moves when that becomes possible."
                     + " For the reason, run: systole why " + id + " " + node);
         }
     }
 
-    private boolean isBannedByFailures(Plan plan) throws Refusal {
-        List<String> members = ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id));
-        return plan.reasons().stream()
-                .filter(reason ->
-                        reason.rule().equals("FAIL-COUNT") && reason.node().equals(node))
-                .anyMatch(reason -> members.contains(reason.resource().value()));
+    /** What keeps the resource from the target until an operator repairs that node, with the remedy. */
+    private Optional<String> whyUnfit(Plan plan) throws Refusal {
+        if (places(plan).contains(node)) {
+            return Optional.empty();
+        }
+        List<String> members = members();
+        List<Plan.Reason> reasons = plan.reasons().stream()
+                .filter(reason -> reason.node().equals(node)
+                        && members.contains(ResourceTree.primitiveId(reason.resource().value())))
+                .toList();
+        return reasons.stream()
+                .filter(reason -> reason.rule().equals("AGENT-MISSING"))
+                .findFirst()
+                .map(reason -> node + " lacks the agent " + reason.object() + ", so " + id
+                        + " cannot run there; install it first.")
+                .or(() -> reasons.stream()
+                        .filter(reason -> reason.rule().equals("FAIL-COUNT"))
+                        .findFirst()
+                        .map(_ -> id + " cannot run on " + node + " because of earlier failures. Fix their cause,"
+                                + " then run: systole resource cleanup " + id));
+    }
+
+    private List<String> members() throws Refusal {
+        return ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id));
     }
 
     private List<Failure> failuresThere() throws Refusal {
-        List<String> members = ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id));
+        List<String> members = members();
         return FailedActions.unrecovered(session.snapshot()).stream()
                 .filter(failure -> failure.node().equals(node) && members.contains(failure.resource()))
                 .toList();
     }
 
     /** @param earlier the failures on the target before the move, which an operator may still clean up */
-    private void waitUntilThere(List<Failure> earlier, Duration patience, long end) throws Refusal {
+    private void waitUntilThere(List<Failure> earlier, long end) throws Refusal {
         boolean arrived = session.await(end, () -> {
-            List<Failure> failures = failuresThere();
-            failedThere |= !failures.isEmpty();
-            if (!earlier.containsAll(failures) && isBannedByFailures(planWith(kept -> kept))) {
-                cancelIfFailedThere(); // the cluster does not try again there
+            if (!there()) {
+                cancelIfHopeless(earlier);
             }
             return there();
         });
-        if (!arrived) {
-            cancelIfFailedThere();
-            if (cancelsWhenLate || !session.terminal().isConnected()) {
-                cancel();
-                throw new Refusal(
-                        ExitCode.TIMEOUT,
-                        id + " did not reach " + node + " in time, so the move was cancelled; see systole why " + id);
+        if (arrived) {
+            return;
+        }
+        // The constraint would send the resource back to the faulty node whenever its failure expires.
+        if (failedThere.isPresent()) {
+            throw cancelled(ExitCode.ERROR, describe(failedThere.get()));
+        }
+        if (cancelsWhenLate || !session.terminal().isConnected()) {
+            throw cancelled(ExitCode.TIMEOUT, id + " did not reach " + node + " in time");
+        }
+        keep();
+        throw new Refusal(
+                ExitCode.TIMEOUT,
+                id + " is not on " + node + " after " + patience.toSeconds()
+                        + "s. The move is still requested: systole why " + id
+                        + " shows what blocks it, and systole resource clear " + id + " cancels it.");
+    }
+
+    /** Only a caller who is still there may wait for a target that is merely unavailable. */
+    private void cancelIfHopeless(List<Failure> earlier) throws Refusal {
+        List<Failure> failures = failuresThere();
+        failedThere = failures.stream().findFirst().or(() -> failedThere);
+        boolean hasFailed = !earlier.containsAll(failures);
+        for (Failure failure : failures) {
+            // The cluster may try there again, because agents are deployed at run time.
+            if (!earlier.contains(failure) && failure.operation().rc() == ExitCode.NOT_INSTALLED.number()) {
+                throw cancelled(ExitCode.ERROR, describe(failure));
             }
-            keep();
-            throw new Refusal(
-                    ExitCode.TIMEOUT,
-                    id + " is not on " + node + " after " + patience.toSeconds()
-                            + "s. The move is still requested: systole why " + id
-                            + " shows what blocks it, and systole resource clear " + id + " cancels it.");
+        }
+        boolean abandoned = !session.terminal().isConnected() || !isStored();
+        PendingActions pending = PendingWork.of(session);
+        List<String> members = members();
+        boolean proceeds = pending.stall().isEmpty()
+                && (pending.other()
+                        || pending.resources().stream().map(ResourceTree::primitiveId).anyMatch(members::contains));
+        if (there() || (proceeds && !hasFailed && !abandoned)) {
+            return;
+        }
+        Plan plan = currentPlan();
+        boolean blocked = !places(plan).contains(node) || pending.stall().isPresent();
+        Optional<String> unfit = whyUnfit(plan);
+        if (hasFailed && blocked) {
+            throw cancelled(ExitCode.ERROR, describe(failedThere.orElseThrow()));
+        } else if (unfit.isPresent()) { // as when the probe before a live migration finds the agent not installed
+            cancel();
+            throw new Refusal(ExitCode.ERROR, "The move was cancelled: " + unfit.get());
+        } else if (abandoned && blocked) {
+            throw cancelled(ExitCode.ERROR, id + " cannot move to " + node + " any more");
         }
     }
 
-    /** The constraint would send the resource back to the faulty node whenever its failure expires. */
-    private void cancelIfFailedThere() throws Refusal {
-        if (failedThere) {
-            cancel();
-            throw new Refusal(
-                    ExitCode.TIMEOUT,
-                    id + " has failed on " + node + ", so the move was cancelled; see systole why " + id);
+    private String describe(Failure failure) {
+        return id + " has failed on " + node + " (" + FailedActions.resultAndReason(failure.operation()) + ")";
+    }
+
+    private Refusal cancelled(ExitCode code, String why) throws Refusal {
+        cancel();
+        return new Refusal(code, why + ", so the move was cancelled; see systole why " + id);
+    }
+
+    /** A move can wait for minutes, in which little changes. */
+    private Plan currentPlan() throws Refusal {
+        Element cib = session.cib();
+        if (planned.isEmpty() || !planned.get().getKey().equals(cib)) {
+            planned = Optional.of(Map.entry(cib, session.planFor(cib)));
         }
+        return planned.get().getValue();
     }
 
     /** Everything of the resource that is active is there, something is, and nothing is left to do for it. */
@@ -267,14 +318,14 @@ public final class PlannedMove {
         if (!places.isEmpty()) {
             return Optional.of("move to " + String.join(" ", places));
         }
-        return placement(without).size() >= placement(planWith(kept -> kept)).size()
+        return placement(without).size() >= placement(currentPlan()).size()
                 ? Optional.empty()
                 : Optional.of("stop");
     }
 
     /** The instances of the resource that have a node. Those of a clone are numbered. */
     private Map<ResourceId, SortedSet<NodeId>> placement(Plan plan) throws Refusal {
-        List<String> members = ResourceTree.primitivesIn(new ResourceTree(session.cib()).resource(id));
+        List<String> members = members();
         Map<ResourceId, SortedSet<NodeId>> own = new TreeMap<>(plan.placement());
         own.entrySet()
                 .removeIf(entry -> entry.getValue().isEmpty()

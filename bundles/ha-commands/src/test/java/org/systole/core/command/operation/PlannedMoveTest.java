@@ -168,7 +168,7 @@ class PlannedMoveTest {
                         : state)));
 
         assertThat(run("systole", "move", "server0", "node5", "--timeout", seconds))
-                .isEqualTo(ExitCode.TIMEOUT);
+                .isEqualTo(ExitCode.ERROR);
         assertThat(terminal.err()).contains("the move was cancelled");
         assertThat(constraint("cli-prefer-server0")).isEmpty();
     }
