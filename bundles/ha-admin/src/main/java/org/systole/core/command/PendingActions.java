@@ -2,9 +2,11 @@ package org.systole.core.command;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.systole.core.model.Stall;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -14,10 +16,15 @@ import org.systole.policy.Plan;
  * @param resources those with pending operations
  * @param other whether anything else is pending, such as a fencing or a shutdown
  * @param next what is waited for, in words; can be empty
+ * @param stall present if none of it can proceed without an operator
  */
-public record PendingActions(SortedSet<String> resources, boolean other, String next) {
+public record PendingActions(SortedSet<String> resources, boolean other, String next, Optional<Stall> stall) {
     public PendingActions {
         resources = Collections.unmodifiableSortedSet(new TreeSet<>(resources));
+    }
+
+    public PendingActions(SortedSet<String> resources, boolean other, String next) {
+        this(resources, other, next, Optional.empty());
     }
 
     /** Something that is no step of a plan. */
@@ -46,6 +53,10 @@ public record PendingActions(SortedSet<String> resources, boolean other, String 
     /** The same, with something else that comes first. */
     public PendingActions after(String what) {
         return new PendingActions(resources, true, what);
+    }
+
+    public PendingActions with(Optional<Stall> found) {
+        return new PendingActions(resources, other, next, found);
     }
 
     public boolean isEmpty() {

@@ -2,6 +2,7 @@ package org.systole.core.controller;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
@@ -40,6 +42,7 @@ import org.systole.core.controller.planning.Planning;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Stall;
 import org.systole.core.model.Wait;
 import org.systole.core.model.Wait.Kind;
 import org.systole.core.state.Brake;
@@ -119,7 +122,42 @@ public final class Coordinator {
     }
 
     Optional<PlanProgress> progress() {
-        return known.coordinating() ? planning.progress() : Optional.empty();
+        return known.coordinating() ? planning.progress(stall()) : Optional.empty();
+    }
+
+    /** Present if something waits for an operator, and nothing else is going on. */
+    private Optional<Stall> stall() {
+        if ((waits.isEmpty() && fencing.failedRounds().isEmpty())
+                || planning.advances(waits::postpones)
+                || blocked.hasPassingRefusal()) {
+            return Optional.empty();
+        }
+        SortedMap<NodeId, Integer> failing = new TreeMap<>(fencing.failedRounds());
+        // A wait for a fencing is the cause of those for starts, so it comes first.
+        List<Wait> listed = waits.all().stream()
+                .filter(wait -> wait.kind() != Kind.RETRY
+                        || !wait.nodes().stream().map(NodeId::new).allMatch(failing::containsKey))
+                .sorted(Comparator.comparing((Wait wait) -> wait.kind().action()).reversed())
+                .toList();
+        listed.stream()
+                .filter(wait -> wait.kind().action() == Wait.Action.FENCING)
+                .forEach(wait -> wait.nodes().forEach(node -> failing.remove(new NodeId(node))));
+        boolean fences = Stream.concat(
+                        known.state.fencings().keySet().stream(),
+                        planning.fences().keySet().stream()
+                                .filter(node -> Stream.of(Wait.Action.FENCING, Wait.Action.EXPULSION)
+                                        .noneMatch(action -> waits.postpones(action, node))))
+                .anyMatch(node -> !failing.containsKey(node));
+        if (fences || listed.stream().anyMatch(Wait::endsByItself)) {
+            return Optional.empty();
+        }
+        return failing.entrySet().stream()
+                .min(Map.Entry.comparingByValue())
+                .map(least -> new Stall(
+                        "all attempts to fence or unfence " + least.getKey() + " fail, and are repeated. For their"
+                                + " results, run: systole fence history",
+                        least.getValue()))
+                .or(() -> listed.stream().findFirst().map(wait -> new Stall(wait.text(), 0)));
     }
 
     public List<Wait> waits() {

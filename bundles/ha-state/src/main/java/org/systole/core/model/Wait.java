@@ -82,6 +82,11 @@ public record Wait(Kind kind, List<String> nodes, String reason, Optional<Instan
                 remedy.isEmpty() && kind.code != null ? kind.code.of("", reason).remedy() : remedy;
     }
 
+    /** Whether it ends without an operator. */
+    public boolean endsByItself() {
+        return deadline.isPresent() || kind == Kind.REJOINING || kind == Kind.DEVICE_BUSY;
+    }
+
     /** The problem as which the status reports this wait. The others are part of normal operation. */
     public Optional<Problem> problem() {
         String subject = kind == Kind.MAINTENANCE || kind == Kind.UNRECORDED_RESOURCE ? String.join(" ", nodes) : "";

@@ -38,6 +38,7 @@ import org.systole.core.command.SetAsideLogs;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.TestMessages;
 import org.systole.core.model.Incarnation;
+import org.systole.core.model.Stall;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.NotAllowed;
@@ -198,8 +199,11 @@ public final class GuardedCluster implements ClusterAccess {
         CompletableFuture<Optional<PendingActions>> all = cluster.pendingActions(timeout);
         return readsAll()
                 ? all
-                : all.thenApply(
-                        told -> told.map(pending -> new PendingActions(pending.resources(), pending.other(), "")));
+                : all.thenApply(told -> told.map(pending -> new PendingActions(
+                        pending.resources(),
+                        pending.other(),
+                        "",
+                        pending.stall().map(stall -> new Stall("see systole status", stall.failedRounds())))));
     }
 
     @Override

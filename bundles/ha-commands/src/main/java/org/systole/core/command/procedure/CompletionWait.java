@@ -18,6 +18,7 @@ import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Stall;
 
 /** {@code --wait}: runs a command, and then waits until the cluster has no actions pending. */
 public record CompletionWait(Session session) {
@@ -25,6 +26,9 @@ public record CompletionWait(Session session) {
 
     /** How long no action must be pending if no coordinator responds. It may know more than this node. */
     private static final Duration QUIET_TIME = Duration.ofMillis(300);
+
+    /** How long a stall must last. The coordinator may be about to learn of what ends it. */
+    private static final Duration STALL_TIME = Duration.ofSeconds(1);
 
     private static final long MIN_PAUSE_MILLIS = 5;
     private static final long MAX_PAUSE_MILLIS = 100;
@@ -73,11 +77,13 @@ public record CompletionWait(Session session) {
                 : Stream.empty();
     }
 
-    /** Waits until no actions are pending. */
+    /** Waits until no actions are pending, or until they need an operator. */
     public void await(Duration timeout) throws Refusal {
         long begun = session.nanoTime();
         long end = begun + timeout.toNanos();
         long idleSince = begun;
+        long stalledSince = begun;
+        int firstRounds = 0;
         boolean showsProgress = !session.isQuiet() && isOnScreen();
         String shown = "";
         while (!hasDrainedThisNode()) {
@@ -90,7 +96,18 @@ public record CompletionWait(Session session) {
             if (!pending.isEmpty()) {
                 idleSince = time;
             } else if (told.isPresent() || time - idleSince >= QUIET_TIME.toNanos()) {
+                pending.stall().ifPresent(stall -> session.warn("Warning: " + stall.reason()));
                 return;
+            }
+            int rounds = pending.stall().map(Stall::failedRounds).orElse(0);
+            firstRounds = firstRounds == 0 ? rounds : firstRounds;
+            // The device may just have been repaired, so a whole round of attempts must fail during this wait.
+            if (pending.stall().isEmpty()) {
+                stalledSince = time;
+            } else if (rounds == 0 ? time - stalledSince >= STALL_TIME.toNanos() : rounds > firstRounds + 1) {
+                throw new Refusal(
+                        ExitCode.ERROR,
+                        "The pending actions need an operator: " + pending.stall().get().reason());
             }
             if (showsProgress && !pending.next().isEmpty() && !pending.next().equals(shown)) {
                 shown = pending.next();

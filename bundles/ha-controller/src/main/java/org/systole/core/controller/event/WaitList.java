@@ -86,6 +86,10 @@ public final class WaitList {
                         && wait.getValue().contains(node));
     }
 
+    public boolean isEmpty() {
+        return waits.isEmpty();
+    }
+
     public List<Wait> all() {
         return waits.entrySet().stream()
                 .map(wait -> toWait(wait.getKey(), wait.getValue()))

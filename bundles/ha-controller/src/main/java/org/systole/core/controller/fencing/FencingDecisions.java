@@ -1,5 +1,6 @@
 package org.systole.core.controller.fencing;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,6 +44,7 @@ public final class FencingDecisions {
     private final InterruptedReboots interrupted;
     private final SortedMap<NodeId, Long> notBefore = new TreeMap<>();
     private final SortedMap<NodeId, Integer> tried = new TreeMap<>();
+    private final SortedMap<NodeId, Integer> failedRounds = new TreeMap<>();
 
     public FencingDecisions(Knowledge known) {
         this.known = known;
@@ -59,6 +61,11 @@ public final class FencingDecisions {
                         + " is down, but could not be switched off as requested. No resource waits for that. To end"
                         + " the attempts, switch it off and run: systole fence confirm " + target);
         return Stream.concat(stillOn, workerUnfencing.problems().stream()).toList();
+    }
+
+    /** The targets of the fencings that are being repeated, each with how often all possible attempts have failed. */
+    public SortedMap<NodeId, Integer> failedRounds() {
+        return Collections.unmodifiableSortedMap(failedRounds);
     }
 
     private boolean isToBeSwitchedOff(NodeId target) {
@@ -111,6 +118,7 @@ public final class FencingDecisions {
                 .filter(d -> !d.cuts() || isToBeSwitchedOff(d.target()))
                 .forEach(d -> due.putIfAbsent(d.target(), new Walk.Fence(d.how(), d.reason())));
         tried.keySet().retainAll(due.keySet());
+        failedRounds.keySet().removeIf(target -> vain(target) == 0);
         due.forEach((target, fence) -> {
             if (!known.state.fencings().containsKey(target) && !waits.postpones(Wait.Action.FENCING, target)) {
                 decide(target, fence, waits);
@@ -224,6 +232,9 @@ public final class FencingDecisions {
             notBefore.put(target, known.nowMillis + pause);
         }
         tried.put(target, vain);
+        if (vain >= round.tries().size()) {
+            failedRounds.put(target, vain / round.tries().size());
+        }
     }
 
     /** What an operator asked for is tried once all round; what the cluster needs is tried for ever. */

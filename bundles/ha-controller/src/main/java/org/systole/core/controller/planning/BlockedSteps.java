@@ -102,6 +102,17 @@ public final class BlockedSteps {
                 .forEach(why -> waits.add(Kind.OPERATION_REFUSED, List.of(), why, remedy, WaitList.ALREADY_REFUSED));
     }
 
+    /** Whether a step is refused that may well be admitted soon: only briefly, or while a node is still joining. */
+    public boolean hasPassingRefusal() {
+        return refused.values().stream().anyMatch(refusal -> known.nowMillis < refusal.reportAtMillis())
+                || (!refused.isEmpty()
+                        && known.state.nodes().values().stream()
+                                .anyMatch(node -> node.online()
+                                        && !node.witness()
+                                        && node.agents().isEmpty()
+                                        && known.view.members().containsKey(node.node())));
+    }
+
     /** The lasting refusals of {@link Admission} to activate a resource, or else all others. */
     private Stream<String> refusals(boolean toActivate) {
         List<String> all = refused.entrySet().stream()

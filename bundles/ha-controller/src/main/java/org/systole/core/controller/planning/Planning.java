@@ -19,6 +19,7 @@ import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.controller.event.PlanRequest;
 import org.systole.core.model.Problem;
+import org.systole.core.model.Stall;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
@@ -75,6 +76,8 @@ public final class Planning {
     private List<String> blocked = List.of();
     private List<Action.ClusterAction> chores = List.of();
     private final SortedMap<NodeId, Plan.Step> fencings = new TreeMap<>();
+    private boolean operating;
+    private List<Intent> due = List.of();
     private long restsUntil = Long.MIN_VALUE;
     private int inVain;
     private long madeAt;
@@ -105,9 +108,14 @@ public final class Planning {
         return Optional.ofNullable(plan);
     }
 
-    public Optional<PlanProgress> progress() {
+    public Optional<PlanProgress> progress(Optional<Stall> stall) {
         long index = base == known.state ? known.position.index() : baseIndex;
-        return newest().map(newest -> new PlanProgress(newest, index, baseEarly, notices.areOwed()));
+        return newest().map(newest -> new PlanProgress(newest, index, baseEarly, notices.areOwed(), stall));
+    }
+
+    /** Whether the newest plan has an operation in progress or a due one that does not wait, or omits a shutdown. */
+    public boolean advances(Predicate<Intent> waits) {
+        return operating || !baseEarly.isEmpty() || !due.stream().allMatch(waits);
     }
 
     /** Why no plan could be made, and what blocks steps of the newest one, which may be for an earlier state. */
@@ -242,6 +250,8 @@ public final class Planning {
         notices.planned(plan);
         migrationProbes.planned(base);
         walk = Walk.of(plan, notices.passed(plan), known.state, known.present(), known.brain, known.at());
+        due = walk.intents();
+        operating = plan.steps().stream().anyMatch(step -> step.inFlight() && !(step.action() instanceof Action.Fence));
         if (base == known.state
                 && walk.intents().isEmpty()
                 && plan.steps().stream().noneMatch(Plan.Step::inFlight)

@@ -12,6 +12,8 @@ import org.systole.api.model.NodeId;
 import org.systole.core.command.PendingActions;
 import org.systole.core.controller.planning.PlanProgress;
 import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Stall;
 import org.systole.core.model.Wait;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.service.NodeTimer;
@@ -74,10 +76,17 @@ public final class PendingActionsQuery implements NodeServices.Service {
     private void respond(CompletableFuture<PendingActions> response, long index) {
         NodeSnapshot seen = now.get();
         Optional<PlanProgress> progress = seen.progress().filter(newest -> newest.index() >= index);
+        // Below the level of 0.3.0, the leader makes no plan.
+        Optional<Stall> upgrade = seen.problems().stream()
+                .filter(problem -> problem.code() == ProblemCode.RECOVERY_BLOCKED && LogLevel.isLegacy(seen.state()))
+                .findFirst()
+                .map(problem -> new Stall(problem.cause() + ". " + problem.remedy(), 0));
         if (!seen.leadership().self() || !seen.votes().hasMajority()) {
             response.completeExceptionally(new IOException(seen.self() + " is not the coordinator"));
         } else if (progress.isPresent()) {
             response.complete(of(progress.get(), seen.state(), seen.waits()));
+        } else if (upgrade.isPresent()) {
+            response.complete(PendingActions.waitingFor("the upgrade of all nodes").with(upgrade));
         } else if (!response.isDone()) {
             timer.after(POLL, () -> respond(response, index));
         }
@@ -95,7 +104,8 @@ public final class PendingActionsQuery implements NodeServices.Service {
                 .or(() -> Optional.of("the notification of a clone")
                         .filter(_ -> !steps.other() && (progress.owesNotices() || state.isNotifying())))
                 .map(steps::after)
-                .orElse(steps);
+                .orElse(steps)
+                .with(progress.stall().filter(_ -> !state.isNotifying()));
     }
 
     /** The plan has no steps for the resources of an absent node until that is declared lost. */
@@ -112,17 +122,20 @@ public final class PendingActionsQuery implements NodeServices.Service {
                         String.valueOf(index),
                         String.valueOf(pending.other()),
                         String.join(" ", pending.resources()),
+                        pending.stall().map(stall -> String.valueOf(stall.failedRounds())).orElse(""),
+                        pending.stall().map(stall -> stall.reason().replace('\n', ' ')).orElse(""),
                         DiagnosticText.sanitize(pending.next()))
                 .getBytes(StandardCharsets.UTF_8);
     }
 
     /** The caller looks at the result next, so this node must show it. */
     private CompletableFuture<PendingActions> whenShown(byte[] response) {
-        String[] lines = new String(response, StandardCharsets.UTF_8).split("\n", 4);
+        String[] lines = new String(response, StandardCharsets.UTF_8).split("\n", 6);
         PendingActions pending = new PendingActions(
                 new TreeSet<>(lines[2].isEmpty() ? List.of() : List.of(lines[2].split(" "))),
                 Boolean.parseBoolean(lines[1]),
-                lines[3]);
+                lines[5],
+                lines[3].isEmpty() ? Optional.empty() : Optional.of(new Stall(lines[4], Integer.parseInt(lines[3]))));
         return own.whenShown(Long.parseLong(lines[0]), OwnChanges.PATIENCE)
                 .thenApply(shown -> shown ? pending : pending.after("this node to catch up with the cluster"));
     }

@@ -63,6 +63,10 @@ class PendingActionsQueryTest {
                 .join();
     }
 
+    private static PlanProgress progress(Set<NodeId> leaving, boolean owesNotices) {
+        return new PlanProgress(IDLE, 1, new TreeSet<>(leaving), owesNotices, Optional.empty());
+    }
+
     @Test
     void anOlderCoordinatorAndAMinorityCannotTell() {
         assertThat(ask(LogLevel.OLDEST_PEER, 3, Optional.of(LEADER))).isEmpty();
@@ -81,11 +85,10 @@ class PendingActionsQueryTest {
     void anEmptyPlanIsNotIdleBeforeAShutdownOrANotification() {
         ClusterState state = ClusterState.empty();
 
-        assertThat(PendingActionsQuery.of(
-                                new PlanProgress(IDLE, 1, new TreeSet<>(Set.of(SELF)), false), state, List.of())
+        assertThat(PendingActionsQuery.of(progress(Set.of(SELF), false), state, List.of())
                         .isEmpty())
                 .isFalse();
-        assertThat(PendingActionsQuery.of(new PlanProgress(IDLE, 1, new TreeSet<>(), true), state, List.of())
+        assertThat(PendingActionsQuery.of(progress(Set.of(), true), state, List.of())
                         .isEmpty())
                 .isFalse();
     }
@@ -93,7 +96,7 @@ class PendingActionsQueryTest {
     @Test
     void anAbsentNodeWithoutResourcesIsNotWaitedFor() {
         Wait startup = new Wait(Wait.Kind.STARTUP, List.of("node3"), "initdead", Optional.of(Instant.EPOCH), "");
-        PlanProgress idle = new PlanProgress(IDLE, 1, new TreeSet<>(), false);
+        PlanProgress idle = progress(Set.of(), false);
 
         assertThat(PendingActionsQuery.of(idle, ClusterState.empty(), List.of(startup))
                         .isEmpty())
