@@ -121,7 +121,7 @@ public final class FencingCheck implements Check {
                 }
                 if (seen.kind() == Observation.Kind.MIGRATED
                         && cluster.machine(node).faults.withoutProgram.contains(seen.resource())
-                        && facts.episode().steps.stream().noneMatch(step -> step.startsWith("remove-program"))) {
+                        && facts.episode().steps.stream().noneMatch(step -> step.startsWith("remove-\\w+"))) {
                     cluster.report("migrated-without-program", seen + ", where its stop must fail");
                 }
             }

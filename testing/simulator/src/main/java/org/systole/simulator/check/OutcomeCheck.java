@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.core.command.ExitCode;
 import org.systole.core.state.Entry;
 import org.systole.simulator.cluster.Observation;
 import org.systole.simulator.cluster.Shell;
@@ -19,7 +20,15 @@ public final class OutcomeCheck implements Check {
 
     private static final String MOVE = "systole move \\S+ \\S+";
 
+    /** Longer than any operation, and shorter than the limits of a wait and a move. */
+    private static final long IN_VAIN_MILLIS = 80_000;
+
     private final Facts facts;
+
+    private long stepBegan;
+
+    /** When an operation was last decided. Those of fence devices leave no observation. */
+    private long lastIntents;
 
     /** The fail counts of this episode, as node and resource. One can expire before a command ends. */
     private final Set<String> counted = new TreeSet<>();
@@ -30,7 +39,9 @@ public final class OutcomeCheck implements Check {
     public OutcomeCheck(Facts facts) {
         this.facts = facts;
         facts.cluster.log.listen((before, entry, after) -> {
-            if (entry instanceof Entry.Results results) {
+            if (entry instanceof Entry.Intents) {
+                lastIntents = facts.cluster.agenda.now();
+            } else if (entry instanceof Entry.Results results) {
                 after.node(results.node()).attributes().keySet().stream()
                         .filter(name -> name.startsWith("fail-count-"))
                         .forEach(name -> counted.add(results.node() + " " + name.replaceAll("^fail-count-|#.*", "")));
@@ -45,7 +56,18 @@ public final class OutcomeCheck implements Check {
     }
 
     @Override
+    public void beforeStep(Step step) {
+        stepBegan = facts.cluster.agenda.now();
+    }
+
+    @Override
     public void afterCommand(Step step, Shell.Result result) {
+        if (isAtStandstill() && shouldHaveEnded(step, result)) {
+            facts.cluster.report("waited-in-vain", "'" + step.text() + "' has waited although nothing could proceed");
+        }
+        if (step.startsWith(MOVE) && result.code() == ExitCode.TIMEOUT && result.errors().contains("has failed on")) {
+            facts.cluster.report("false-timeout", "'" + step.text() + "' reports a failure as a timeout");
+        }
         if (result.succeeded() && step.text().matches(".*\\$ systole (standby|drain) node\\d+ --wait")) {
             waitEnded = facts.episode().observations.size();
         }
@@ -68,6 +90,32 @@ public final class OutcomeCheck implements Check {
                 && !isDoneAtOnce(step)) {
             facts.cluster.report("not-done", "'" + step.text() + "' has exited with 0 without its effect");
         }
+    }
+
+    /** Whether nothing has happened for long, and the coordinator expects nothing to happen by itself. */
+    private boolean isAtStandstill() {
+        long since = facts.cluster.agenda.now() - IN_VAIN_MILLIS;
+        return Math.max(stepBegan, lastIntents) < since
+                && facts.episode().observations.stream()
+                        .noneMatch(seen -> seen.at() > since && seen.kind() != Observation.Kind.FENCE_COMMAND)
+                && !facts.cluster.isBusy()
+                && facts.cluster.processes().stream().allMatch(process -> process.controller().quorate())
+                && facts.cluster.processes().stream()
+                        .flatMap(process -> process.controller().waits().stream())
+                        .allMatch(wait -> wait.deadline().isEmpty());
+    }
+
+    /** Only a move whose caller is still there may wait for a target that has not failed meanwhile. */
+    private boolean shouldHaveEnded(Step step, Shell.Result result) {
+        return result.errors().contains("with actions still pending")
+                || (step.startsWith(MOVE)
+                        && ((result.errors().contains("has failed on") && hasFailedSinceStep())
+                                || result.errors().contains("lacks the agent")
+                                || result.code() == ExitCode.NOT_CONNECTED));
+    }
+
+    private boolean hasFailedSinceStep() {
+        return facts.episode().seen(Observation.Kind.FAILED).anyMatch(seen -> seen.at() >= stepBegan);
     }
 
     private boolean isMarked(List<String> words) {
@@ -119,6 +167,7 @@ public final class OutcomeCheck implements Check {
                 .map(step -> new Violation("not-done", "'" + step.text() + "' has exited with 0, and has no effect"))
                 .or(this::leftDisabled)
                 .or(this::leftPinned)
+                .or(this::leftArmed)
                 .or(this::stoppedEarly)
                 .or(this::waitEndedEarly);
     }
@@ -162,6 +211,19 @@ public final class OutcomeCheck implements Check {
                 .filter(_ -> !facts.configured().is("maintenance-mode"))
                 .findFirst()
                 .map(pin -> new Violation("left-pinned", pin.id() + " has outlasted its command"));
+    }
+
+    /** A move's temporary constraint outlasts its command only while a fencing delays the start. */
+    private Optional<Violation> leftArmed() {
+        return facts.configured()
+                .constraints("rsc_location")
+                .filter(pin -> pin.childOrEmpty("rule").id().startsWith("cli-move-"))
+                .filter(_ -> facts.unclean().isEmpty()
+                        && facts.cluster.processes().stream()
+                                .anyMatch(process -> process.controller().coordinating()
+                                        && process.controller().quorate()))
+                .findFirst()
+                .map(pin -> new Violation("left-armed", pin.id() + " has outlasted its command"));
     }
 
     /** A move to a node that is booting stops nothing before that node has probed the service. */

@@ -20,6 +20,9 @@ public final class AgentFaults {
     /** The resources whose agent exits with 5, because a program that it needs is missing. */
     public final SortedSet<String> withoutProgram = new TreeSet<>();
 
+    /** Those of {@link #withoutProgram} whose script cannot be executed at all. */
+    public final SortedSet<String> withoutInterpreter = new TreeSet<>();
+
     /** Whether the agents' plug-in is not deployed. */
     public boolean undeployed;
 
@@ -61,6 +64,7 @@ public final class AgentFaults {
         failures.clear();
         delays.clear();
         withoutProgram.clear();
+        withoutInterpreter.clear();
         undeployed = false;
         checksHang = false;
     }

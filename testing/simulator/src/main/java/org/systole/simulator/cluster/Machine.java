@@ -27,6 +27,9 @@ public final class Machine {
     /** The running processes of {@code systole reboot}. They end with the boot. */
     public final SortedSet<String> clients = new TreeSet<>();
 
+    /** How often the callers of the commands that were running here have gone, as with Ctrl-C. */
+    public int hangUps;
+
     /** When the watchdog resets the machine, if it was opened in this boot. */
     long watchdogDue;
     /** The resources whose last check on this failover target has timed out. */

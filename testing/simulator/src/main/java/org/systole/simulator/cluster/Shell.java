@@ -107,9 +107,10 @@ public final class Shell {
                 (program, bug) -> {
                     throw bug;
                 });
-        CapturingTerminal terminal = new CapturingTerminal(caller(user, access.users()), input);
+        CapturingTerminal terminal =
+                new CapturingTerminal(caller(user, access.users()), input, cluster.machine(node));
         ExitCode code = access.runAs(user, () -> commands.run(arguments, terminal));
-        boolean interrupted = Thread.interrupted();
+        boolean interrupted = Thread.interrupted() || !terminal.isConnected();
         Result result = new Result(
                 interrupted ? ExitCode.NOT_CONNECTED : code, terminal.output.toString(), terminal.errors.toString());
         cluster.trace(() -> ("exit " + result.code().number() + " of " + String.join(" ", arguments) + "\n"
@@ -166,10 +167,19 @@ public final class Shell {
         private final String input;
         private final StringBuilder output = new StringBuilder();
         private final StringBuilder errors = new StringBuilder();
+        private final Machine machine;
+        private final int earlierHangUps;
 
-        CapturingTerminal(Caller caller, String input) {
+        CapturingTerminal(Caller caller, String input, Machine machine) {
             this.caller = caller;
             this.input = input;
+            this.machine = machine;
+            this.earlierHangUps = machine.hangUps;
+        }
+
+        @Override
+        public boolean isConnected() {
+            return machine.hangUps == earlierHangUps;
         }
 
         @Override

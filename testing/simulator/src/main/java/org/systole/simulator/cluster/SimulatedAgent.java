@@ -82,12 +82,19 @@ public final class SimulatedAgent {
         boolean fails = machine.faults.takeFailure(call.resource(), call.action());
         requireSecret(call);
         requireOwnSecret(call);
+        boolean unexecuted = machine.faults.withoutInterpreter.contains(call.resource());
+        if (unexecuted && call.action().equals("stop") && !machine.runs(call.resource())) {
+            return exit(OK); // as after a start that was never executed
+        }
         int code = machine.faults.withoutProgram.contains(call.resource()) ? NOT_INSTALLED : execute(call, fails);
         boolean expected = code == OK
                 || code == PROMOTED
                 || (code == NOT_RUNNING && call.action().equals("probe"));
         if (!expected && !repeatsFailure(call, code)) {
             cluster.record(Observation.Kind.FAILED, machine.node, call.resource(), call.action());
+        }
+        if (unexecuted) {
+            return new Event.Execution(false, OperationRecord.Ended.NOT_INSTALLED, code, "no interpreter", 10);
         }
         writeAttributes(call);
         if (code == OK && call.action().matches("start|reload-agent")) {

@@ -25,6 +25,7 @@ final class FaultEvents {
                 whileFenced(moment -> "isolate " + moment.victim() + moment.dice.maybe(0.3, " " + moment.node()))
                         .times(2),
                 whileFenced(moment -> "unplug " + moment.victim()),
+                EventKind.of(moment -> moment.command("systole wait")),
                 EventKind.of(moment -> "wait " + moment.dice.between(10, 90)));
     }
 
@@ -62,6 +63,7 @@ final class FaultEvents {
                                         + " " + moment.dice.between(2, 15) + "000"))
                         .times(2),
                 EventKind.ifPossible(moment -> moment.running().map(instance -> "remove-program " + instance)),
+                EventKind.ifPossible(moment -> moment.anywhere().map(instance -> "remove-interpreter " + instance)),
                 EventKind.of(moment -> "undeploy " + moment.node()));
     }
 

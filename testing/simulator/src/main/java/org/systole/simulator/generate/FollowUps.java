@@ -42,7 +42,13 @@ final class FollowUps {
         }
         Matcher move = PLANNED_MOVE.matcher(previous);
         if (move.matches() && moment.cluster.isBusy() && moment.dice.chance(0.3)) {
-            return Optional.of("power-cut " + move.group(1));
+            return Optional.of(moment.dice.oneOf("power-cut ", "hang-up ") + move.group(1));
+        }
+        if (previous.startsWith("hang-up ")) {
+            return moment.dice.chance(0.5)
+                    ? Optional.of(moment.command(
+                            moment.dice.oneOf("systole standby " + moment.involved(), "systole maintenance on")))
+                    : moment.dice.pick(ResourceEvents.redirections()).draw().apply(moment);
         }
         if (MOVE.matcher(previous).matches() && moment.cluster.isBusy()) {
             return moment.dice.pick(ResourceEvents.redirections()).draw().apply(moment);

@@ -80,6 +80,7 @@ public final class Faults {
         add(
                 "pause NODE MILLISECONDS",
                 (cluster, given) -> cluster.process(given.node()).ifPresent(process -> process.pause(given.number(1))));
+        add("hang-up NODE", (cluster, given) -> cluster.machine(given.node()).hangUps++);
         add("isolate NODE...", (cluster, given) -> isolate(cluster, given.nodes(), true));
         add("unplug NODE", (cluster, given) -> isolate(cluster, given.nodes(), false));
         add(
@@ -147,6 +148,10 @@ public final class Faults {
                 "remove-program NODE RESOURCE",
                 (cluster, given) ->
                         cluster.machine(given.node()).faults.withoutProgram.add(given.text(1)));
+        add("remove-interpreter NODE RESOURCE", (cluster, given) -> {
+            cluster.machine(given.node()).faults.withoutProgram.add(given.text(1));
+            cluster.machine(given.node()).faults.withoutInterpreter.add(given.text(1));
+        });
         add("start-by-hand NODE RESOURCE", (cluster, given) -> cluster.startService(given.node(), given.text(1)));
         add("hang-checks NODE", (cluster, given) -> cluster.machine(given.node()).faults.checksHang = true);
         add("undeploy NODE", (cluster, given) -> {
