@@ -22,7 +22,7 @@ final class ClusterOptionRows {
             maintenance-mode | boolean | false | DateRuleEffectsTest#aMaintenanceWindowOpensAndClosesWithoutAnyChange | Whether all resources are in maintenance mode: the cluster does not start, stop or monitor them.
             stop-all-resources | boolean | false | ClusterOptionEffectsTest#stopAllResourcesStopsEverything | Whether all resources are stopped.
             symmetric-cluster | boolean | true | ClusterOptionEffectsTest#anAsymmetricClusterRunsOnlyWhatIsAllowedSomewhere | Whether a resource may run on a node that no constraint names.
-            start-failure-is-fatal | boolean | true | ClusterOptionEffectsTest#aFailedStartIsRetriedInPlaceUnlessItIsFatal | Whether one failed start bans the resource from the node.
+            start-failure-is-fatal | boolean | true | ClusterOptionEffectsTest#aFailedStartIsRetriedInPlaceUnlessItIsFatal | Whether one failed start bans the resource from the node. The exit codes 2 to 6 always do.
             failure-retry | boolean | true | LastResortRecoveryTest#aClusterWithoutTheOptionOnlyOffersIt | Whether a resource that can run nowhere because of earlier failures is retried with a growing delay.
             enable-startup-probes | boolean | true | no effect | Resources are always probed, because nothing may start while it could be running elsewhere.
             stop-removed-resources stop-orphan-resources | boolean | true | ClusterOptionEffectsTest#aDeletedResourceIsStoppedUnlessTheOptionSaysOtherwise | Whether a resource that is deleted while it runs is stopped.

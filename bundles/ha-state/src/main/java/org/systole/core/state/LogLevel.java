@@ -69,6 +69,9 @@ public final class LogLevel {
     /** Every coordinator tells other nodes what it still has to do. */
     public static final int PENDING_ACTIONS_QUERY = 7;
 
+    /** A start that fails with a hard error bans the node, whatever {@code start-failure-is-fatal} says. */
+    public static final int FATAL_HARD_ERRORS = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

@@ -1,5 +1,6 @@
 package org.systole.core.state.machine;
 
+import org.systole.api.agent.ResourceAgent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -387,11 +388,19 @@ public class History {
     private void count(Entry.Result result) {
         String suffix = result.resource() + "#" + result.operation() + "_" + result.intervalMillis();
         boolean fatal = result.operation().equals("stop")
-                || result.operation().equals("start") && state.isEnabled("start-failure-is-fatal", true);
+                || (result.operation().equals("start")
+                        && (state.isEnabled("start-failure-is-fatal", true) || isHardError(result)));
         String before = node.attributes().getOrDefault("fail-count-" + suffix, "0");
         String now = fatal || before.equals("INFINITY") ? "INFINITY" : incremented(before);
         node = node.withAttribute("fail-count-" + suffix, Optional.of(now))
                 .withAttribute("last-failure-" + suffix, Optional.of(String.valueOf(at)));
+    }
+
+    /** The scheduler moves a resource away after such a result, so a retry would send it to and fro without end. */
+    private boolean isHardError(Entry.Result result) {
+        return state.level() >= LogLevel.FATAL_HARD_ERRORS
+                && result.rc() >= ResourceAgent.Status.INVALID_PARAMETER.code()
+                && result.rc() <= ResourceAgent.Status.NOT_CONFIGURED.code();
     }
 
     /** An operator can set the attribute to any text. */
