@@ -1,5 +1,6 @@
 package org.systole.core.node;
 
+import org.systole.core.state.report.LostCarriers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -93,7 +94,9 @@ final class LinkMonitor {
         NodeRecord node = snapshot.state().nodes().get(self);
         if (node == null
                 || !node.online()
-                || (isIdle(snapshot) && !node.attributes().containsKey(LinkFailover.ATTRIBUTE))) {
+                || (isIdle(snapshot)
+                        && !node.attributes().containsKey(LinkFailover.ATTRIBUTE)
+                        && !node.attributes().containsKey(LostCarriers.ATTRIBUTE))) {
             return;
         }
         AllowedNodes allowed = allowedNodes(snapshot);
@@ -110,7 +113,17 @@ final class LinkMonitor {
                         Duration.ofNanos(System.nanoTime()),
                         snapshot.time()))
                 .forEach(resource -> clearFailures(cluster, resource));
-        publish(cluster, snapshot, LinkFailover.encode(dead.keySet()));
+        SortedMap<ResourceId, String> withoutCarrier = new TreeMap<>();
+        dead.forEach((resource, link) -> {
+            if (link.state() == State.NO_CARRIER) {
+                withoutCarrier.put(resource, link.device());
+            }
+        });
+        if (publishing.isDone() && snapshot.quorate()) {
+            publishing = CompletableFuture.allOf(
+                    publish(cluster, node, LinkFailover.ATTRIBUTE, LinkFailover.encode(dead.keySet())),
+                    publish(cluster, node, LostCarriers.ATTRIBUTE, LostCarriers.encode(withoutCarrier)));
+        }
         monitorChanges(node, dead);
         problems = problems(snapshot, allowed, dead);
         try {
@@ -152,13 +165,12 @@ final class LinkMonitor {
         return snapshot.state().node(self).witness() ? List.of() : current.resources();
     }
 
-    private void publish(AgentAttributes.Cluster cluster, NodeSnapshot snapshot, String dead) {
-        String published = snapshot.state().node(self).attributes().getOrDefault(LinkFailover.ATTRIBUTE, "");
-        if (publishing.isDone() && snapshot.quorate() && !dead.equals(published)) {
-            Optional<String> value = Optional.of(dead).filter(text -> !text.isEmpty());
-            publishing = cluster.submit(
-                    new Verb.SetTransientAttribute(self, LinkFailover.ATTRIBUTE, value, ORIGIN), SUBMIT_LIMIT);
+    private CompletableFuture<?> publish(AgentAttributes.Cluster cluster, NodeRecord node, String name, String text) {
+        if (text.equals(node.attributes().getOrDefault(name, ""))) {
+            return CompletableFuture.completedFuture(null);
         }
+        Optional<String> value = Optional.of(text).filter(any -> !any.isEmpty());
+        return cluster.submit(new Verb.SetTransientAttribute(self, name, value, ORIGIN), SUBMIT_LIMIT);
     }
 
     /** The agent must see a loss and its end, so that it announces the address, and must learn when it has to fail. */

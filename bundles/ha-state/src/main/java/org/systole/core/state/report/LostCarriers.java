@@ -1,0 +1,42 @@
+package org.systole.core.state.report;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.systole.api.model.ResourceId;
+import org.systole.core.state.NodeRecord;
+
+/**
+ * The address resources whose network device has no carrier on a node, so that clients cannot reach them there. A
+ * device or subnet that is missing is not listed, because another resource may create it.
+ */
+public final class LostCarriers {
+    /** The node attribute that holds the encoded report. */
+    public static final String ATTRIBUTE = NodeRecord.PRIVATE + "dead-links:no-carrier";
+
+    private LostCarriers() {}
+
+    /** The devices by primitive, as the node has published them. */
+    public static SortedMap<ResourceId, String> of(NodeRecord node) {
+        String text = node.attributes().get(ATTRIBUTE);
+        if (text == null) {
+            return Collections.emptySortedMap();
+        }
+        SortedMap<ResourceId, String> devices = new TreeMap<>();
+        for (String pair : text.split("\\s+", -1)) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length == 2 && !parts[0].isBlank()) {
+                devices.put(new ResourceId(parts[0]), parts[1]);
+            }
+        }
+        return devices;
+    }
+
+    /** Empty if all devices have a carrier. */
+    public static String encode(SortedMap<ResourceId, String> devices) {
+        return devices.entrySet().stream()
+                .map(entry -> entry.getKey() + "=" + entry.getValue())
+                .collect(Collectors.joining(" "));
+    }
+}
