@@ -39,14 +39,14 @@ final class RequiredProbes {
         List<Action.ResourceAction> probes = new ArrayList<>();
         Predicate<NodeRecord> mayBeActive = state.mayBeActive(action.resource());
         boolean exclusive = state.facts().exclusive(action.resource());
-        for (NodeRecord node : state.nodes().values()) {
-            boolean concerned = node.node().equals(action.node())
+        List<NodeId> involved = new ArrayList<>(List.of(action.node()));
+        if (migrates) {
+            involved.addAll(plan.placement().getOrDefault(action.instance(), new TreeSet<>()));
+        }
+        for (NodeRecord node : state.nodesConcerning(action.resource(), involved)) {
+            boolean concerned = involved.contains(node.node())
                     || ((migrates || exclusive) && mayBeActive.test(node))
-                    || node.awaitsProbeOf(action.resource())
-                    || (migrates
-                            && plan.placement()
-                                    .getOrDefault(action.instance(), new TreeSet<>())
-                                    .contains(node.node()));
+                    || node.awaitsProbeOf(action.resource());
             if (concerned && isUnprobed(node, action)) {
                 state.view()
                         .primitive(action.resource())

@@ -34,6 +34,17 @@ public record Incarnation(String uuid, String boot, long counter) {
         return new Incarnation(parts[0], parts[1], Long.parseLong(parts[2]));
     }
 
+    /** As a record's own, which costs several times as much; each event compares those of all members. */
+    @Override
+    public boolean equals(Object other) {
+        return this == other || (other instanceof Incarnation o && counter == o.counter && sameBoot(o));
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * (31 * uuid.hashCode() + boot.hashCode()) + Long.hashCode(counter);
+    }
+
     @Override
     public String toString() {
         return uuid + "/" + boot + "/" + counter;

@@ -1,10 +1,12 @@
 package org.systole.core.state;
 
 import java.time.Instant;
-import java.util.Collections;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -12,6 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibVersion;
@@ -75,10 +78,7 @@ public record ClusterState(
         Objects.requireNonNull(configuration);
         Objects.requireNonNull(version);
         Objects.requireNonNull(lastChange);
-        // A map that is unmodifiable already comes from the previous state.
-        if (Collections.unmodifiableSortedMap(nodes) != nodes) {
-            nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
-        }
+        nodes = IndexedMap.of(nodes);
         Objects.requireNonNull(roll);
         Objects.requireNonNull(tickets);
         Objects.requireNonNull(secrets);
@@ -156,11 +156,49 @@ public record ClusterState(
         };
     }
 
+    /** The nodes that have a record of the resource, in order. */
+    public List<NodeRecord> nodesWithRecordOf(ResourceId resource) {
+        return nodesAt(positionsWithRecordOf(resource));
+    }
+
+    /**
+     * The nodes in the resource's scope, those with a record of it, and the further ones, in order. On no other node
+     * {@link #mayBeActive may it be active}.
+     */
+    public List<NodeRecord> nodesConcerning(ResourceId resource, Collection<NodeId> further) {
+        Optional<Set<NodeId>> scope = facts.scope(resource);
+        if (scope.isEmpty()) {
+            return List.copyOf(nodes.values());
+        }
+        BitSet positions = positionsWithRecordOf(resource);
+        Stream.concat(scope.get().stream(), further.stream())
+                .mapToInt(IndexedMap.of(nodes)::positionOf)
+                .filter(position -> position >= 0)
+                .forEach(positions::set);
+        return nodesAt(positions);
+    }
+
+    private BitSet positionsWithRecordOf(ResourceId resource) {
+        IndexedMap<NodeId, NodeRecord> all = IndexedMap.of(nodes);
+        BitSet positions = new BitSet();
+        for (int i = 0; i < all.size(); i++) {
+            if (ResourceRecords.of(all.valueAt(i).resources()).containsKey(resource)) {
+                positions.set(i);
+            }
+        }
+        return positions;
+    }
+
+    private List<NodeRecord> nodesAt(BitSet positions) {
+        return positions.stream().mapToObj(IndexedMap.of(nodes)::valueAt).toList();
+    }
+
     /** The node that has sent the resource to this one and not stopped it yet; empty for none. */
     public Optional<NodeId> sender(ResourceId resource, NodeId target) {
-        return nodes.values().stream()
-                .filter(n -> Optional.ofNullable(n.resources().get(resource))
-                        .flatMap(r -> r.sentTo(resource))
+        return nodesWithRecordOf(resource).stream()
+                .filter(n -> n.resources()
+                        .get(resource)
+                        .sentTo(resource)
                         .filter(target::equals)
                         .isPresent())
                 .map(NodeRecord::node)
@@ -325,9 +363,7 @@ public record ClusterState(
     }
 
     public ClusterState withNode(NodeRecord record) {
-        TreeMap<NodeId, NodeRecord> all = new TreeMap<>(nodes);
-        all.put(record.node(), record);
-        return withNodes(all);
+        return withNodes(IndexedMap.of(nodes).with(record.node(), record));
     }
 
     public ClusterState mapNodes(UnaryOperator<NodeRecord> function) {
@@ -341,9 +377,7 @@ public record ClusterState(
     }
 
     public ClusterState without(NodeId node) {
-        TreeMap<NodeId, NodeRecord> all = new TreeMap<>(nodes);
-        all.remove(node);
-        return withNodes(all);
+        return withNodes(IndexedMap.of(nodes).without(node));
     }
 
     public ClusterState withRoll(Roll now) {

@@ -2,7 +2,6 @@ package org.systole.core.state;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -74,7 +73,7 @@ public record NodeRecord(
         Objects.requireNonNull(why);
         Objects.requireNonNull(fencingEffect);
         resources = ResourceRecords.of(resources);
-        attributes = Collections.unmodifiableSortedMap(new TreeMap<>(attributes));
+        attributes = IndexedMap.of(attributes);
     }
 
     public static NodeRecord unseen(NodeId node) {

@@ -31,16 +31,34 @@ public final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecor
     private final List<Page> pages;
     private final int size;
 
+    /** A Bloom filter of the IDs, so that a search through all nodes skips those with only a few other records. */
+    private final long filter;
+
     private ResourceRecords(List<Page> pages, int size) {
         this.pages = pages;
         this.size = size;
+        this.filter = size > Long.SIZE ? -1L : filterOf(pages);
+    }
+
+    private static long filterOf(List<Page> pages) {
+        long filter = 0;
+        for (Page page : pages) {
+            for (int i = 0; i < page.records.size(); i++) {
+                filter |= bitOf(page.records.keyAt(i));
+            }
+        }
+        return filter;
+    }
+
+    private static long bitOf(ResourceId id) {
+        return 1L << (id.hashCode() & (Long.SIZE - 1));
     }
 
     /** Records that follow each other, one at least. */
     private static final class Page {
         private static final int KINDS = Unusual.values().length;
 
-        private final TreeMap<ResourceId, ResourceRecord> records;
+        private final IndexedMap<ResourceId, ResourceRecord> records;
         private final ResourceId first;
 
         /** Looked for when it is asked; threads may look twice. */
@@ -48,7 +66,7 @@ public final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecor
 
         private volatile List<String> agents;
 
-        Page(TreeMap<ResourceId, ResourceRecord> records) {
+        Page(IndexedMap<ResourceId, ResourceRecord> records) {
             this.records = records;
             this.first = records.firstKey();
         }
@@ -84,22 +102,17 @@ public final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecor
         if (records instanceof ResourceRecords already) {
             return already;
         }
-        return records.isEmpty() ? NONE : new ResourceRecords(cut(new TreeMap<>(records)), records.size());
+        return records.isEmpty() ? NONE : new ResourceRecords(cut(IndexedMap.of(records)), records.size());
     }
 
-    /** @param records nobody else's */
-    private static List<Page> cut(TreeMap<ResourceId, ResourceRecord> records) {
+    private static List<Page> cut(IndexedMap<ResourceId, ResourceRecord> records) {
         List<Page> pages = new ArrayList<>();
-        while (records.size() > MOST) {
-            TreeMap<ResourceId, ResourceRecord> half = new TreeMap<>();
-            while (half.size() < MOST / 2) {
-                Map.Entry<ResourceId, ResourceRecord> next = records.pollFirstEntry();
-                half.put(next.getKey(), next.getValue());
-            }
-            pages.add(new Page(half));
+        int from = 0;
+        for (; records.size() - from > MOST; from += MOST / 2) {
+            pages.add(new Page(records.slice(from, from + MOST / 2)));
         }
         if (!records.isEmpty()) {
-            pages.add(new Page(records));
+            pages.add(new Page(from == 0 ? records : records.slice(from, records.size())));
         }
         return pages;
     }
@@ -124,9 +137,7 @@ public final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecor
             return of(new TreeMap<>(Map.of(id, record)));
         }
         int place = place(id);
-        TreeMap<ResourceId, ResourceRecord> next = new TreeMap<>(pages.get(place).records);
-        next.put(id, record);
-        return replaced(place, next);
+        return replaced(place, pages.get(place).records.with(id, record));
     }
 
     public ResourceRecords without(ResourceId id) {
@@ -134,12 +145,10 @@ public final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecor
             return this;
         }
         int place = place(id);
-        TreeMap<ResourceId, ResourceRecord> next = new TreeMap<>(pages.get(place).records);
-        next.remove(id);
-        return replaced(place, next);
+        return replaced(place, pages.get(place).records.without(id));
     }
 
-    private ResourceRecords replaced(int place, TreeMap<ResourceId, ResourceRecord> next) {
+    private ResourceRecords replaced(int place, IndexedMap<ResourceId, ResourceRecord> next) {
         List<Page> all = new ArrayList<>(pages);
         int more = next.size() - all.remove(place).records.size();
         all.addAll(place, cut(next));
@@ -152,34 +161,24 @@ public final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecor
         if (before == this) {
             return changed;
         }
-        Iterator<Map.Entry<ResourceId, ResourceRecord>> earlier = before.outside(this);
-        Iterator<Map.Entry<ResourceId, ResourceRecord>> later = outside(before);
-        Map.Entry<ResourceId, ResourceRecord> was = next(earlier);
-        Map.Entry<ResourceId, ResourceRecord> now = next(later);
-        while (was != null || now != null) {
-            int order = was == null ? 1 : now == null ? -1 : was.getKey().compareTo(now.getKey());
-            if (order != 0 || was.getValue() != now.getValue()) {
-                changed.add((order < 0 ? was : now).getKey());
-            }
-            was = order <= 0 ? next(earlier) : was;
-            now = order >= 0 ? next(later) : now;
-        }
+        addChanged(before, changed);
+        before.addChanged(this, changed);
         return changed;
     }
 
-    private static <T> T next(Iterator<T> iterator) {
-        return iterator.hasNext() ? iterator.next() : null;
-    }
-
-    /** The records on the pages that the other map does not share, in order. */
-    private Iterator<Map.Entry<ResourceId, ResourceRecord>> outside(ResourceRecords other) {
-        List<Map.Entry<ResourceId, ResourceRecord>> records = new ArrayList<>();
+    /** Adds the resources whose record the other map lacks. It skips the pages that both share. */
+    @SuppressWarnings("ReferenceEquality") // an unchanged record is the same object
+    private void addChanged(ResourceRecords other, SortedSet<ResourceId> changed) {
         for (Page page : pages) {
-            if (other.pages.isEmpty() || other.pages.get(other.place(page.first)) != page) {
-                records.addAll(page.records.entrySet());
+            Page there = other.pages.isEmpty() ? null : other.pages.get(other.place(page.first));
+            boolean sameKeys = there != null && there.records.sharesKeysWith(page.records);
+            for (int i = 0; there != page && i < page.records.size(); i++) {
+                ResourceId id = page.records.keyAt(i);
+                if (page.records.valueAt(i) != (sameKeys ? there.records.valueAt(i) : other.get(id))) {
+                    changed.add(id);
+                }
             }
         }
-        return records.iterator();
     }
 
     /** The agents of all records, some of them several times. */
@@ -199,7 +198,7 @@ public final class ResourceRecords extends AbstractMap<ResourceId, ResourceRecor
 
     @Override
     public ResourceRecord get(Object key) {
-        return key instanceof ResourceId id && !pages.isEmpty()
+        return key instanceof ResourceId id && (filter & bitOf(id)) != 0
                 ? pages.get(place(id)).records.get(id)
                 : null;
     }

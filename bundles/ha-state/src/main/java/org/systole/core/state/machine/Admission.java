@@ -209,9 +209,8 @@ public class Admission {
     /** An uncounted node whose instance counts towards a {@code clone-max} that the other nodes have used up. */
     private static Optional<NodeId> reachesCloneMax(
             ClusterState state, Intent intent, Predicate<NodeRecord> uncounted) {
-        List<NodeRecord> others = state.nodes().values().stream()
+        List<NodeRecord> others = state.nodesWithRecordOf(intent.resource()).stream()
                 .filter(other -> !other.node().equals(intent.node()))
-                .filter(other -> other.resources().containsKey(intent.resource()))
                 .filter(state.mayBeActive(intent.resource()))
                 .toList();
         return others.stream()
@@ -288,7 +287,7 @@ public class Admission {
 
     /** Where else the resource is, or may be, active: a sentence for the first such node. */
     private static Optional<String> elsewhere(ClusterState state, ResourceId resource, Set<NodeId> except) {
-        return state.nodes().values().stream()
+        return state.nodesConcerning(resource, List.of()).stream()
                 .filter(n -> !except.contains(n.node()))
                 .filter(state.mayBeActive(resource))
                 .findFirst()

@@ -27,9 +27,10 @@ final class LiveMigration {
 
     /** Who is sending the resource to the node of the intent now; while that is so, nothing else is done there. */
     static Optional<NodeId> sender(ClusterState state, Intent intent) {
-        return state.nodes().values().stream()
-                .filter(n -> Optional.ofNullable(n.resources().get(intent.resource()))
-                        .flatMap(ResourceRecord::pending)
+        return state.nodesWithRecordOf(intent.resource()).stream()
+                .filter(n -> n.resources()
+                        .get(intent.resource())
+                        .pending()
                         .filter(p -> sendsTo(p.intent(), intent.node()))
                         .isPresent())
                 .map(NodeRecord::node)
