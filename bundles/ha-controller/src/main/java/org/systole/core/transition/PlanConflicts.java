@@ -1,10 +1,11 @@
 package org.systole.core.transition;
 
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
@@ -30,8 +31,8 @@ public final class PlanConflicts {
      * resource that a probe has found since.
      */
     public static boolean exist(Plan plan, ClusterState base, ClusterState now) {
-        Set<ResourceId> changed = new TreeSet<>();
-        Set<String> begun = new TreeSet<>();
+        Set<ResourceId> changed = new LinkedHashSet<>();
+        Set<Begun> begun = new LinkedHashSet<>();
         for (NodeRecord node : now.nodes().values()) {
             NodeRecord before = base.node(node.node());
             for (ResourceId resource : node.changedSince(before)) {
@@ -41,7 +42,7 @@ public final class PlanConflicts {
                 changed.add(resource);
                 newOperation(before.resources().get(resource), node.resources().get(resource))
                         .filter(ORDERED::contains)
-                        .ifPresent(operation -> begun.add(key(operation, resource, node.node())));
+                        .ifPresent(operation -> begun.add(new Begun(operation, resource, node.node())));
             }
         }
         if (begun.isEmpty()) {
@@ -51,7 +52,7 @@ public final class PlanConflicts {
         for (Plan.Step step : plan.steps()) {
             if (step.action() instanceof Action.ResourceAction action
                     && step.blocked().isEmpty()
-                    && begun.remove(key(action.operation().key(), action.resource(), action.node()))) {
+                    && begun.remove(new Begun(action.operation().key(), action.resource(), action.node()))) {
                 required.add(step.id());
             }
         }
@@ -59,7 +60,8 @@ public final class PlanConflicts {
     }
 
     private static boolean waitsForUnchanged(Plan plan, Deque<Integer> required, Set<ResourceId> changed) {
-        Set<Integer> seen = new TreeSet<>(required);
+        BitSet seen = new BitSet();
+        required.forEach(seen::set);
         while (!required.isEmpty()) {
             Plan.Step step = plan.steps().get(required.remove());
             if (step.action() instanceof Action.ResourceAction action
@@ -67,7 +69,12 @@ public final class PlanConflicts {
                     && !changed.contains(action.resource())) {
                 return true;
             }
-            step.after().stream().filter(seen::add).forEach(required::add);
+            for (int earlier : step.after()) {
+                if (!seen.get(earlier)) {
+                    seen.set(earlier);
+                    required.add(earlier);
+                }
+            }
         }
         return false;
     }
@@ -90,7 +97,5 @@ public final class PlanConflicts {
         return record.pending().map(ResourceRecord.Pending::id).orElse(record.last());
     }
 
-    private static String key(String operation, ResourceId resource, NodeId node) {
-        return operation + " " + resource + " " + node;
-    }
+    private record Begun(String operation, ResourceId resource, NodeId node) {}
 }

@@ -1,15 +1,20 @@
 package org.systole.core.transition;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
@@ -28,31 +33,55 @@ import org.systole.policy.Plan;
 public final class UnderWay {
     private final Plan plan;
     private final ClusterState base;
-    private final ClusterState now;
+
+    /** The starts, stops, promotions and demotions of the plan. */
+    private final Map<ResourceId, List<Plan.Step>> moves = new LinkedHashMap<>();
+
+    /** By resource, the nodes on which its record has changed since the base. */
+    private final Map<ResourceId, Set<NodeId>> changedOn = new LinkedHashMap<>();
+
     private final SortedSet<Integer> done = new TreeSet<>();
-    private final Set<List<Object>> doneOn = new LinkedHashSet<>();
-    private final boolean sameCluster;
-    private final List<NodeRecord> changedNodes;
+    private ClusterState now;
+    private boolean sameCluster = true;
 
     /** @param base the state the plan was made for */
-    public UnderWay(Plan plan, ClusterState base, ClusterState now) {
+    public UnderWay(Plan plan, ClusterState base) {
         this.plan = plan;
         this.base = base;
-        this.now = now;
-        this.sameCluster = isSameCluster(base, now);
-        this.changedNodes = now.nodes().values().stream()
-                .filter(n -> base.node(n.node()).resources() != n.resources())
-                .toList();
-        plan.steps().stream().filter(this::isDone).toList().forEach(this::done);
+        this.now = base;
+        for (Plan.Step step : plan.steps()) {
+            if (step.action() instanceof Action.ResourceAction action && moves(action.operation())) {
+                moves.computeIfAbsent(action.resource(), _ -> new ArrayList<>()).add(step);
+            }
+        }
+    }
+
+    /** Whether a step is done depends only on the records of its resource, so only changed ones are examined. */
+    public void advance(ClusterState next) {
+        Set<NodeId> nodes = new LinkedHashSet<>(now.nodes().keySet());
+        nodes.addAll(next.nodes().keySet());
+        Set<ResourceId> changed = new LinkedHashSet<>();
+        for (NodeId node : nodes) {
+            for (ResourceId resource : next.node(node).changedSince(now.node(node))) {
+                changed.add(resource);
+                changedOn.computeIfAbsent(resource, _ -> new LinkedHashSet<>()).add(node);
+            }
+        }
+        now = next;
+        sameCluster = isSameCluster(base, now);
+        for (ResourceId resource : changed) {
+            List<Plan.Step> steps = moves.getOrDefault(resource, List.of());
+            steps.forEach(step -> done.remove(step.id()));
+            steps.stream().filter(this::isDone).forEach(this::done);
+        }
     }
 
     /**
      * A step, and what the plan has done before it with the same resource: of that the newest operation says nothing
-     * any
-     * more, and it must not be done again.
+     * any more, and it must not be done again.
      */
     private void done(Plan.Step step) {
-        ResourceId resource = ((Action.ResourceAction) step.action()).resource();
+        ResourceId resource = action(step).resource();
         Deque<Integer> before = new ArrayDeque<>(List.of(step.id()));
         SortedSet<Integer> seen = new TreeSet<>(before);
         while (!before.isEmpty()) {
@@ -62,7 +91,6 @@ public final class UnderWay {
                     && moves(o.operation())
                     && mayHaveEnded(o)) {
                 done.add(one.id());
-                doneOn.add(List.of(o.node(), resource));
             }
             one.after().stream().filter(seen::add).forEach(before::add);
         }
@@ -90,7 +118,7 @@ public final class UnderWay {
 
     /** Steps that ended as they should since the plan was made. */
     public SortedSet<Integer> done() {
-        return done;
+        return Collections.unmodifiableSortedSet(done);
     }
 
     /** Steps that are over of the migration of copies, which plans see as still being sent. */
@@ -121,20 +149,24 @@ public final class UnderWay {
     /** Whether nothing but steps of this plan changed what is known of a resource, and no node is other than it was. */
     public boolean stands(ResourceId resource) {
         return sameCluster
-                && changedNodes.stream()
+                && changedOn.getOrDefault(resource, Set.of()).stream()
+                        .map(now::node)
                         .allMatch(n -> Objects.equals(
                                         record(base, n, resource), n.resources().get(resource))
                                 || byPlan(n, resource));
     }
 
     private boolean byPlan(NodeRecord node, ResourceId resource) {
-        return doneOn.contains(List.of(node.node(), resource));
+        return moves.getOrDefault(resource, List.of()).stream()
+                .anyMatch(step -> action(step).node().equals(node.node()) && done.contains(step.id()));
+    }
+
+    private static Action.ResourceAction action(Plan.Step step) {
+        return (Action.ResourceAction) step.action();
     }
 
     private boolean isDone(Plan.Step step) {
-        if (!(step.action() instanceof Action.ResourceAction operate) || !moves(operate.operation())) {
-            return false;
-        }
+        Action.ResourceAction operate = action(step);
         NodeRecord node = now.node(operate.node());
         // The plan did not see the instance on the target, where it remains after the stop on its sender.
         if (SentCopies.target(base, base.node(node.node()), operate.resource()).isPresent()) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.controller.event.Knowledge;
@@ -87,6 +88,16 @@ class NextStepsTest {
         assertThat(next()).isEmpty();
 
         members.end(NODE1, 0);
+
+        assertThat(next()).isEmpty();
+    }
+
+    @Test
+    void aStartNoLongerCountsOnceItsHistoryIsCleanedUp() {
+        members.end(NODE1, 0);
+        assertThat(next()).containsExactly("start web on node1");
+
+        members.apply(new Entry.CleanUp(new ResourceId("db"), Optional.of(NODE1), 102));
 
         assertThat(next()).isEmpty();
     }

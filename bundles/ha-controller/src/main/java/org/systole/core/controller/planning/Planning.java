@@ -72,6 +72,7 @@ public final class Planning {
     private long baseIndex;
     private SortedSet<NodeId> baseEarly = new TreeSet<>();
     private Plan plan;
+    private UnderWay execution;
     private List<String> blocked = List.of();
     private List<Action.ClusterAction> chores = List.of();
     private final SortedMap<NodeId, Plan.Step> fencings = new TreeMap<>();
@@ -235,6 +236,7 @@ public final class Planning {
         inVain = plan.steps().isEmpty() && askedAt - madeAt <= 2 * GATHER_MILLIS ? inVain + 1 : 0;
         madeAt = known.nowMillis;
         base = event.request().state();
+        execution = new UnderWay(plan, base);
         baseIndex = askedIndex;
         baseEarly = event.request().early();
         returning = returning.after(plan, base);
@@ -261,15 +263,15 @@ public final class Planning {
             return List.of();
         }
         lookedAt = known.state;
-        UnderWay progress = new UnderWay(plan, base, known.state);
-        if (progress.done().isEmpty() || isOvertaken()) {
+        execution.advance(known.state);
+        if (execution.done().isEmpty() || isOvertaken()) {
             return List.of();
         }
-        SortedSet<Integer> done = new TreeSet<>(progress.done());
+        SortedSet<Integer> done = new TreeSet<>(execution.done());
         done.addAll(notices.passed(plan));
         Walk further = Walk.of(plan, done, known.state, known.present(), known.brain, known.at());
         return further.intents().stream()
-                .filter(i -> progress.stands(i.resource()))
+                .filter(i -> execution.stands(i.resource()))
                 .toList();
     }
 
