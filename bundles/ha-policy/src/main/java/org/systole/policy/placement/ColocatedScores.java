@@ -113,9 +113,14 @@ final class ColocatedScores {
 
     /** The indexes of the nodes that can run resources and are not banned. */
     int[] candidates(int[] scores) {
-        return Arrays.stream(able)
-                .filter(node -> scores[node] > Score.MINUS_INFINITY)
-                .toArray();
+        int[] found = new int[able.length];
+        int count = 0;
+        for (int node : able) { // for each resource and node, so without a stream
+            if (scores[node] > Score.MINUS_INFINITY) {
+                found[count++] = node;
+            }
+        }
+        return Arrays.copyOf(found, count);
     }
 
     /**

@@ -274,10 +274,11 @@ final class Colocations {
     }
 
     private void apply(ResolvedColocation link, boolean[] near, int[] scores) {
+        boolean excludesOthers = mandatory(link) && !link.apart();
         for (int i = 0; i < near.length; i++) {
             if (near[i]) {
                 scores[i] = Score.add(scores[i], gain(link, health.nodes().get(i)));
-            } else if (mandatory(link) && !link.apart()) {
+            } else if (excludesOthers) {
                 scores[i] = Score.MINUS_INFINITY;
             }
         }

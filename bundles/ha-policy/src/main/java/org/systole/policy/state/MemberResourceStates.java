@@ -2,6 +2,7 @@ package org.systole.policy.state;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -244,25 +245,19 @@ final class MemberResourceStates {
         all.probed.putAll(probed);
         all.timed.addAll(timed);
         all.sent.addAll(sent);
+        Map<NodeId, Integer> positions = new LinkedHashMap<>();
+        fresh.members().forEach(report -> positions.put(report.node().id(), positions.size()));
+        Comparator<ResourceState> byNode = Comparator.comparing(state -> positions.get(state.node()));
         for (String name : changed) {
             if (states.containsKey(name)) {
-                all.states.put(name, merged(name, fresh, nodes));
+                Stream<ResourceState> kept = states.get(name).stream().filter(state -> !nodes.contains(state.node()));
+                Stream<ResourceState> read = fresh.states.getOrDefault(name, List.of()).stream();
+                all.states.put(name, Stream.concat(kept, read).sorted(byNode).toList());
                 all.probed.put(name, knowing(all.states.get(name)));
                 all.mark(name);
             }
         }
         return all;
-    }
-
-    private List<ResourceState> merged(String name, MemberResourceStates fresh, Set<NodeId> nodes) {
-        List<ResourceState> old = states.get(name);
-        List<ResourceState> read = fresh.states.getOrDefault(name, List.of());
-        List<ResourceState> merged = new ArrayList<>();
-        fresh.members()
-                .map(r -> r.node().id())
-                .forEach(node -> (nodes.contains(node) ? read : old)
-                        .stream().filter(t -> t.node().equals(node)).forEach(merged::add));
-        return List.copyOf(merged);
     }
 
     private void mark(String name) {

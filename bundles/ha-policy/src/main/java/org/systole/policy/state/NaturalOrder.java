@@ -44,8 +44,16 @@ public enum NaturalOrder implements Comparator<String> {
     }
 
     private static int numbers(String one, String two) {
-        String a = one.replaceFirst("^0+(?=.)", "");
-        String b = two.replaceFirst("^0+(?=.)", "");
+        String a = withoutLeadingZeros(one);
+        String b = withoutLeadingZeros(two);
         return a.length() != b.length() ? Integer.compare(a.length(), b.length()) : a.compareTo(b);
+    }
+
+    private static String withoutLeadingZeros(String digits) {
+        int start = 0;
+        while (start < digits.length() - 1 && digits.charAt(start) == '0') {
+            start++;
+        }
+        return digits.substring(start);
     }
 }

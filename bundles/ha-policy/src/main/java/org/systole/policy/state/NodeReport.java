@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Derived;
 import org.systole.cib.Element;
@@ -49,6 +50,8 @@ public record NodeReport(
         SortedMap<String, String> utilization,
         List<ResourceHistory> history,
         Element state) {
+    /** A number other than 0. */
+    private static final Pattern TIME = Pattern.compile("0*[1-9]\\d*");
 
     /** Whether it is a remote node that has been fenced since it was last reached. */
     boolean fenced() {
@@ -168,7 +171,11 @@ public record NodeReport(
     /** A word, or in newer documents the time since which it holds, 0 for not. */
     private static boolean flag(Element state, String attribute, String word) {
         String text = state.attribute(attribute, "");
-        return text.matches("\\d+") ? !text.matches("0+") : text.equals(word) || Booleans.isTrue(text);
+        return text.equals(word) || isTimeOrTrue(text);
+    }
+
+    private static boolean isTimeOrTrue(String text) {
+        return TIME.matcher(text).matches() || Booleans.isTrue(text);
     }
 
     private static SortedMap<String, String> temporary(Element state, String set) {
@@ -287,8 +294,7 @@ public record NodeReport(
 
     /** Whether the attribute holds a time, as {@code shutdown} and {@code terminate} do, or a true word. */
     boolean requested(String attribute) {
-        String text = transientAttributes.getOrDefault(attribute, "");
-        return text.matches("\\d+") ? !text.matches("0+") : Booleans.isTrue(text);
+        return isTimeOrTrue(transientAttributes.getOrDefault(attribute, ""));
     }
 
     /** Whether the operator keeps the node from running anything, for good or until it restarts. */
