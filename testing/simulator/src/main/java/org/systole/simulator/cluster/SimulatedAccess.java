@@ -105,7 +105,7 @@ public final class SimulatedAccess implements ClusterAccess {
     private List<Problem> reportedProblems(NodeSnapshot own) {
         return cluster.processes().stream()
                 .filter(other -> !other.equals(process) && cluster.network.reaches(process.node(), other.node()))
-                .flatMap(other -> other.controller().problems().stream())
+                .flatMap(other -> other.access().now().problems().stream())
                 .toList();
     }
 

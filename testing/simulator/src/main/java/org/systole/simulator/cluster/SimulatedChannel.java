@@ -129,6 +129,7 @@ final class SimulatedChannel implements WorkerChannel {
         send(other::closedByPeer);
         open = false;
         if (own.isAlive()) {
+            pending.removeIf(CompletableFuture::isDone); // creating an exception is slow
             List.copyOf(pending).forEach(response -> response.completeExceptionally(closed()));
         }
     }
