@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 
 /**
  * Digests of parameters in the operation history. With a secret covered or left out, that of its resource fits no more:
@@ -58,7 +59,7 @@ public final class Digests {
         if (!element.name().equals("lrm_resource")) {
             return element.mapChildren(c -> without(c, resources));
         }
-        return resources.contains(element.id().replaceFirst(":\\d+$", ""))
+        return resources.contains(InstanceIds.withoutNumber(element.id()))
                 ? element.mapChildren(Digests::without)
                 : element;
     }

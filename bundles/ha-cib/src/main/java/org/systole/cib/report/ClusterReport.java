@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.systole.cib.InstanceIds;
 import org.systole.support.Booleans;
 
 /**
@@ -273,7 +274,7 @@ public record ClusterReport(
 
         /** The id without the number of an instance. */
         public String primitive() {
-            return id.indexOf(':') < 0 ? id : id.replaceFirst(":[0-9]+$", "");
+            return InstanceIds.withoutNumber(id);
         }
 
         public boolean active() {

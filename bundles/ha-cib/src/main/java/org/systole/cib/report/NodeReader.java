@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.ClusterReport.ResourceHistory;
@@ -228,7 +229,7 @@ final class NodeReader {
     }
 
     private String threshold(String resource) {
-        String plain = resource.indexOf(':') < 0 ? resource : resource.replaceFirst(":[0-9]+$", "");
+        String plain = InstanceIds.withoutNumber(resource);
         String value = lookup.meta(paths.getOrDefault(plain, List.of())).getOrDefault("migration-threshold", "1000000");
         return value.equals("INFINITY") ? "1000000" : value;
     }

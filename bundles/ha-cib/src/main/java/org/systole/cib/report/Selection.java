@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.report.ClusterReport.Bundle;
 import org.systole.cib.report.ClusterReport.Clone;
 import org.systole.cib.report.ClusterReport.Group;
@@ -43,7 +44,7 @@ public record Selection(Optional<Set<String>> nodes, Optional<Set<String>> resou
     }
 
     private static String plain(String id) {
-        return id.replaceFirst(":[0-9]+$", "");
+        return InstanceIds.withoutNumber(id);
     }
 
     private boolean named(String id) {

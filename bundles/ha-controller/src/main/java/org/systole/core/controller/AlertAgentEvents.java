@@ -13,6 +13,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.ClusterEvent.Kind;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.report.OperationLine;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.model.Position;
@@ -177,7 +178,7 @@ public final class AlertAgentEvents {
         Map<String, String> details = new TreeMap<>(details(line));
         details.put("kind", "resource");
         details.put("desc", result);
-        after.facts().group(resource.replaceFirst(":[0-9]+$", "")).ifPresent(g -> details.put("group", g.id()));
+        after.facts().group(InstanceIds.withoutNumber(resource)).ifPresent(g -> details.put("group", g.id()));
         String title = line.operation() + " of " + resource + " on " + node + ": " + result;
         return event("call." + line.call(), kind(line), node, resource, title, details);
     }

@@ -11,6 +11,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.api.notify.ClusterEvent;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.report.OperationLine;
 import org.systole.cib.view.resource.TargetRole;
 import org.systole.core.controller.event.NodeAttributes;
@@ -82,7 +83,7 @@ public final class ClusterEvents {
             return Optional.of("the node is in standby");
         }
         return state.view()
-                .primitive(new ResourceId(resource.replaceFirst(":[0-9]+$", "")))
+                .primitive(new ResourceId(InstanceIds.withoutNumber(resource)))
                 .filter(primitive -> primitive.targetRole() == TargetRole.STOPPED)
                 .map(primitive -> "it is disabled");
     }
@@ -115,7 +116,7 @@ public final class ClusterEvents {
 
     /** The group a resource is in, and the how manieth member it is; empty for one that is in none. */
     private Map<String, String> place(String resource) {
-        String id = resource.replaceFirst(":[0-9]+$", "");
+        String id = InstanceIds.withoutNumber(resource);
         return state.facts()
                 .group(id)
                 .map(group -> Map.of(

@@ -1,6 +1,7 @@
 package org.systole.policy.placement;
 
 import org.systole.api.model.ResourceId;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.view.rule.Score;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.RuntimeResource;
@@ -96,7 +97,7 @@ record ResolvedColocation(
                 .isPresent();
         return parent
                 || primary.id().value().equals(object)
-                || dependent.top().value().equals(object.indexOf(':') < 0 ? object : object.replaceFirst(":\\d+$", ""));
+                || dependent.top().value().equals(InstanceIds.withoutNumber(object));
     }
 
     /** Whether it speaks of a role the dependent may take, and not of where it is. */

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.view.Turns;
 
 /** Documents with one thing less in their configuration. Where it is not there, the document itself. */
@@ -105,7 +106,7 @@ final class Documents {
 
     /** Without the resource, all that names it, and what is known of it. */
     static Element resource(Element cib, String resource) {
-        String id = resource.replaceFirst(":\\d+$", "");
+        String id = InstanceIds.withoutNumber(resource);
         boolean configured = cib.childOrEmpty("configuration")
                 .childOrEmpty("resources")
                 .descendants()

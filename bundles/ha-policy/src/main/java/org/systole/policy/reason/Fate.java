@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.InstanceIds;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
@@ -29,7 +30,7 @@ public record Fate(
 
     /** The id without the number of a copy. */
     static String name(ResourceId id) {
-        return id.value().replaceFirst(":\\d+$", "");
+        return InstanceIds.withoutNumber(id.value());
     }
 
     /** What the plan does to the resource of that name and all its copies. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 
 /** Documents in whose status something did not happen. */
 final class Histories {
@@ -45,7 +46,7 @@ final class Histories {
 
     /** Whether the history's id means the resource, whatever the number of its copy. */
     private static boolean same(String id, String resource) {
-        return id.equals(resource) || id.replaceFirst(":\\d+$", "").equals(resource);
+        return id.equals(resource) || InstanceIds.withoutNumber(id).equals(resource);
     }
 
     /** Nothing failed of the resource, or of any where none is named, on the node, or anywhere where none is named. */

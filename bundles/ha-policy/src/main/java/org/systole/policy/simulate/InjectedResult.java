@@ -7,6 +7,7 @@ import java.util.function.UnaryOperator;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.rule.Score;
@@ -22,7 +23,7 @@ final class InjectedResult {
      */
     static List<String> of(OperationSpec spec, StatusWriter writer, Configuration configuration, Instant now) {
         NodeId node = new NodeId(spec.node());
-        String plain = spec.resource().replaceFirst(":\\d+$", "");
+        String plain = InstanceIds.withoutNumber(spec.resource());
         boolean anonymous = configuration
                 .primitive(new ResourceId(plain))
                 .map(Primitive::anonymous)

@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.view.Configuration;
 import org.systole.support.Booleans;
 
@@ -66,7 +67,7 @@ final class Injections {
             return Optional.of(
                     "'" + text + "' is not RESOURCE_TASK_MILLISECONDS@NODE=RC, such as" + " web_monitor_10000@node1=7");
         }
-        String plain = spec.get().resource().replaceFirst(":\\d+$", "");
+        String plain = InstanceIds.withoutNumber(spec.get().resource());
         return configuration.primitive(new ResourceId(plain)).isEmpty()
                 ? Optional.of("there is no resource '" + plain + "' to run " + text)
                 : node(configuration, spec.get().node());

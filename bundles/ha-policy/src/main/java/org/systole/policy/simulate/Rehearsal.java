@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.policy.Action;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
@@ -124,7 +125,7 @@ final class Rehearsal {
             public Void chore(Action.ClusterAction c) {
                 String about = c.resource() == null
                         ? ""
-                        : " for " + c.resource().value().replaceFirst(":\\d+$", "");
+                        : " for " + InstanceIds.withoutNumber(c.resource().value());
                 lines.add("  * Cluster action:  " + c.task().word() + about + " on " + c.node());
                 writer.done(c);
                 return null;

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.view.resource.Bundle;
 import org.systole.cib.view.resource.CloneSet;
 import org.systole.cib.view.resource.Group;
@@ -201,7 +202,7 @@ final class RuntimeResourceMaker {
     private void orphan(String name, List<ResourceState> found) {
         if (found.stream().noneMatch(t -> t.active() || t.busy())) {
             boolean copy = snapshot.configuration()
-                    .primitive(new ResourceId(name.replaceFirst(":\\d+$", "")))
+                    .primitive(new ResourceId(InstanceIds.withoutNumber(name)))
                     .filter(Primitive::anonymous)
                     .isPresent();
             if (!copy) { // of copies that are all alike one that is not needed now may be again

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 
 /**
  * The authorization rule of each request type, as listed in {@code docs/how-to/access.md}. {@link Rights} applies the
@@ -182,7 +183,7 @@ final class AccessRules implements Verb.Visitor<AccessRules.Rule> {
 
     /** The element that ACLs for this resource apply to. */
     Element resource(ResourceId resource) {
-        String id = resource.value().replaceFirst(":\\d+$", "");
+        String id = InstanceIds.withoutNumber(resource.value());
         return first(
                 first(configuration(), e -> e.name().equals("resources")),
                 e -> e.id().equals(id) && e.name().matches("primitive|group|clone|master|bundle"));

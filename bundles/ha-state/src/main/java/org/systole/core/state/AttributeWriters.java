@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.InstanceIds;
 
 /**
  * Records which resource's agent writes a transient attribute of its node, in a private attribute beside it. When the
@@ -40,7 +41,7 @@ public final class AttributeWriters {
             return Optional.empty();
         }
         return caller.get()
-                .map(resource -> resource.replaceFirst(":[0-9]+$", "") + (value.isPresent() ? "" : " " + last))
+                .map(resource -> InstanceIds.withoutNumber(resource) + (value.isPresent() ? "" : " " + last))
                 .map(record -> Map.entry(PREFIX + name, record));
     }
 

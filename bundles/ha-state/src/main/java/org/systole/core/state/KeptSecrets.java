@@ -13,6 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.view.resource.Digest;
 
 /**
@@ -73,7 +74,7 @@ public record KeptSecrets(SortedMap<ResourceId, SortedMap<String, String>> all, 
 
     /** The instances of a clone share their secrets. */
     public static ResourceId owner(ResourceId instance) {
-        return instance.value().contains(":") ? new ResourceId(instance.value().replaceFirst(":\\d+$", "")) : instance;
+        return new ResourceId(InstanceIds.withoutNumber(instance.value()));
     }
 
     public List<Key> keys() {

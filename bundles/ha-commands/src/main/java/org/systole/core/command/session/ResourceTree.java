@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.words.DidYouMean;
 
@@ -160,7 +161,7 @@ public final class ResourceTree {
 
     /** The id without the number of a clone's instance. */
     public static String primitiveId(String instance) {
-        return instance.replaceFirst(":[0-9]+$", "");
+        return InstanceIds.withoutNumber(instance);
     }
 
     /** The ids of the last resource of the path, of those that contain it, and of its members. */

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
@@ -137,7 +138,7 @@ public record PlanRequest(
     private static Element withoutResources(Element status, Predicate<String> ids) {
         return status.withChildren(status.children().stream()
                 .filter(child -> !child.name().equals("lrm_resource")
-                        || !ids.test(child.id().replaceFirst(":[0-9]+$", "")))
+                        || !ids.test(InstanceIds.withoutNumber(child.id())))
                 .map(child -> withoutResources(child, ids))
                 .toList());
     }

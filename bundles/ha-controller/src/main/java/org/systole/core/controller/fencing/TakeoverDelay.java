@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.view.resource.Resource;
 import org.systole.core.controller.event.NodeAttributes;
 import org.systole.core.fencing.config.DeviceOptions;
@@ -148,7 +149,7 @@ public final class TakeoverDelay {
         if (role != Known.STARTED && role != Known.PROMOTED) {
             return 0;
         }
-        ResourceId id = new ResourceId(instance.value().replaceFirst(":\\d+$", ""));
+        ResourceId id = new ResourceId(InstanceIds.withoutNumber(instance.value()));
         int priority = state.view().resource(id).map(Resource::priority).orElse(0);
         return priority != 0 && role == Known.PROMOTED ? priority + 1L : priority;
     }

@@ -37,6 +37,7 @@ final class AssumedAgents {
     private static final int NOT_RUNNING = 7;
     private static final int PROMOTED = 8;
     private static final int MAX_NAMED = 5;
+    private static final Set<String> ENDING = Set.of("stop", "demote", "migrate_to");
 
     private final ClusterState initial;
     private final List<NodeRecord> withWriters;
@@ -129,7 +130,7 @@ final class AssumedAgents {
         List<Object> key = List.of(intent.node(), intent.resource());
         if (intent.operation().equals("start") && withdrawing.contains(key)) {
             restarted.add(intent.resource());
-        } else if (intent.operation().matches("stop|demote|migrate_to")) {
+        } else if (ENDING.contains(intent.operation())) {
             Set<String> names =
                     AttributeWriters.of(node, primitive(intent.resource())).keySet();
             if (names.stream().allMatch(AttributeWriters::isScore)) {

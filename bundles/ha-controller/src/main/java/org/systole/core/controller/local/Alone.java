@@ -9,6 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.InstanceIds;
 import org.systole.core.controller.event.Effect;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
@@ -340,7 +341,7 @@ public final class Alone {
         if (record.certainlyInactive() || record.isFenceDevice()) {
             return false;
         }
-        ResourceId id = new ResourceId(instance.value().replaceFirst(":\\d+$", ""));
+        ResourceId id = new ResourceId(InstanceIds.withoutNumber(instance.value()));
         return known.state
                 .view()
                 .primitive(id)

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.resource.Definition;
 import org.systole.cib.view.resource.Primitive;
@@ -176,7 +177,7 @@ public final class LocalActivity {
     }
 
     private int placeInGroup(ResourceId resource) {
-        String id = resource.value().replaceFirst(":[0-9]+$", "");
+        String id = InstanceIds.withoutNumber(resource.value());
         return known.state
                 .facts()
                 .group(id)

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.InstanceIds;
 
 /**
  * The {@code notify_*} lists of one clone, from the plan that began a change. Agents expect the same lists in every
@@ -69,6 +70,6 @@ final class NotificationLists {
 
     /** Each plan renumbers the instances of an anonymous clone. */
     private static String instance(String resource, String node) {
-        return resource.replaceFirst(":[0-9]+$", "") + " " + node;
+        return InstanceIds.withoutNumber(resource) + " " + node;
     }
 }

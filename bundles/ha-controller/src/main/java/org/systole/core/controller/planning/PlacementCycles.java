@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.InstanceIds;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -87,7 +88,7 @@ final class PlacementCycles {
     }
 
     private static String primitive(ResourceId resource) {
-        return resource.value().replaceFirst(":\\d+$", "");
+        return InstanceIds.withoutNumber(resource.value());
     }
 
     @SuppressWarnings("ReferenceEquality") // unchanged tickets are the same object

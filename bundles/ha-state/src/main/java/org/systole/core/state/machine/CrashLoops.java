@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.view.rule.Score;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -53,7 +54,7 @@ public final class CrashLoops {
             for (ResourceId resource : FailCounts.crashLoops(node.attributes()).keySet()) {
                 if (state.facts().of(resource).isPresent() && hasFailedWithin(node, resource, STABLE_SECONDS, at)) {
                     problems.add(ProblemCode.RESOURCE_CRASHING.of(
-                            resource.value().replaceFirst(":[0-9]+$", ""),
+                            InstanceIds.withoutNumber(resource.value()),
                             resource + " has failed at least " + FailCounts.CRASH_LOOP + " times in a row on "
                                     + node.node()));
                 }
