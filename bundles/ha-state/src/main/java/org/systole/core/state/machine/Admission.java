@@ -206,9 +206,8 @@ public class Admission {
 
     /** The other nodes on which an instance may be active, or none if {@code clone-max} allows a further one. */
     private static List<NodeRecord> usingUpCloneMax(ClusterState state, Intent intent) {
-        List<NodeRecord> others = state.nodes().values().stream()
+        List<NodeRecord> others = state.nodesWithRecordOf(intent.resource()).stream()
                 .filter(other -> !other.node().equals(intent.node()))
-                .filter(other -> other.resources().containsKey(intent.resource()))
                 .filter(state.mayBeActive(intent.resource()))
                 .toList();
         int most = state.facts().cloneMax(intent.resource(), state.nodes().size());
@@ -280,7 +279,7 @@ public class Admission {
 
     /** Where else the resource is, or may be, active: a sentence for the first such node. */
     private static Optional<String> elsewhere(ClusterState state, ResourceId resource, Set<NodeId> except) {
-        return state.nodes().values().stream()
+        return state.nodesConcerning(resource, List.of()).stream()
                 .filter(n -> !except.contains(n.node()))
                 .filter(state.mayBeActive(resource))
                 .findFirst()
