@@ -49,7 +49,8 @@ final class AbandonedConstraints {
 
     private Optional<String> reasonToEndDrill(Element found) {
         return DrillConstraint.parse(found)
-                .map(parsed -> reasonToEnd(parsed.owner(), parsed.incarnation(), parsed.deadline().getEpochSecond()))
+                .map(parsed -> reasonToEnd(
+                        parsed.owner(), parsed.incarnation(), parsed.deadline().getEpochSecond()))
                 .orElse(Optional.of("its constraint has no owner or no deadline"));
     }
 

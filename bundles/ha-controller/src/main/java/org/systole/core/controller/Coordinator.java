@@ -149,7 +149,8 @@ public final class Coordinator {
         List<Wait> listed = waits.all().stream()
                 .filter(wait -> wait.kind() != Kind.RETRY
                         || !wait.nodes().stream().map(NodeId::new).allMatch(failing::containsKey))
-                .sorted(Comparator.comparing((Wait wait) -> wait.kind().action()).reversed())
+                .sorted(Comparator.comparing((Wait wait) -> wait.kind().action())
+                        .reversed())
                 .toList();
         listed.stream()
                 .filter(wait -> wait.kind().action() == Wait.Action.FENCING)

@@ -84,8 +84,9 @@ class AbandonedConstraintsTest {
 
     @Test
     void theMoveOfALostNodeIsCompletedBeforeItsConstraintIsDeleted() {
-        members = with(
-                new MoveConstraint("web", "node2", Members.NODE1, 1, 700).element().toString());
+        members = with(new MoveConstraint("web", "node2", Members.NODE1, 1, 700)
+                .element()
+                .toString());
         ResourceId web = new ResourceId("web");
         Action start = new Action.ResourceAction(
                 Action.Operation.START, web, web, Members.NODE2, Duration.ZERO, Duration.ofSeconds(20));
@@ -103,7 +104,9 @@ class AbandonedConstraintsTest {
 
     @Test
     void aMoveWhoseCommandCouldNotDeleteItsConstraintEndsAtItsDeadline() {
-        members = with(new MoveConstraint("web", "node2", Members.NODE1, 1, 700).element().toString());
+        members = with(new MoveConstraint("web", "node2", Members.NODE1, 1, 700)
+                .element()
+                .toString());
         AbandonedConstraints abandoned = new AbandonedConstraints(members.known);
 
         advanceTo(699);

@@ -1,7 +1,5 @@
 package org.systole.core.state;
 
-import org.systole.cib.Xml;
-import org.systole.cib.Element;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.state.StateBuilder.cluster;
 import static org.systole.core.state.StateBuilder.life;
@@ -13,6 +11,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
+import org.systole.cib.Xml;
 import org.systole.core.model.Incarnation;
 import org.systole.core.replay.RuleChange;
 import org.systole.core.state.codec.StateCodec;

@@ -65,7 +65,9 @@ public final class OutcomeCheck implements Check {
         if (isAtStandstill() && shouldHaveEnded(step, result)) {
             facts.cluster.report("waited-in-vain", "'" + step.text() + "' has waited although nothing could proceed");
         }
-        if (step.startsWith(MOVE) && result.code() == ExitCode.TIMEOUT && result.errors().contains("has failed on")) {
+        if (step.startsWith(MOVE)
+                && result.code() == ExitCode.TIMEOUT
+                && result.errors().contains("has failed on")) {
             facts.cluster.report("false-timeout", "'" + step.text() + "' reports a failure as a timeout");
         }
         if (result.succeeded() && step.text().matches(".*\\$ systole (standby|drain) node\\d+ --wait")) {
@@ -99,7 +101,8 @@ public final class OutcomeCheck implements Check {
                 && facts.episode().observations.stream()
                         .noneMatch(seen -> seen.at() > since && seen.kind() != Observation.Kind.FENCE_COMMAND)
                 && !facts.cluster.isBusy()
-                && facts.cluster.processes().stream().allMatch(process -> process.controller().quorate())
+                && facts.cluster.processes().stream()
+                        .allMatch(process -> process.controller().quorate())
                 && facts.cluster.processes().stream()
                         .flatMap(process -> process.controller().waits().stream())
                         .allMatch(wait -> wait.deadline().isEmpty());

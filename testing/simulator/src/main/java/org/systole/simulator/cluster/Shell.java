@@ -107,8 +107,7 @@ public final class Shell {
                 (program, bug) -> {
                     throw bug;
                 });
-        CapturingTerminal terminal =
-                new CapturingTerminal(caller(user, access.users()), input, cluster.machine(node));
+        CapturingTerminal terminal = new CapturingTerminal(caller(user, access.users()), input, cluster.machine(node));
         ExitCode code = access.runAs(user, () -> commands.run(arguments, terminal));
         boolean interrupted = Thread.interrupted() || !terminal.isConnected();
         Result result = new Result(

@@ -196,7 +196,8 @@ public final class PlannedMove {
         List<String> members = members();
         List<Plan.Reason> reasons = plan.reasons().stream()
                 .filter(reason -> reason.node().equals(node)
-                        && members.contains(ResourceTree.primitiveId(reason.resource().value())))
+                        && members.contains(
+                                ResourceTree.primitiveId(reason.resource().value())))
                 .toList();
         return reasons.stream()
                 .filter(reason -> reason.rule().equals("AGENT-MISSING"))
@@ -263,7 +264,9 @@ public final class PlannedMove {
         List<String> members = members();
         boolean proceeds = pending.stall().isEmpty()
                 && (pending.other()
-                        || pending.resources().stream().map(ResourceTree::primitiveId).anyMatch(members::contains));
+                        || pending.resources().stream()
+                                .map(ResourceTree::primitiveId)
+                                .anyMatch(members::contains));
         if (there() || (proceeds && !hasFailed && !abandoned)) {
             return;
         }
@@ -318,9 +321,7 @@ public final class PlannedMove {
         if (!places.isEmpty()) {
             return Optional.of("move to " + String.join(" ", places));
         }
-        return placement(without).size() >= placement(currentPlan()).size()
-                ? Optional.empty()
-                : Optional.of("stop");
+        return placement(without).size() >= placement(currentPlan()).size() ? Optional.empty() : Optional.of("stop");
     }
 
     /** The instances of the resource that have a node. Those of a clone are numbered. */

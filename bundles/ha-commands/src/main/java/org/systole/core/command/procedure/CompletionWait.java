@@ -107,7 +107,8 @@ public record CompletionWait(Session session) {
             } else if (rounds == 0 ? time - stalledSince >= STALL_TIME.toNanos() : rounds > firstRounds + 1) {
                 throw new Refusal(
                         ExitCode.ERROR,
-                        "The pending actions need an operator: " + pending.stall().get().reason());
+                        "The pending actions need an operator: "
+                                + pending.stall().get().reason());
             }
             if (showsProgress && !pending.next().isEmpty() && !pending.next().equals(shown)) {
                 shown = pending.next();

@@ -131,7 +131,8 @@ class PluginCommandTest {
     @ValueSource(strings = {"plugin install a.jar", "plugin remove demo --yes", "plugin rollback demo"})
     void aPreviewTokenHoldsOnlyWhileTheSameJarIsInstalled(String command) {
         assertThat(run(command + " --dry-run")).isEqualTo(ExitCode.OK);
-        String expecting = command + " --expect " + PreviewToken.in(terminal.out()).orElseThrow();
+        String expecting =
+                command + " --expect " + PreviewToken.in(terminal.out()).orElseThrow();
         PluginView.Jar previewed = cluster.installed;
 
         cluster.installed = new PluginView.Jar(previewed.version(), "4".repeat(64));

@@ -137,8 +137,8 @@ public record PlanRequest(
     /** This node cannot stop what runs elsewhere, so its own stops must not wait for that. */
     private static Element withoutResources(Element status, Predicate<String> ids) {
         return status.withChildren(status.children().stream()
-                .filter(child -> !child.name().equals("lrm_resource")
-                        || !ids.test(InstanceIds.withoutNumber(child.id())))
+                .filter(child ->
+                        !child.name().equals("lrm_resource") || !ids.test(InstanceIds.withoutNumber(child.id())))
                 .map(child -> withoutResources(child, ids))
                 .toList());
     }

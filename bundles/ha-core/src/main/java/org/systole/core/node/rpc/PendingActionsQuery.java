@@ -86,7 +86,8 @@ public final class PendingActionsQuery implements NodeServices.Service {
         } else if (progress.isPresent()) {
             response.complete(of(progress.get(), seen.state(), seen.waits()));
         } else if (upgrade.isPresent()) {
-            response.complete(PendingActions.waitingFor("the upgrade of all nodes").with(upgrade));
+            response.complete(
+                    PendingActions.waitingFor("the upgrade of all nodes").with(upgrade));
         } else if (!response.isDone()) {
             timer.after(POLL, () -> respond(response, index));
         }
@@ -122,8 +123,12 @@ public final class PendingActionsQuery implements NodeServices.Service {
                         String.valueOf(index),
                         String.valueOf(pending.other()),
                         String.join(" ", pending.resources()),
-                        pending.stall().map(stall -> String.valueOf(stall.failedRounds())).orElse(""),
-                        pending.stall().map(stall -> stall.reason().replace('\n', ' ')).orElse(""),
+                        pending.stall()
+                                .map(stall -> String.valueOf(stall.failedRounds()))
+                                .orElse(""),
+                        pending.stall()
+                                .map(stall -> stall.reason().replace('\n', ' '))
+                                .orElse(""),
                         DiagnosticText.sanitize(pending.next()))
                 .getBytes(StandardCharsets.UTF_8);
     }

@@ -200,8 +200,8 @@ public class Admission {
                 .or(() -> others.stream()
                         .min(Comparator.comparing(
                                 node -> node.resources().get(intent.resource()).runs()))
-                        .map(node -> "clone-max is reached with the instance that may still be active on "
-                                + node.node()));
+                        .map(node ->
+                                "clone-max is reached with the instance that may still be active on " + node.node()));
     }
 
     /** The other nodes on which an instance may be active, or none if {@code clone-max} allows a further one. */

@@ -1,12 +1,12 @@
 package org.systole.core.state.machine;
 
-import org.systole.api.agent.ResourceAgent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.systole.api.agent.AgentTemplate;
+import org.systole.api.agent.ResourceAgent;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.rule.Score;
 import org.systole.core.state.ClusterState;
