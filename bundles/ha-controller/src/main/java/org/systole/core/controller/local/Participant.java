@@ -38,6 +38,9 @@ public final class Participant {
     /** The time in which the nodes that stay learn that a change of the voters is committed. */
     private static final long HANDOVER_MILLIS = 1000;
 
+    /** For how long the last nodes of a cluster keep the majority, so that all of them apply the last entries. */
+    private static final long LEARN_MILLIS = 1000;
+
     private static final long PROOF_RETRY_MILLIS = 200;
 
     /** With so many operations under way, or resources watched, results are gathered, for so long. */
@@ -78,6 +81,7 @@ public final class Participant {
     private long quietUntil;
     private long gatherUntil = Long.MIN_VALUE;
     private long drainedSince = -1;
+    private OptionalLong lastDrainedAt = OptionalLong.empty();
     private long handsOverUntil = Long.MIN_VALUE;
 
     public Participant(Knowledge known) {
@@ -494,6 +498,16 @@ public final class Participant {
         if (known.layout().needsVotesHandedOver(known.present())) {
             handsOverUntil = known.nowMillis + HANDOVER_MILLIS;
         }
+        if (!draining.isEmpty()) {
+            lastDrainedAt = OptionalLong.empty();
+        } else if (lastDrainedAt.isEmpty()) {
+            lastDrainedAt = OptionalLong.of(known.nowMillis);
+        }
+        // A node that loses quorum before it has learned that it is drained is reset by its watchdog.
+        forOthers |= staying < known.layout().majority()
+                && known.state.options().reliesOnWatchdogs()
+                && known.view.members().size() > 1
+                && lastDrainedAt.stream().anyMatch(at -> known.nowMillis - at < LEARN_MILLIS);
         if (known.isWorker() || !(forOthers || known.nowMillis < handsOverUntil)) {
             return false;
         }
