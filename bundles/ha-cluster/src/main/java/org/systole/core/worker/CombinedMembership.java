@@ -76,7 +76,7 @@ final class CombinedMembership implements Membership {
     void dropCopies() {
         ClusterState current = state.get();
         if (view.members().entrySet().stream()
-                .anyMatch(member -> RebootClaims.isLoggedCopy(current.node(member.getKey()), member.getValue()))) {
+                .anyMatch(member -> RebootClaims.isExcluded(current, member.getKey(), member.getValue()))) {
             synchronized (this) {
                 publish();
             }
@@ -93,7 +93,7 @@ final class CombinedMembership implements Membership {
                         .getOrDefault(voter, Collections.emptySortedMap())
                         .forEach((worker, incarnation) -> {
                             NodeRecord node = state.get().node(worker);
-                            if (!RebootClaims.isLoggedCopy(node, incarnation)) {
+                            if (!RebootClaims.isExcluded(state.get(), worker, incarnation)) {
                                 all.merge(
                                         worker,
                                         incarnation,

@@ -47,6 +47,9 @@ final class RebootClaims {
     private final Map<NodeId, Claims> claims = new HashMap<>();
     private final Map<NodeId, Refusal> refusals = new TreeMap<>();
 
+    /** Unlike the other refused machines, these are certainly not what a fencing reaches. */
+    private final Map<NodeId, Refusal> uncontrolled = new TreeMap<>();
+
     /** Since when each worker's recorded boot has been the only one that is heard, and when it was heard last. */
     private final Map<NodeId, Overlap> alone = new HashMap<>();
 
@@ -81,6 +84,25 @@ final class RebootClaims {
 
     RebootClaims(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
+    }
+
+    /** @throws IOException with the reason for a refusal */
+    synchronized void requireControlled(ClusterState state, NodeId node, Incarnation sender, String address)
+            throws IOException {
+        if (DuplicateMachines.isUncontrolled(state, node, sender)) {
+            uncontrolled.put(node, new Refusal(address, nanoTime.getAsLong()));
+            throw new IOException(uncontrolledCause("this machine", node) + ". " + uncontrolledRemedy(node));
+        }
+    }
+
+    private static String uncontrolledCause(String machine, NodeId node) {
+        return machine + " cannot join as " + node + ", because it kept running while the fence device of " + node
+                + " reported that node as off";
+    }
+
+    private static String uncontrolledRemedy(NodeId node) {
+        return "If it is a copy, switch it off. If it is the real " + node
+                + ", correct the address or outlet of the device, and reboot the machine";
     }
 
     /** @throws IOException with the reason for a refusal */
@@ -167,6 +189,11 @@ final class RebootClaims {
         }
     }
 
+    /** Whether the Raft log keeps this boot out of the view. */
+    static boolean isExcluded(ClusterState state, NodeId node, Incarnation candidate) {
+        return isLoggedCopy(state.node(node), candidate) || DuplicateMachines.isUncontrolled(state, node, candidate);
+    }
+
     /** Whether a voter has written to the log that this boot is a copy. That lasts as long as the recorded boot. */
     static boolean isLoggedCopy(NodeRecord node, Incarnation candidate) {
         return node.life() != Life.DOWN
@@ -232,9 +259,14 @@ final class RebootClaims {
     synchronized List<Problem> problems(ClusterState state) {
         long now = nanoTime.getAsLong();
         List<Problem> problems = new ArrayList<>();
-        refusals.entrySet()
-                .removeIf(entry ->
-                        now - entry.getValue().nanos() >= REPORTED_FOR.toNanos() || !state.isWorker(entry.getKey()));
+        for (Map<NodeId, Refusal> all : List.of(refusals, uncontrolled)) {
+            all.entrySet()
+                    .removeIf(entry ->
+                            now - entry.getValue().nanos() >= REPORTED_FOR.toNanos() || !state.isWorker(entry.getKey()));
+        }
+        uncontrolled.forEach((node, refusal) -> problems.add(ProblemCode.DUPLICATE_NAME
+                .of(node, uncontrolledCause("the machine at " + refusal.address(), node))
+                .withRemedy(uncontrolledRemedy(node))));
         refusals.forEach((node, refusal) -> problems.add(ProblemCode.DUPLICATE_NAME
                 .of(
                         node,

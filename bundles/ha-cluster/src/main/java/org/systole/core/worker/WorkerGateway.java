@@ -1,5 +1,6 @@
 package org.systole.core.worker;
 
+import org.systole.core.state.DuplicateMachines;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -201,6 +202,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
             ended |= leases.holders()
                     .removeIf(holder -> (!channels.get(holder).isOpen()
                                     && state.node(holder.node()).drained(holder.incarnation()))
+                            || DuplicateMachines.isUncontrolled(current, holder.node(), holder.incarnation())
                             || outsiders
                                     .refusal(holder.node(), holder.incarnation().uuid())
                                     .isPresent());
@@ -425,6 +427,7 @@ public final class WorkerGateway implements Messenger, AutoCloseable {
         if (heartbeat.level() < state.level()) {
             throw new IOException("this worker's version of Systole is older than the cluster's; update it");
         }
+        reboots.requireControlled(state, channel.peer(), heartbeat.incarnation(), channel.address());
         String machine = heartbeat.incarnation().uuid();
         Optional<String> refusal = outsiders.refusal(channel.peer(), machine);
         Incarnation member = membership.view().members().get(channel.peer());

@@ -185,7 +185,6 @@ public final class Coordinator {
             all.addAll(ProblemCode.FENCING_BLOCKED.each("", fencing.problems()));
             all.addAll(ProblemCode.NODE_OFFLINE.each("", fabricFenced.problems()));
             all.addAll(ProblemCode.NODE_OFFLINE.each("", membership.problems()));
-            all.addAll(observed.uncontrolled().problems());
             workers.problem().ifPresent(all::add);
             all.addAll(DuplicateMachines.problems(known.state));
             all.addAll(shutdowns.problems());
@@ -284,7 +283,7 @@ public final class Coordinator {
     private boolean isRefused(NodeRecord record, Incarnation incarnation) {
         return fencing.isSwitchingOff(record.node())
                 || workers.awaitsOtherBoots(record)
-                || observed.uncontrolled().awaitsReading(record.node())
+                || observed.uncontrolled().refuses(record.node())
                 || observed.outsiders().refuses(record.node(), incarnation)
                 || fabricFenced.blocks(record, incarnation);
     }
@@ -326,28 +325,21 @@ public final class Coordinator {
     }
 
     private void reconcile() {
-        observed.uncontrolled().update();
+        observed.uncontrolled().decide();
         known.view.members().forEach((node, incarnation) -> {
             NodeRecord record = known.state.node(node);
-            if (isPresent(node)) {
-                membership.present(record, incarnation, () -> isRefused(record, incarnation));
-            }
+            membership.present(record, incarnation, () -> isRefused(record, incarnation));
             if (record.isLiving(incarnation) && shutdowns.isFinished(record)) {
                 membership.propose(node, new Entry.Drained(known.leadership.term(), node, incarnation, known.at()));
             }
         });
         for (NodeRecord record : known.state.nodes().values()) {
             shutdowns.fencing(record, waits).ifPresent(request -> membership.propose(record.node(), request));
-            if (!isPresent(record.node())) {
+            if (!known.view.members().containsKey(record.node())) {
                 LastVoterWaits.add(known, record, observed.views().startupEnds(), waits);
                 membership.absent(record);
             }
         }
-    }
-
-    private boolean isPresent(NodeId node) {
-        return known.view.members().containsKey(node)
-                && !observed.uncontrolled().contains(node);
     }
 
     private void execute() {
@@ -453,7 +445,7 @@ public final class Coordinator {
         for (NodeRecord record : known.state.nodes().values()) {
             NodeId node = record.node();
             boolean joins = known.state.beingSwitchedOff(node) && membership.isProposed(node);
-            if (joins || (due.containsKey(node) && isPresent(node) && membership.isRejoining(record))) {
+            if (joins || (due.containsKey(node) && membership.isRejoining(record))) {
                 String reason = node + " is not fenced, because it has returned and is about to join";
                 waits.add(Kind.REJOINING, node, reason, "If this lasts, see its log file.");
             } else if (record.life() == Life.UNCLEAN && !due.containsKey(node) && isUnplanned(node)) {

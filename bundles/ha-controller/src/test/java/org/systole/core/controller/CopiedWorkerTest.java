@@ -1,5 +1,11 @@
 package org.systole.core.controller;
 
+import org.systole.core.controller.forecast.Scenario;
+import org.systole.core.controller.forecast.Forecaster;
+import org.systole.core.controller.forecast.Forecast;
+import org.systole.core.state.DuplicateMachines;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.controller.CoordinatedCluster.options;
 import static org.systole.core.controller.Members.NODE1;
@@ -74,25 +80,37 @@ class CopiedWorkerTest {
         cluster.confirmFencings().runFor(120);
 
         assertThat(cluster.state().node(WORKER).online()).isFalse();
-        assertThat(cluster.problems()).singleElement().asString().contains("io1 has switched it off");
+        assertThat(DuplicateMachines.isUncontrolled(cluster.state(), WORKER, boot(2))).isTrue();
+        assertThat(DuplicateMachines.isUncontrolled(cluster.state(), WORKER, boot(3))).isFalse();
+        assertThat(cluster.problems()).isEmpty();
     }
 
-    @Test
-    void aBootThatReadsAsOffCountsAsAbsentUntilTheDeviceChanges() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBootIsRefusedOnlyIfItReadsAsOffTwice(boolean staysOff) {
         String clone = "<clone id='c'>" + CoordinatedCluster.service("web") + "</clone>";
         CoordinatedCluster cluster = workerInNewBoot(CoordinatedCluster.DEVICE + clone);
 
         cluster.off.add(WORKER);
         cluster.members.see(WORKER, boot(3));
-        assertThat(cluster.runFor(5).operations).contains("reboot io1");
-        cluster.off.clear();
-        assertThat(cluster.confirmFencings().runFor(120).problems())
-                .singleElement()
-                .asString()
-                .contains("io1 reports it as off");
+        assertThat(cluster.runFor(5).state().node(WORKER).isLiving(boot(3))).isFalse();
+        cluster.off.removeIf(_ -> !staysOff);
 
-        cluster.request("<resources>" + CoordinatedCluster.DEVICE.replace("-1", "2") + clone + "</resources>");
-        assertThat(cluster.runFor(5).state().node(WORKER).isLiving(boot(3))).isTrue();
+        assertThat(cluster.runFor(10).state().node(WORKER).isLiving(boot(3))).isEqualTo(!staysOff);
+        assertThat(DuplicateMachines.isUncontrolled(cluster.state(), WORKER, boot(3))).isEqualTo(staysOff);
+    }
+
+    @Test
+    void aForecastDoesNotCountOnAWorkerThatHasNotBeenAdmitted() {
+        CoordinatedCluster cluster = workerInNewBoot(CoordinatedCluster.DEVICE + CoordinatedCluster.service("web"));
+        cluster.confirmFencings().runFor(5).off.add(WORKER);
+        cluster.members.see(WORKER, boot(3));
+        cluster.runFor(2);
+
+        Forecast forecast = new Forecaster(cluster.state(), cluster.members.known.view, cluster.members.known.at())
+                .of(Scenario.NOTHING);
+
+        assertThat(forecast.nodes()).isNotEmpty().noneMatch(node -> node.node().equals(WORKER));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package org.systole.core.state;
 
+import java.util.UUID;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +22,11 @@ public final class DuplicateMachines {
     /** With a voter's name, the attribute of a worker beside which it hears a machine with the same identifiers. */
     public static final String COPY_HEARD_BY = NodeRecord.PRIVATE + "#second-machine-";
 
+    /** Begins the entry of a single boot. No machine's UUID has a slash. */
+    private static final String BOOT = "boot/";
+
     private static final int MAX_PER_NAME = 16;
+    private static final int MAX_BOOTS = 8;
     private static final int SHOWN_LENGTH = 8;
 
     /**
@@ -34,7 +40,43 @@ public final class DuplicateMachines {
     private DuplicateMachines() {}
 
     private static List<Duplicate> of(ClusterState state, NodeId node) {
-        return state.roll().duplicates().getOrDefault(node, List.of());
+        return entries(state, node, false);
+    }
+
+    private static List<Duplicate> entries(ClusterState state, NodeId node, boolean ofBoots) {
+        return state.roll().duplicates().getOrDefault(node, List.of()).stream()
+                .filter(entry -> isBoot(state, entry.machine()) == ofBoots)
+                .toList();
+    }
+
+    private static boolean isBoot(ClusterState state, String machine) {
+        return machine.startsWith(BOOT) && state.level() >= LogLevel.IDENTICAL_COPIES;
+    }
+
+    private static ClusterState with(ClusterState state, NodeId node, List<Duplicate> machines, List<Duplicate> boots) {
+        List<Duplicate> all = new ArrayList<>(machines);
+        all.addAll(newest(boots, MAX_BOOTS));
+        return state.withRoll(state.roll().withDuplicates(node, all));
+    }
+
+    private static List<Duplicate> newest(List<Duplicate> entries, int most) {
+        return entries.subList(Math.max(0, entries.size() - most), entries.size());
+    }
+
+    /** A digest, because the sender chooses the text of its boot. */
+    private static String entryOf(String boot) {
+        return BOOT + UUID.nameUUIDFromBytes(boot.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The change that keeps out a boot which the worker's power switch does not control. */
+    public static AddDuplicate uncontrolled(NodeId node, String boot) {
+        return new AddDuplicate(node, entryOf(boot), "");
+    }
+
+    public static boolean isUncontrolled(ClusterState state, NodeId node, Incarnation candidate) {
+        return state.roll().duplicates().containsKey(node)
+                && state.node(node).incarnation().filter(candidate::sameBoot).isEmpty()
+                && entries(state, node, true).contains(new Duplicate(entryOf(candidate.boot()), "", true));
     }
 
     private static String recorded(ClusterState state, NodeId node) {
@@ -116,6 +158,9 @@ public final class DuplicateMachines {
 
     public static Optional<String> refusal(ClusterState state, AddDuplicate change) {
         NodeId node = change.node();
+        if (isBoot(state, change.machine()) && state.isWorker(node)) {
+            return Optional.empty();
+        }
         boolean applies = state.nodes().containsKey(node)
                 && !change.machine().equals(recorded(state, node))
                 && !isListed(state, node, change.machine())
@@ -124,10 +169,11 @@ public final class DuplicateMachines {
     }
 
     public static ClusterState added(ClusterState state, AddDuplicate change) {
-        List<Duplicate> all = new ArrayList<>(of(state, change.node()));
-        all.add(new Duplicate(change.machine(), change.address(), false));
-        return state.withRoll(state.roll()
-                .withDuplicates(change.node(), all.subList(Math.max(0, all.size() - MAX_PER_NAME), all.size())));
+        List<Duplicate> machines = new ArrayList<>(of(state, change.node()));
+        List<Duplicate> boots = new ArrayList<>(entries(state, change.node(), true));
+        boolean boot = isBoot(state, change.machine());
+        (boot ? boots : machines).add(new Duplicate(change.machine(), change.address(), boot));
+        return with(state, change.node(), newest(machines, MAX_PER_NAME), boots);
     }
 
     public static Optional<String> refusal(ClusterState state, Identify change) {
@@ -166,6 +212,6 @@ public final class DuplicateMachines {
             others.add(new Duplicate(recorded(state, node), "", true));
         }
         others.removeIf(other -> other.machine().equals(chosen));
-        return state.withRoll(state.roll().withDuplicates(node, others));
+        return with(state, node, others, entries(state, node, true));
     }
 }

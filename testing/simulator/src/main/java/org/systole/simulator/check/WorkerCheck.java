@@ -41,6 +41,9 @@ public final class WorkerCheck implements Check {
         /** The term of the coordinator that had the copy in its view when it ordered the worker's power off. */
         long orderedOffInTerm = -1;
 
+        /** Whether that coordinator has also lasted a moment beyond the confirmation. */
+        boolean outlivedFencing;
+
         Watched(WorkerCopy copy, int restores) {
             this.copy = copy;
             this.restores = restores;
@@ -54,6 +57,9 @@ public final class WorkerCheck implements Check {
             for (WorkerCopy copy : List.copyOf(cluster.provisioning.copies)) {
                 if (!before.fencings().containsKey(copy.name) && isOrderedOffBeside(copy, after)) {
                     watch(copy).orderedOffInTerm = after.coordinatorTerm();
+                }
+                if (!before.node(copy.name).fenced() && after.node(copy.name).fenced()) {
+                    fenced(watch(copy));
                 }
                 committed(watch(copy), after);
             }
@@ -134,7 +140,7 @@ public final class WorkerCheck implements Check {
         if (watched.recognizable && !forgotten && watched.restores == cluster.provisioning.restores()) {
             cluster.report("copy-joined", "a copy that had run beside " + copy.name + " has taken its place");
         }
-        if (watched.orderedOffInTerm == state.coordinatorTerm() && hasOnlyFaults()) {
+        if (watched.outlivedFencing && !confirmedByHand) {
             cluster.report("copy-outlived-fencing", "a copy of " + copy.name + " has joined after a power fencing");
         }
         if (watched.beganWhileOff && isSwitchedOff(copy.name) && hasOnlyFaults()) {
@@ -151,6 +157,14 @@ public final class WorkerCheck implements Check {
                             "copy-released", "a copy of " + copy.name + " has joined, which still runs " + service));
         }
         cluster.halt();
+    }
+
+    private void fenced(Watched watched) {
+        cluster.agenda.after(SAMPLE_MILLIS, () -> {
+            ClusterState state = cluster.log.committed();
+            watched.outlivedFencing |= watched.orderedOffInTerm == state.coordinatorTerm()
+                    && state.coordinator().filter(facts::isMember).isPresent();
+        });
     }
 
     private boolean isOrderedOffBeside(WorkerCopy copy, ClusterState state) {

@@ -171,6 +171,9 @@ final class ForecastRun {
             leader.ifPresentOrElse(node -> tell(node, asked), () -> tellAll(asked));
         });
         deliver();
+        // The real coordinator has a reason not to admit such a worker, which the state does not show.
+        postponed.removeIf(
+                proposal -> proposal.getValue().entry() instanceof Entry.Joined join && state.isWorker(join.node()));
         postponed.forEach(proposal -> execute(proposal.getKey(), proposal.getValue()));
         deliver();
         scenario.incidents(Incident.Boot.class).map(Incident.Boot::node).forEach(this::boot);
