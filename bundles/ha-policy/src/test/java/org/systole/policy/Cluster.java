@@ -53,6 +53,7 @@ final class Cluster {
     final SortedSet<NodeId> beingFenced = new TreeSet<>();
     final SortedSet<NodeId> beingSwitchedOn = new TreeSet<>();
     final SortedMap<NodeId, SortedSet<String>> agents = new TreeMap<>();
+    final Map<String, String> doubted = new TreeMap<>();
     boolean quorum = true;
     /** What the nodes say wrote their states: a cluster of ours, or in a file another one. */
     String origin = "systole";
@@ -183,6 +184,7 @@ final class Cluster {
         SortedSet<String> offered = agents.getOrDefault(new NodeId(node.name), new TreeSet<>());
         state = offered.contains("systole:witness") ? state.with("witness", "true") : state;
         state = state.with("missing-agents", missing(offered));
+        state = doubted.containsKey(node.name) ? state.with("doubted", doubted.get(node.name)) : state;
         Element list = Element.of("lrm_resources");
         for (Map.Entry<String, List<Element>> e : node.history.entrySet()) {
             Element resource = resource(e.getKey());

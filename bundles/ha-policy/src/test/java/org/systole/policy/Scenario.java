@@ -108,6 +108,7 @@ final class Scenario {
             case "remote" -> names(w, 1).forEach(n -> cluster.node(n).state = "remote");
             case "unprobed" -> unprobed.add(w[1] + " " + w[2]);
             case "agents" -> cluster.agents.put(new NodeId(w[1]), new TreeSet<>(names(w, 2)));
+            case "doubted" -> cluster.doubted.put(w[1], String.join(" ", names(w, 2)));
             case "why" -> questions.addAll(names(w, 1));
             case "running",
                     "found",

@@ -141,7 +141,8 @@ public final class Example implements Console, Insight {
                 service,
                 List.of(new Operation(service, "node1", "start", 0, "error", true, SECRET_WORDS, 5, 20)),
                 List.of(),
-                List.of());
+                List.of(),
+                List.of(new Evidence("node2", "check", "failed", SECRET_WORDS, "")));
     }
 
     @Override

@@ -114,13 +114,27 @@ public interface Insight {
      * @param operations newest first
      * @param constraints those that name it, or what it is in, or what is in it
      */
-    record Story(String id, List<Operation> operations, List<Cause> causes, List<Constraint> constraints) {
+    record Story(
+            String id,
+            List<Operation> operations,
+            List<Cause> causes,
+            List<Constraint> constraints,
+            List<Evidence> evidence) {
         public Story {
+            evidence = List.copyOf(evidence);
             operations = List.copyOf(operations);
             causes = List.copyOf(causes);
             constraints = List.copyOf(constraints);
         }
     }
+
+    /**
+     * One condition of a service's failover.
+     *
+     * @param verdict {@code confirmed}, {@code failed} or {@code unknown}
+     * @param age how old the evidence is at most, in words; can be empty
+     */
+    record Evidence(String node, String link, String verdict, String text, String age) {}
 
     /**
      * The newest of its kind on a node.

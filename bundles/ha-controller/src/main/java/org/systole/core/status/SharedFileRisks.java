@@ -1,5 +1,7 @@
 package org.systole.core.status;
 
+import org.systole.cib.view.resource.Primitive;
+import org.systole.api.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,14 @@ final class SharedFileRisks {
         return files.keySet().stream()
                 .flatMap(file -> risk(file, lost, destinations).stream())
                 .findFirst();
+    }
+
+    /** The same if only these resources moved to the node. */
+    Optional<String> ifMoved(List<Primitive> primitives, NodeId target) {
+        Map<String, List<String>> destinations = new TreeMap<>();
+        primitives.forEach(primitive -> destinations.put(
+                services.getOrDefault(primitive.id().value(), primitive.id().value()), List.of(target.value())));
+        return ifLost("", destinations);
     }
 
     private Optional<String> risk(String file, String lost, Map<String, List<String>> destinations) {

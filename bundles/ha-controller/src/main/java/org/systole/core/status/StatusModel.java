@@ -1,5 +1,9 @@
 package org.systole.core.status;
 
+import org.systole.core.state.report.TargetChecks;
+import org.systole.core.model.NodeRanges;
+import org.systole.api.model.ResourceId;
+import java.util.Set;
 import static org.systole.core.controller.forecast.Forecast.NODE_CHOICE;
 
 import java.util.ArrayList;
@@ -42,18 +46,21 @@ public final class StatusModel {
 
     private static final int MAX_FAILED_CHECKS = 5;
     private static final int MAX_INTERACTIVE_PLANS = 32;
+    private static final Set<ProblemCode> DOWN =
+            Set.of(ProblemCode.RESOURCE_STOPPED, ProblemCode.RESOURCE_BANNED, ProblemCode.NO_PRIMARY);
 
     private final Input input;
     private final ClusterReport report;
     private final List<Acknowledgement> acknowledgements;
     private final Optional<FailoverReadiness> live;
+    private final Optional<TargetChecks> checks;
     private final ClusterHealth health;
     private final NodeLossForecasts placement;
 
     /** The clones whose agent chooses a new primary itself. */
     private final List<Item> electing;
     /** Computed when it is needed; threads may compute it twice. */
-    private volatile SortedMap<String, List<Finding>> failedByService;
+    private volatile SortedMap<String, List<Finding>> findingsByService;
     /** Computed in the same way. */
     private volatile Optional<SharedFileRisks> sharedFiles = Optional.empty();
 
@@ -94,6 +101,7 @@ public final class StatusModel {
      * @param failedChecks those of the affected resources on their destinations, where they would still be tried
      * @param fileRisk why a shared file on a destination would keep an affected resource from working
      * @param unknown why the forecast cannot tell the outcome
+     * @param down the services that should run, and are stopped before the loss already
      */
     public record Forecast(
             Optional<Problem> obstacle,
@@ -102,9 +110,11 @@ public final class StatusModel {
             List<String> lostServices,
             List<Finding> failedChecks,
             Optional<String> fileRisk,
-            Optional<String> unknown) {
+            Optional<String> unknown,
+            List<String> down) {
         public boolean survived() {
             return obstacle.isEmpty()
+                    && down.isEmpty()
                     && lostServices.isEmpty()
                     && failedChecks.isEmpty()
                     && fileRisk.isEmpty()
@@ -123,6 +133,10 @@ public final class StatusModel {
             if (lostServices.isEmpty() && unknown.isPresent()) {
                 return "not known: " + unknown.get();
             }
+            if (lostServices.isEmpty() && !down.isEmpty()) {
+                return "not survived: " + down.getFirst()
+                        + (down.size() > 1 ? " and " + (down.size() - 1) + " more are" : " is") + " down already";
+            }
             return obstacle.map(problem -> "not survived: " + problem.cause())
                     .orElseGet(() ->
                             survived() ? "survived: " + method : "not survived by " + String.join(", ", lostServices));
@@ -134,6 +148,7 @@ public final class StatusModel {
         this.input = input;
         this.report = report;
         this.live = input.readiness().map(Supplier::get);
+        this.checks = live.map(FailoverReadiness::targetChecks);
         this.placement = new NodeLossForecasts(input.cib(), input.time(), report, live);
         this.electing = report.resources().stream()
                 .filter(item -> item instanceof ClusterReport.Clone
@@ -152,6 +167,7 @@ public final class StatusModel {
                 .isEmpty()) {
             live.ifPresent(readiness -> all.addAll(readiness.problems(true)));
             nothingManaged().ifPresent(all::add);
+            unchecked().ifPresent(all::add);
         }
         AlertFault.undeliverable(
                         Alert.allOf(
@@ -185,6 +201,18 @@ public final class StatusModel {
                         .of("resources", "no resource is managed, so a failed node is not fenced")
                         .withRemedy("Set is-managed=true, or end the maintenance of their node."))
                 : Optional.empty();
+    }
+
+    private Optional<Problem> unchecked() {
+        return checks.map(TargetChecks::unchecked)
+                .filter(nodes -> !nodes.isEmpty() && report.nodes().size() > 1)
+                .map(nodes -> ProblemCode.FAILOVER_UNCHECKED.of(
+                        "", notCheckedBy(nodes.stream().map(NodeId::value).toList())));
+    }
+
+    private static String notCheckedBy(List<String> nodes) {
+        return NodeRanges.list(nodes, ", ") + (nodes.size() == 1 ? " has" : " have")
+                + " yet to probe and check the resources that may fail over there";
     }
 
     private boolean isFenced(String node) {
@@ -330,7 +358,15 @@ public final class StatusModel {
         report.resources().stream()
                 .filter(item -> item.nodes().contains(node))
                 .forEach(item -> nowhere.put(item.id(), List.of()));
-        return new Forecast(coverage.obstacle(), "", nowhere, List.of(), List.of(), Optional.empty(), Optional.empty());
+        return new Forecast(
+                coverage.obstacle(), "", nowhere, List.of(), List.of(), Optional.empty(), Optional.empty(), List.of());
+    }
+
+    /** The conditions of the failover of a service, or of the one that contains the resource. Costs no forecast. */
+    public List<EvidenceChain.Link> evidence(String resource) {
+        return live.filter(_ -> report.nodes().size() > 1)
+                .map(readiness -> new EvidenceChain(readiness, health.all().toList()).of(new ResourceId(resource)))
+                .orElse(List.of());
     }
 
     /** A planned move needs no fencing, so it can work where a failover would not. */
@@ -349,14 +385,39 @@ public final class StatusModel {
                         .toList();
         Map<Boolean, List<String>> byIsChoice =
                 result.unknown().stream().collect(Collectors.partitioningBy(what -> what.startsWith(NODE_CHOICE)));
+        Stream<String> notes = Stream.concat(byIsChoice.get(true).stream(), uncheckable(destinations).stream());
         return new Forecast(
                 Optional.empty(),
-                byIsChoice.get(true).stream().reduce(method, (text, choice) -> text + "; " + choice),
+                notes.reduce(method, (text, note) -> text + "; " + note),
                 destinations,
                 lost,
                 failedChecks(destinations),
                 fileRisk(node, destinations),
-                byIsChoice.get(false).stream().findFirst());
+                byIsChoice.get(false).stream().findFirst().or(() -> uncheckedTargets(destinations)),
+                health.problems().stream()
+                        .filter(problem -> DOWN.contains(problem.code()))
+                        .map(Problem::subject)
+                        .filter(subject -> !subject.isEmpty())
+                        .distinct()
+                        .toList());
+    }
+
+    private Optional<String> uncheckedTargets(SortedMap<String, List<String>> destinations) {
+        return Optional.of(checks.stream()
+                        .flatMap(all -> all.unchecked().stream())
+                        .map(NodeId::value)
+                        .filter(node -> destinations.values().stream().anyMatch(nodes -> nodes.contains(node)))
+                        .toList())
+                .filter(nodes -> !nodes.isEmpty())
+                .map(StatusModel::notCheckedBy);
+    }
+
+    /** A check that needs an inactive resource can never pass, so it is no problem. */
+    private Optional<String> uncheckable(SortedMap<String, List<String>> destinations) {
+        return findings(destinations)
+                .filter(finding -> !finding.failed())
+                .findFirst()
+                .map(finding -> "only a drill can check " + finding.resource());
     }
 
     private String notes(String node) {
@@ -382,17 +443,19 @@ public final class StatusModel {
     }
 
     private List<Finding> failedChecks(SortedMap<String, List<String>> destinations) {
-        if (failedByService == null) {
-            failedByService = live.stream()
-                    .flatMap(readiness -> readiness.targetChecks().findings().stream())
-                    .filter(Finding::failed)
+        return findings(destinations).filter(Finding::failed).toList();
+    }
+
+    private Stream<Finding> findings(SortedMap<String, List<String>> destinations) {
+        if (findingsByService == null) {
+            findingsByService = checks.stream()
+                    .flatMap(all -> all.findings().stream())
                     .collect(Collectors.groupingBy(
                             finding -> finding.service().value(), TreeMap::new, Collectors.toList()));
         }
         return destinations.entrySet().stream()
-                .flatMap(service -> failedByService.getOrDefault(service.getKey(), List.of()).stream()
+                .flatMap(service -> findingsByService.getOrDefault(service.getKey(), List.of()).stream()
                         .filter(finding ->
-                                service.getValue().contains(finding.node().value())))
-                .toList();
+                                service.getValue().contains(finding.node().value())));
     }
 }

@@ -1,5 +1,7 @@
 package org.systole.core.node;
 
+import org.systole.core.state.report.LostCarriers;
+import org.systole.core.state.report.AllowedNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,7 +21,6 @@ import org.systole.cib.view.Configuration;
 import org.systole.cib.view.resource.OnFail;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
-import org.systole.core.node.plugin.view.AllowedNodes;
 import org.systole.core.state.NodeRecord;
 import org.systole.policy.state.FailCounts;
 
@@ -29,7 +30,7 @@ import org.systole.policy.state.FailCounts;
  */
 final class LinkFailover {
     /** The node attribute that lists the address resources for which the node has no working link. */
-    static final String ATTRIBUTE = NodeRecord.PRIVATE + "dead-links";
+    static final String ATTRIBUTE = LostCarriers.DEAD_LINKS;
 
     /** Longer than the renegotiation of a link, and than the nodes need to report a switch that is gone. */
     static final Duration BRIEF = Duration.ofSeconds(5);
@@ -80,13 +81,6 @@ final class LinkFailover {
         return dead.stream().map(ResourceId::value).sorted().collect(Collectors.joining(" "));
     }
 
-    private static SortedSet<ResourceId> published(NodeRecord node) {
-        return Stream.of(node.attributes().getOrDefault(ATTRIBUTE, "").split(" ", -1))
-                .filter(id -> !id.isBlank())
-                .map(ResourceId::new)
-                .collect(Collectors.toCollection(TreeSet::new));
-    }
-
     /** The resource of the configuration to which an instance belongs. */
     static ResourceId primitiveOf(ResourceId instance) {
         return new ResourceId(instance.value().replaceFirst(":\\d+$", ""));
@@ -103,10 +97,10 @@ final class LinkFailover {
             if (!node.online()) {
                 lastOffline.put(node.node(), view.time());
             }
-            published(node).forEach(resource -> lastDead.put(new NodeLink(node.node(), resource), view.time()));
+            LostCarriers.deadLinks(node).forEach(resource -> lastDead.put(new NodeLink(node.node(), resource), view.time()));
         }
         // Once this node's report is in the Raft log, the other nodes have had their chance to report as well.
-        SortedSet<ResourceId> reported = view.quorate() ? published(view.nodes().get(self)) : new TreeSet<>();
+        SortedSet<ResourceId> reported = view.quorate() ? LostCarriers.deadLinks(view.nodes().get(self)) : new TreeSet<>();
         reported.retainAll(view.dead());
         reportedSince.keySet().retainAll(reported);
         reported.forEach(resource -> reportedSince.putIfAbsent(resource, view.time()));

@@ -1,5 +1,6 @@
 package org.systole.core.node;
 
+import org.systole.core.state.report.AllowedNodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,13 +24,10 @@ import org.systole.api.process.CommandRunner;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
-import org.systole.cib.view.rule.EvaluationTime;
-import org.systole.cib.view.rule.RuleContext;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.node.ServiceNetworkCheck.Link;
 import org.systole.core.node.ServiceNetworkCheck.State;
 import org.systole.core.node.operation.AgentAttributes;
-import org.systole.core.node.plugin.view.AllowedNodes;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
@@ -138,8 +136,7 @@ final class LinkMonitor {
     }
 
     private static AllowedNodes allowedNodes(NodeSnapshot snapshot) {
-        EvaluationTime time = snapshot.state().evaluationTime(snapshot.time());
-        return new AllowedNodes(snapshot.state().view(), RuleContext.at(time.instant(), time.zone()));
+        return AllowedNodes.at(snapshot.state(), snapshot.time());
     }
 
     private SortedMap<ResourceId, Link> links(NodeSnapshot snapshot, AllowedNodes allowed) {
@@ -157,8 +154,7 @@ final class LinkMonitor {
                         configuration,
                         configuration.resources().stream()
                                 .flatMap(Resource::primitives)
-                                .filter(resource -> resource.type().equals("IPaddr")
-                                        || resource.type().equals("IPaddr2"))
+                                .filter(LostCarriers::isAddress)
                                 .filter(resource -> configuration.scopes().includes(resource.id(), self))
                                 .toList()));
         addresses = Optional.of(current);

@@ -1,5 +1,6 @@
 package org.systole.core.node;
 
+import org.systole.core.state.report.LostCarriers;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
@@ -24,7 +25,6 @@ import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
 import org.systole.api.process.Deadline;
 import org.systole.api.process.Ticker;
-import org.systole.support.Booleans;
 
 /**
  * Finds out whether this node could serve clients at the configured addresses. The cluster's own network says nothing
@@ -85,7 +85,7 @@ final class ServiceNetworkCheck {
         Map<String, Link> byDevice = new TreeMap<>();
         SortedMap<ResourceId, Link> links = new TreeMap<>();
         addresses.forEach((resource, parameters) -> {
-            if (isChecked(parameters)) {
+            if (LostCarriers.isChecked(parameters)) {
                 List<Link> candidates = devices(parameters, subnets).stream()
                         .map(device -> byDevice.computeIfAbsent(device, this::link))
                         .toList();
@@ -99,11 +99,6 @@ final class ServiceNetworkCheck {
             }
         });
         return links;
-    }
-
-    private static boolean isChecked(Map<String, String> parameters) {
-        return Booleans.parse(value(parameters, "check_link_status"), true)
-                && value(parameters, "network_namespace").isEmpty();
     }
 
     private static List<String> devices(Map<String, String> parameters, List<Subnet> subnets) {

@@ -1,5 +1,6 @@
 package org.systole.core.node;
 
+import org.systole.core.state.report.AllowedNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -21,7 +22,6 @@ import org.systole.cib.Xml;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.cib.view.rule.RuleContext;
-import org.systole.core.node.plugin.view.AllowedNodes;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.FencingEffect;

@@ -33,6 +33,7 @@ final class Assigner {
     private final CloneAssigner clones;
     private final BundleAssigner bundles;
     private final BestNode choice;
+    private final DoubtedNodes doubted;
     private final Capacity capacity;
     private final Set<ResourceId> underWay = new LinkedHashSet<>();
 
@@ -58,6 +59,7 @@ final class Assigner {
         this.choice =
                 new BestNode(health, table, causes, capacity, snapshot.origin().prefersSpareNode());
         Locations locations = new Locations(snapshot, health);
+        this.doubted = new DoubtedNodes(health, links, locations, causes);
         Preferences preferences = new Preferences(snapshot, instances, health, locations, causes, corrections);
         this.colocations = new Colocations(health, links, preferences, table, causes, underWay);
         this.promotion = new Promotion(snapshot, health, locations, table, links, causes, pins);
@@ -219,6 +221,7 @@ final class Assigner {
         int[] scores = colocations.scores(instance, room);
         table.scored(instance.id(), scores);
         boolean crowded = capacity.restrict(instance, links, table, health, scores, causes);
+        doubted.avoid(instance, scores);
         return choice.of(instance, scores, crowded);
     }
 

@@ -74,7 +74,7 @@ public record Explanation(List<Plan.Reason> causes, Fate fate, Fate otherwise) {
 
     /** What would be taken away, so that nothing is tried twice. */
     private static String what(Plan.Reason reason) {
-        boolean there = reason.rule().equals("FAIL-COUNT") || reason.rule().equals("AGENT-MISSING");
+        boolean there = List.of("FAIL-COUNT", "AGENT-MISSING", "TARGET-CHECK").contains(reason.rule());
         String where = there ? reason.resource() + " " + reason.node() : "";
         return reason.rule() + " " + reason.object() + " " + where;
     }

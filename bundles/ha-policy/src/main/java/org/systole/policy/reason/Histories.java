@@ -112,6 +112,11 @@ final class Histories {
                 .without("being-fenced");
     }
 
+    /** Every resource passes its check on the node. */
+    static Element undoubted(Element cib, String node) {
+        return node(cib, node, s -> s.without("doubted"));
+    }
+
     /** The node has every agent. */
     static Element equipped(Element cib, String node) {
         return node(cib, node, s -> s.without("missing-agents"));

@@ -42,6 +42,7 @@ public final class Removal {
             case "UTILIZATION", "NODE-HEALTH" -> document(Documents.option(input.cib(), object));
             case "NO-QUORUM" -> quorate();
             case "AGENT-MISSING" -> document(Histories.equipped(input.cib(), cause.node()));
+            case "TARGET-CHECK" -> document(Histories.undoubted(input.cib(), cause.node()));
             case "SECRET-MISSING" ->
                 document(
                         input.cib().replacing(input.cib().childOrEmpty("status").without("missing-secrets")));

@@ -80,10 +80,19 @@ public record NodeReport(
 
     /** The agents of resources that it does not have, as {@code class:provider:type}; a cluster of ours says so. */
     public SortedSet<String> missingAgents() {
-        String agents = state == null ? "" : state.attribute("missing-agents", "");
-        return agents.isBlank()
+        return words("missing-agents");
+    }
+
+    /** The primitives that fail their check or have no carrier on it. Only a Systole CIB has them. */
+    public SortedSet<String> doubted() {
+        return words("doubted");
+    }
+
+    private SortedSet<String> words(String attribute) {
+        String text = state == null ? "" : state.attribute(attribute, "");
+        return text.isBlank()
                 ? Collections.emptySortedSet()
-                : new TreeSet<>(List.of(agents.trim().split("\\s+")));
+                : new TreeSet<>(List.of(text.trim().split("\\s+")));
     }
 
     /**
@@ -289,6 +298,7 @@ public record NodeReport(
                         && overdue == other.overdue
                         && FailCounts.without(attributes).equals(FailCounts.without(other.attributes))
                         && FailCounts.without(transientAttributes).equals(FailCounts.without(other.transientAttributes))
+                        && doubted().equals(other.doubted())
                         && utilization.equals(other.utilization);
     }
 

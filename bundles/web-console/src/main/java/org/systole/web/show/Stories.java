@@ -1,5 +1,6 @@
 package org.systole.web.show;
 
+import org.systole.core.console.Insight.Evidence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,7 @@ public final class Stories {
                 "operations",
                         story.operations().stream().map(Stories::operation).toList(),
                 "causes", story.causes().stream().map(Board::cause).toList(),
+                "evidence", story.evidence().stream().map(Stories::evidence).toList(),
                 "constraints",
                         story.constraints().stream().map(Stories::constraint).toList()));
     }
@@ -37,6 +39,10 @@ public final class Stories {
                 "reason", o.reason(),
                 "at", o.at(),
                 "took", o.tookMillis());
+    }
+
+    private static Map<String, Object> evidence(Evidence e) {
+        return Json.object("node", e.node(), "link", e.link(), "verdict", e.verdict(), "text", e.text(), "age", e.age());
     }
 
     private static Map<String, Object> constraint(Constraint c) {

@@ -49,7 +49,10 @@ function story(told, constraints) {
   const causes = [...distinct.values()].map((c) => line(c.node || "all nodes", c.score, c.sentence));
   const ties = told.constraints.flatMap(({ id, leftover }) => constraints.filter((c) => c.id === id)
     .map((c) => el("li", {}, sentence(c), " ", el("span", { class: "quiet" }, `${id}${leftover ? ", left by a move" : ""}`))));
+  const evidence = told.evidence.map((e) => el("tr", { class: e.verdict === "failed" ? "failed" : "" },
+    el("td", {}, e.node), el("td", {}, e.link), el("td", {}, e.verdict), el("td", {}, long(e.text)), el("td", {}, e.age)));
   return [
+    ...(evidence.length ? [el("h3", {}, "Evidence for a failover"), table(["Node", "Condition", "State", "Finding", "Checked"], evidence)] : []),
     el("h3", {}, "Placement scores"), causes.length ? table(["Node", "Score", "Reason"], causes) : el("p", { class: "quiet" }, "No scores apply to any node."),
     el("h3", {}, "Constraints"), ties.length ? el("ul", { class: "ties" }, ties) : el("p", { class: "quiet" }, "No constraints refer to this resource."),
     el("h3", {}, "Operations"), runs.length ? table(["When", "Operation", "Node", "Result"], runs) : el("p", { class: "quiet" }, "None yet."),

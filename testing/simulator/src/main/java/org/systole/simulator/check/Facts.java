@@ -299,6 +299,7 @@ public final class Facts {
                                 && (isMember(node) || cluster.process(node).isEmpty()))
                 && cluster.machines().stream()
                         .noneMatch(machine -> machine.faults.canFail()
+                                || machine.faults.checksHang
                                 || machine.services.values().stream().anyMatch(service -> service.hidden));
     }
 

@@ -114,7 +114,7 @@ public final class ProcedureCheck implements Check, CommandRecords.Listener {
     private void requireFit(String resource, NodeId node) {
         Machine target = facts.cluster.machine(node);
         String text = resource + " is moved to " + node + ", whose check ";
-        if (target.faults.checksHang) {
+        if (target.faults.checksHang && !isInconclusiveTimeout(resource, target)) {
             facts.cluster.report(
                     "unfit-target/" + (target.timedOutChecks.contains(resource) ? "timed-out" : "unfinished"),
                     text + "hangs");
@@ -123,6 +123,15 @@ public final class ProcedureCheck implements Check, CommandRecords.Listener {
                 && !facts.configured().option("acknowledged-problems", "").contains("failover-check")) {
             facts.cluster.report("unfit-target/failed", text + "fails");
         }
+    }
+
+    /** Like a failure, it counts only if the check can pass without other resources, and passes on some node. */
+    private boolean isInconclusiveTimeout(String resource, Machine target) {
+        return target.timedOutChecks.contains(resource)
+                && (mayLackAPrerequisite(resource)
+                        || facts.configured().option("acknowledged-problems", "").contains("failover-check")
+                        || facts.cluster.machines().stream()
+                                .anyMatch(other -> !other.equals(target) && other.faults.checksHang));
     }
 
     /** Its failed check is inconclusive then; see docs/reference/problems.md. */

@@ -31,6 +31,16 @@ final class FollowUps {
             return Optional.of("power-cut "
                     + moment.dice.oneOf(restart.group(1), moment.victim().value()));
         }
+        if (previous.startsWith("remove-interpreter") && moment.dice.chance(0.5)) {
+            return Optional.of("wait 70");
+        }
+        if (previous.equals("wait 70")) {
+            return moment.cluster.machines().stream()
+                    .flatMap(machine -> machine.faults.withoutProgram.stream())
+                    .flatMap(id -> moment.cluster.machines().stream().filter(machine -> machine.runs(id)))
+                    .findFirst()
+                    .map(machine -> "power-cut " + machine.node);
+        }
         if (HIDES_A_SERVICE.matcher(previous).matches()) {
             return Optional.of(probeAgain(previous.split(" ", -1), moment));
         }

@@ -1,5 +1,6 @@
 package org.systole.simulator.search;
 
+import org.systole.simulator.check.EvidenceCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -104,11 +105,8 @@ public final class Run {
      * @param entries the length of the Raft log, which is a measure of the cost
      */
     public record Outcome(Story story, List<Violation> violations, int whileBusy, Set<String> requests, int entries) {
-        /** The violation that is not of a known kind. */
         public Optional<Violation> failure() {
-            return violations.stream()
-                    .filter(violation -> !KnownKinds.contains(violation))
-                    .findFirst();
+            return violations.stream().findFirst();
         }
     }
 
@@ -141,6 +139,7 @@ public final class Run {
                 new HoldCheck(facts),
                 new SecretCheck(facts),
                 new SecretLifeCheck(facts),
+                new EvidenceCheck(facts),
                 new PreviewCheck(facts),
                 new ForecastCheck(facts));
         cluster.observe(this::observed);

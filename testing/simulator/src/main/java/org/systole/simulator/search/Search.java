@@ -21,7 +21,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.systole.simulator.cluster.Violation;
 import org.systole.simulator.story.Story;
 
 /** The program behind {@code benchmarks/search}, which describes its arguments. */
@@ -37,7 +36,6 @@ public final class Search {
     private final int mostShrunk = Integer.getInteger("search.shrink", 3);
     private final AtomicLong nextSeed;
     private final SortedMap<String, List<Long>> failing = new TreeMap<>();
-    private final SortedMap<String, List<Long>> known = new TreeMap<>();
     private long seeds;
     private long situations;
     private long whileBusy;
@@ -166,12 +164,6 @@ public final class Search {
         seeds++;
         situations += outcome.story().steps().size();
         whileBusy += outcome.whileBusy();
-        outcome.violations().stream()
-                .filter(KnownKinds::contains)
-                .map(Violation::kind)
-                .distinct()
-                .forEach(kind ->
-                        known.computeIfAbsent(kind, any -> new ArrayList<>()).add(seed));
         if (outcome.failure().isEmpty()) {
             return 0;
         }
@@ -191,7 +183,6 @@ public final class Search {
     }
 
     private void summarize() {
-        known.forEach((kind, all) -> out.println("Known kind " + kind + ": " + sample(all)));
         failing.forEach((kind, all) -> out.println("Failure " + kind + ": " + sample(all)));
         out.printf(
                 Locale.ROOT,

@@ -1,5 +1,6 @@
 package org.systole.core.command.monitoring;
 
+import org.systole.core.console.Insight.Evidence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -146,7 +147,11 @@ public final class Insights {
                 .map(Insights::cause)
                 .distinct()
                 .toList();
-        return new Story(id, operations(names), causes, constraints(names));
+        List<Evidence> evidence = snapshot.status().evidence(id).stream()
+                .map(link -> new Evidence(
+                        link.node(), link.name(), link.verdict().key(), link.text(), EvidenceText.age(link)))
+                .toList();
+        return new Story(id, operations(names), causes, constraints(names), evidence);
     }
 
     private List<Operation> operations(Set<String> names) {

@@ -20,7 +20,7 @@ import org.systole.policy.Plan;
 final class Whereabouts {
     private static final long INFINITY = 1_000_000;
     private static final Set<String> EXCLUDING_RULES =
-            Set.of("STANDBY", "NODE-OFFLINE", "NODE-HEALTH", "UTILIZATION", "AGENT-MISSING", "FAIL-COUNT");
+            Set.of("STANDBY", "NODE-OFFLINE", "NODE-HEALTH", "UTILIZATION", "AGENT-MISSING", "FAIL-COUNT", "TARGET-CHECK");
 
     private final ClusterReport report;
 

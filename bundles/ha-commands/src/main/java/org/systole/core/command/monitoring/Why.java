@@ -1,5 +1,7 @@
 package org.systole.core.command.monitoring;
 
+import org.systole.core.status.EvidenceChain.Link;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -66,6 +68,21 @@ public final class Why {
         Optional<String> node = session.words().operands().stream().skip(2).findFirst();
         Why why = new Why(session.planned(), session.forecast(), session.words().has("scores"));
         session.print(why.text(id, node));
+        List<Link> evidence = session.snapshot().status().evidence(id).stream()
+                .filter(link -> node.isEmpty() || !link.target() || link.node().equals(node.get()))
+                .toList();
+        session.print(EvidenceText.of(evidence));
+        session.data(
+                "evidence",
+                evidence,
+                "node target link verdict text max_age_seconds",
+                link -> List.of(
+                        link.node(),
+                        link.target(),
+                        link.name(),
+                        link.verdict().key(),
+                        link.text(),
+                        link.maxAge().map(Duration::toSeconds).orElse(0L)));
         why.snapshot.failedFirstProbes().forEach(problem -> session.println("Note: " + problem.cause()));
         session.data("summary", why.verdict(id));
         session.data(

@@ -60,8 +60,11 @@ record DrillPlan(
     private static void requireHealthy(Session session, Snapshot now) throws Refusal {
         StatusModel status = now.status();
         ClusterHealth health = status.areForecastsCheap() ? status.healthWithForecasts() : status.health();
-        if (!health.problems().isEmpty()) {
-            throw unhealthy(health.verdict(), health.problems().get(0));
+        Optional<Problem> problem = health.problems().stream()
+                .filter(found -> !FailoverCheck.isSettledByRequest(found))
+                .findFirst();
+        if (problem.isPresent()) {
+            throw unhealthy(health.verdict(), problem.get());
         }
         if (!PendingWork.of(session).isEmpty()) {
             throw unsafe("A drill needs an idle cluster, and this one has actions pending; first run: systole wait");

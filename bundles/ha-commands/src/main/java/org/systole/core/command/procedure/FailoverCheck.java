@@ -1,5 +1,7 @@
 package org.systole.core.command.procedure;
 
+import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Problem;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -62,7 +64,12 @@ public final class FailoverCheck {
         return session.isDryRun() ? code : print(session, await(session, resources, patience));
     }
 
-    /** Requests the checks of these services before a planned move, because the last results can be an hour old. */
+    /** A planned move requests its own checks, so it need not wait for those of all resources. */
+    static boolean isSettledByRequest(Problem problem) {
+        return problem.code() == ProblemCode.FAILOVER_UNCHECKED;
+    }
+
+    /** Requests the checks of these services before a planned move, because the last results may be outdated. */
     static Request request(Session session, List<ResourceId> services) {
         if (services.isEmpty()) {
             return Request.NOT_MADE;

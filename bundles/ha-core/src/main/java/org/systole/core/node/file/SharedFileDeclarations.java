@@ -1,5 +1,6 @@
 package org.systole.core.node.file;
 
+import org.systole.core.state.report.AllowedNodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
 import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.cib.view.rule.RuleContext;
-import org.systole.core.node.plugin.view.AllowedNodes;
 import org.systole.core.registry.CallResult;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.NodeRecord;

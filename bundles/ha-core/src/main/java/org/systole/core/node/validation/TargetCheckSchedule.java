@@ -1,23 +1,22 @@
 package org.systole.core.node.validation;
 
+import java.util.TreeSet;
+import java.util.Set;
+import org.systole.core.state.report.AllowedNodes;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.Bundle;
 import org.systole.cib.view.resource.Definition;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
-import org.systole.core.node.plugin.view.AllowedNodes;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.operation.Known;
@@ -33,11 +32,17 @@ import org.systole.core.state.report.TargetReport.Status;
  * times are those of a monotonic clock. Not thread-safe.
  */
 final class TargetCheckSchedule {
-    static final Duration INTERVAL = Duration.ofHours(1);
-    /** After a failure. With many failures the interval grows, so that all of them take one call per 5 s. */
-    static final Duration RETRY = Duration.ofMinutes(1);
+    /** With the report, a fault is known within a minute. */
+    private static final Duration INTERVAL = Duration.ofSeconds(45);
 
-    private static final Duration RETRY_PER_FAILURE = Duration.ofSeconds(5);
+    /** The interval grows with the number of checks, so that the node makes one call in this time. */
+    private static final Duration PER_CHECK = Duration.ofSeconds(5);
+
+    /** Also the interval of a check that proves nothing. */
+    private static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
+
+    /** A new or changed resource that is checked within this time costs no entry in the Raft log. */
+    private static final Duration UNREPORTED = Duration.ofSeconds(3);
 
     private final NodeId self;
     private SortedMap<ResourceId, Check> checks = new TreeMap<>();
@@ -48,13 +53,18 @@ final class TargetCheckSchedule {
     private String answered = "";
     private boolean hasComparisons;
 
+    /** The primitives that were active here in the last state. */
+    private Set<ResourceId> active = Set.of();
+
+    /** A power of two, which falls only when the checks change, so that it is rarely published. */
+    private long maxAgeMinutes = 1;
+
     /** What became of one call. */
     enum Outcome {
         PASSED,
         FAILED,
         /** It was skipped, or it failed and a resource that is not active here may be the cause. */
-        EXPLAINED,
-        NO_RESPONSE
+        EXPLAINED
     }
 
     /** Most urgent first. */
@@ -81,6 +91,21 @@ final class TargetCheckSchedule {
         private Duration due = Duration.ZERO;
         private boolean knownToPass;
         private Optional<Result> result = Optional.empty();
+        private boolean probed;
+
+        /** When it was last checked, or last ran here. Empty until then, and after a change. */
+        private Optional<Duration> verified = Optional.empty();
+
+        /** From when the report is incomplete while it is neither. */
+        private Duration reportedFrom = Duration.ZERO;
+
+        boolean isFirst() {
+            return verified.isEmpty();
+        }
+
+        boolean hasPassedBefore() {
+            return knownToPass;
+        }
 
         Primitive primitive() {
             return primitive;
@@ -117,19 +142,26 @@ final class TargetCheckSchedule {
         hasComparisons = !unconfirmed.isEmpty();
         boolean available = !state.options().maintenance() && allowed.takesResources(node);
         SortedMap<ResourceId, Check> next = new TreeMap<>();
+        Set<ResourceId> nowActive = new TreeSet<>();
         for (Primitive primitive : state.view().resources().stream()
                 .filter(resource -> !(resource instanceof Bundle))
                 .flatMap(Resource::primitives)
                 .toList()) {
             ResourceId id = primitive.id();
-            boolean permitted = available && mayBeChecked(primitive, node);
+            boolean permitted = available && TargetChecks.isChecked(primitive, node);
             boolean reference = unconfirmed.contains(id)
                     && TargetChecks.runs(node, id)
                     && cluster.referenceNode(id).equals(Optional.of(self));
-            if (reference || (permitted && isIdle(node, id) && allowed.allows(primitive, node))) {
+            boolean idle = isIdle(node, id);
+            if (!idle && (active.contains(id) || TargetChecks.runs(node, id))) {
+                nowActive.add(id);
+            }
+            if (reference || (permitted && idle && allowed.allows(primitive, node))) {
                 Definition revealed = new Definition(
                         primitive.agent(), state.secrets().revealed(id, allowed.parameters(primitive, node)));
                 Check check = follow(primitive, new Subject(revealed, reference, permitted), first, now);
+                check.probed |= TargetChecks.records(node, id)
+                        .anyMatch(record -> !record.history().isEmpty());
                 next.put(id, check);
                 if (!permitted) {
                     check.result = Optional.of(new Result(Status.REFERENCE_NOT_PASSED, ""));
@@ -139,26 +171,19 @@ final class TargetCheckSchedule {
                         && cluster.reference(id).equals(Optional.of(Status.REFERENCE_PASSED))) {
                     check.knownToPass = true;
                     check.result = check.result.map(last -> new Result(Status.FAILED, last.reason()));
-                    check.due = now.plus(RETRY);
+                    check.due = now.plus(INTERVAL);
                 }
             }
         }
+        maxAgeMinutes = next.keySet().equals(checks.keySet()) ? maxAgeMinutes : 1;
         checks = next;
+        active = nowActive;
         accept(TargetCheckRequest.of(node), state);
     }
 
     /** Whether some node has reported a failure that is not confirmed. */
     boolean hasComparisons() {
         return hasComparisons;
-    }
-
-    private static boolean mayBeChecked(Primitive primitive, NodeRecord node) {
-        return !primitive.fencing()
-                && !primitive.connection()
-                && primitive.managed()
-                && !primitive.maintenance()
-                && primitive.checksFailover()
-                && AgentTemplate.covers(node.agents(), primitive.agent());
     }
 
     /** Whether the resource is stopped here, or is only being probed. */
@@ -181,6 +206,8 @@ final class TargetCheckSchedule {
             // What is there at the start must not delay the check of a later change.
             check.cause = first && !subject.reference() ? Cause.TIME : Cause.CHANGE;
             check.due = now;
+            check.verified = Optional.of(now).filter(_ -> active.contains(primitive.id()));
+            check.reportedFrom = first ? now : now.plus(UNREPORTED);
             if (first && !subject.reference()) {
                 check.result = Optional.ofNullable(
                                 inherited.orElseThrow().results().get(primitive.id()))
@@ -192,6 +219,8 @@ final class TargetCheckSchedule {
             check.cause = check.isRequested() ? Cause.REQUEST : Cause.CHANGE;
             check.due = now;
             check.knownToPass = false;
+            check.verified = Optional.empty();
+            check.reportedFrom = now.plus(UNREPORTED);
         }
         check.primitive = primitive;
         return check;
@@ -231,12 +260,22 @@ final class TargetCheckSchedule {
         if (check.cause != Cause.TIME || !result.map(Result::status).equals(check.result.map(Result::status))) {
             check.result = result;
         }
-        long failures = checks.values().stream()
-                .filter(other -> other.has(Status.FAILED))
-                .count();
-        Duration retry = Collections.max(List.of(RETRY, RETRY_PER_FAILURE.multipliedBy(failures)));
-        check.due = now.plus(check.has(Status.FAILED) ? Collections.min(List.of(retry, INTERVAL)) : INTERVAL);
+        check.due = now.plus(interval(check));
         check.cause = Cause.TIME;
+        check.verified = Optional.of(now);
+    }
+
+    /** The end of a failure is noticed soon, however many checks pass. */
+    private Duration interval(Check check) {
+        boolean failed = check.has(Status.FAILED);
+        if (check.result.isPresent() && !failed) {
+            return LONGEST_INTERVAL;
+        }
+        long count = checks.values().stream()
+                .filter(other -> other.has(Status.FAILED) || (!failed && other.result.isEmpty()))
+                .count();
+        return Duration.ofSeconds(
+                Math.clamp(count * PER_CHECK.toSeconds(), INTERVAL.toSeconds(), LONGEST_INTERVAL.toSeconds()));
     }
 
     private static Optional<Result> result(Check check, Outcome outcome, String reason) {
@@ -244,22 +283,29 @@ final class TargetCheckSchedule {
             return Optional.of(
                     new Result(outcome == Outcome.PASSED ? Status.REFERENCE_PASSED : Status.REFERENCE_NOT_PASSED, ""));
         }
-        Optional<Result> inconclusive = Optional.of(new Result(Status.INCONCLUSIVE, reason));
         return switch (outcome) {
             case PASSED -> Optional.empty();
             case FAILED -> Optional.of(new Result(check.knownToPass ? Status.FAILED : Status.UNCONFIRMED, reason));
-            case EXPLAINED -> inconclusive;
-            case NO_RESPONSE -> check.knownToPass && check.has(Status.FAILED) ? check.result : inconclusive;
+            case EXPLAINED -> Optional.of(new Result(Status.INCONCLUSIVE, reason));
         };
     }
 
     /** What this node has to publish. */
-    TargetReport report() {
+    TargetReport report(Duration now) {
         if (checks.values().stream().noneMatch(Check::isRequested)) {
             answered = request;
         }
         SortedMap<ResourceId, Result> results = new TreeMap<>();
         checks.forEach((id, check) -> check.result.ifPresent(result -> results.put(id, result)));
-        return new TargetReport(answered, results);
+        boolean complete = true;
+        for (Check check : checks.values()) {
+            boolean outstanding = !check.isReference() && (check.isFirst() || !check.probed);
+            complete &= !outstanding || now.compareTo(check.reportedFrom) < 0;
+            Duration age = now.minus(check.verified.filter(_ -> check.result.isEmpty()).orElse(now));
+            while (age.compareTo(Duration.ofMinutes(maxAgeMinutes)) > 0) {
+                maxAgeMinutes *= 2;
+            }
+        }
+        return new TargetReport(answered, results, complete, maxAgeMinutes);
     }
 }

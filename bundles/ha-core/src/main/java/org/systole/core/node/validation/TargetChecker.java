@@ -1,5 +1,6 @@
 package org.systole.core.node.validation;
 
+import org.systole.core.state.report.AllowedNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,14 +17,11 @@ import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.Primitive;
-import org.systole.cib.view.rule.EvaluationTime;
-import org.systole.cib.view.rule.RuleContext;
 import org.systole.core.executor.OperationRunner;
 import org.systole.core.model.Incarnation;
 import org.systole.core.node.operation.AgentAttributes;
 import org.systole.core.node.operation.CallMeta;
 import org.systole.core.node.operation.LocalOperations;
-import org.systole.core.node.plugin.view.AllowedNodes;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
@@ -53,6 +51,9 @@ public final class TargetChecker implements NodeServices.Service {
     /** Checks that nobody waits for take at most a tenth of the time. */
     private static final int PAUSE_FACTOR = 9;
 
+    /** So many first checks follow each other without a pause, because the cluster is not HEALTHY until then. */
+    private static final int BURST = 20;
+
     private static final Duration MAX_PAUSE = Duration.ofSeconds(20);
     /** Between two reports while further checks are due, and between two attempts to write the same report. */
     private static final Duration REPORT_PAUSE = Duration.ofSeconds(10);
@@ -73,6 +74,7 @@ public final class TargetChecker implements NodeServices.Service {
     private Duration notBefore = Duration.ZERO;
     private Duration publishedAt = REPORT_PAUSE.negated();
     private TargetReport submitted;
+    private int burstLeft = BURST;
     private boolean closed;
     private CompletableFuture<?> publishing = CompletableFuture.completedFuture(null);
 
@@ -142,6 +144,9 @@ public final class TargetChecker implements NodeServices.Service {
         Optional<Check> next = schedule.next(
                 time(), check -> isFree(snapshot, check.primitive().id()));
         publish(snapshot, next.isPresent());
+        if (next.isEmpty()) {
+            burstLeft = BURST;
+        }
         return next.filter(check -> check.isRequested() || mayRunUnrequested(check, node))
                 .map(check -> run(check, snapshot))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
@@ -149,7 +154,8 @@ public final class TargetChecker implements NodeServices.Service {
 
     /** Another node waits for a reference check. The others leave the processors to a recovery. */
     private boolean mayRunUnrequested(Check check, NodeRecord node) {
-        return time().compareTo(notBefore) >= 0 && (check.isReference() || node.isCalm());
+        boolean due = time().compareTo(notBefore) >= 0 || (check.isFirst() && burstLeft > 0);
+        return due && (check.isReference() || node.isCalm());
     }
 
     /** Most changes of the state concern other nodes, and must not cost a pass over all resources. */
@@ -181,7 +187,10 @@ public final class TargetChecker implements NodeServices.Service {
     /** Returns whether the next check follows at once. A check that was canceled stays due. */
     private synchronized boolean ended(
             Check check, NodeSnapshot before, CompletableFuture<OperationRunner.Outcome> call, Duration started) {
-        boolean more = check.isRequested() && !call.isCancelled();
+        if (check.isFirst() && burstLeft > 0) {
+            burstLeft--;
+        }
+        boolean more = (check.isRequested() || (check.isFirst() && burstLeft > 0)) && !call.isCancelled();
         Duration share = Collections.min(List.of(time().minus(started).multipliedBy(PAUSE_FACTOR), MAX_PAUSE));
         Duration pause = Collections.max(List.of(share, MIN_PAUSE));
         running = Optional.empty();
@@ -189,11 +198,7 @@ public final class TargetChecker implements NodeServices.Service {
         if (!call.isCompletedExceptionally()) {
             complete(check, call.join(), before);
         } else if (!call.isCancelled()) {
-            schedule.completed(
-                    check,
-                    Outcome.NO_RESPONSE,
-                    "no response from agent " + check.primitive().agent(),
-                    time());
+            fail(check, ResourceAgent.Status.GENERIC_ERROR, noResponse(check), check.hasPassedBefore(), before);
         }
         if (!more) {
             timer.after(pause, this::poll);
@@ -215,29 +220,41 @@ public final class TargetChecker implements NodeServices.Service {
     }
 
     private void complete(Check check, OperationRunner.Outcome call, NodeSnapshot before) {
-        Primitive primitive = check.primitive();
         ResourceAgent.Status status = call.result().status();
         String reason = call.result().reason().isBlank()
                 ? "validate-all exited with " + status.code()
                 : call.result().reason();
-        Outcome outcome;
         if (call.end() != OperationRunner.End.DONE) {
-            outcome = Outcome.NO_RESPONSE;
+            fail(check, ResourceAgent.Status.GENERIC_ERROR, noResponse(check), check.hasPassedBefore(), before);
         } else if (SkippedValidation.is(status.code(), reason)) {
-            outcome = Outcome.EXPLAINED;
+            record(check, Outcome.EXPLAINED, reason);
         } else if (ParameterCheck.accepts(status.code())) {
-            outcome = Outcome.PASSED;
+            record(check, Outcome.PASSED, "");
         } else {
-            Optional<ResourceId> missing = missingDependencies(before).explanation(primitive, status, reason);
-            outcome = missing.isPresent() ? Outcome.EXPLAINED : Outcome.FAILED;
-            reason = missing.map(id -> "it may need " + id + ", which is not active there; ")
-                            .orElse("")
-                    + reason;
+            fail(check, status, reason, false, before);
         }
-        if (outcome == Outcome.FAILED) {
+    }
+
+    private static String noResponse(Check check) {
+        return "no response from agent " + check.primitive().agent();
+    }
+
+    /** Unless the failure is conclusive, a resource that is not active here may explain it. */
+    private void fail(
+            Check check, ResourceAgent.Status status, String reason, boolean conclusive, NodeSnapshot before) {
+        Optional<ResourceId> missing = conclusive
+                ? Optional.empty()
+                : missingDependencies(before).explanation(check.primitive(), status, reason);
+        if (missing.isPresent()) {
+            record(check, Outcome.EXPLAINED, "it may need " + missing.get() + ", which is not active there; " + reason);
+        } else {
             followed = List.of(); // the state may already confirm it
+            record(check, Outcome.FAILED, reason);
         }
-        LOG.debug("Failover check of {}: {} {}", primitive.id(), outcome, outcome == Outcome.PASSED ? "" : reason);
+    }
+
+    private void record(Check check, Outcome outcome, String reason) {
+        LOG.debug("Failover check of {}: {} {}", check.primitive().id(), outcome, reason);
         schedule.completed(check, outcome, reason, time());
     }
 
@@ -258,13 +275,14 @@ public final class TargetChecker implements NodeServices.Service {
     }
 
     private void publish(NodeSnapshot snapshot, boolean checksDue) {
-        TargetReport report = schedule.report();
+        TargetReport report = schedule.report(time());
         String text = report.encode();
         boolean paused = time().minus(publishedAt).compareTo(REPORT_PAUSE) < 0;
         boolean answers = !report.answered().equals(submitted == null ? "" : submitted.answered());
+        boolean completes = submitted != null && report.complete() != submitted.complete();
         if (publishing.isDone()
                 && !text.equals(TargetChecks.published(self(snapshot)))
-                && (!paused || answers || (!checksDue && !report.equals(submitted)))) {
+                && (!paused || answers || completes || (!checksDue && !report.equals(submitted)))) {
             submitted = report;
             publishedAt = time();
             publishing = cluster.submit(
@@ -279,8 +297,7 @@ public final class TargetChecker implements NodeServices.Service {
     }
 
     private static AllowedNodes allowedNodes(NodeSnapshot snapshot) {
-        EvaluationTime time = snapshot.state().evaluationTime(snapshot.time());
-        return new AllowedNodes(snapshot.state().view(), RuleContext.at(time.instant(), time.zone()));
+        return AllowedNodes.at(snapshot.state(), snapshot.time());
     }
 
     private static NodeRecord self(NodeSnapshot snapshot) {

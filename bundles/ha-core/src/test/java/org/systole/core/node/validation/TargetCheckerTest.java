@@ -1,5 +1,6 @@
 package org.systole.core.node.validation;
 
+import org.systole.core.state.report.LostCarriers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.node.validation.CheckedCluster.AGENT;
 import static org.systole.core.node.validation.CheckedCluster.N1;
@@ -41,6 +42,8 @@ class TargetCheckerTest {
     private static final String WEB = primitive("web", AGENT);
     private static final Duration NEVER = Duration.ofHours(1);
     private static final int HOUR = 3600;
+    private static final String UNFENCED = "<crm_config><cluster_property_set id='o'>"
+            + "<nvpair id='o1' name='stonith-enabled' value='false'/></cluster_property_set></crm_config>";
 
     private CheckedCluster cluster;
 
@@ -67,15 +70,72 @@ class TargetCheckerTest {
     }
 
     @Test
-    void checksHourlyAndWritesNothingWhileAllPass() {
+    void checksEveryMinuteAndWritesNothingWhileAllPass() {
         webOnN1(resources(WEB));
+        cluster.advance(40);
         long entries = cluster.index;
-        cluster.advance(HOUR - 5);
         assertThat(cluster.calls).allMatch(call -> call.operation() == Operation.VALIDATE && call.checkLevel() == 10);
         assertThat(cluster.takeCalls()).containsExactly("n2 web", "n3 web");
         cluster.advance(10);
         assertThat(cluster.takeCalls()).containsExactly("n2 web", "n3 web");
+        cluster.advance(HOUR);
         assertThat(cluster.index).isEqualTo(entries);
+    }
+
+    @Test
+    void manyResourcesAreCheckedLessOftenAndTheReportSaysSo() {
+        webOnN1(resources(many(60) + WEB));
+        cluster.advance(900);
+        cluster.takeCalls();
+        long entries = cluster.index;
+        cluster.advance(600);
+
+        assertThat(cluster.takeCalls()).filteredOn(call -> call.startsWith("n2")).hasSizeBetween(110, 125);
+        assertThat(new TargetChecks(cluster.state).maxAge(N2)).isEqualTo(Duration.ofMinutes(8));
+        assertThat(cluster.index).isEqualTo(entries);
+    }
+
+    private static String many(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> primitive("r" + i, AGENT))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void aLossIsNotKnownToBeSurvivedUntilTheTargetHasCheckedAllResources() {
+        webOnN1(UNFENCED + resources(many(30) + WEB));
+        IntStream.range(1, 30).forEach(i -> cluster.runs("r" + i));
+        cluster.advance(2);
+        assertThat(status().health().problems()).anyMatch(problem -> problem.code() == ProblemCode.FAILOVER_UNCHECKED);
+        assertThat(status().ifLost("n1").summary()).matches("not known: n. has yet to probe and check .*");
+        assertThat(evidence("n2")).contains("check UNKNOWN");
+
+        cluster.advance(20);
+        assertThat(status().ifLost("n1").summary()).as("r0 is not probed").startsWith("not known");
+
+        cluster.runs("r0");
+        cluster.advance(2);
+        assertThat(status().health().problems()).noneMatch(problem -> problem.code() == ProblemCode.FAILOVER_UNCHECKED);
+        assertThat(status().ifLost("n1").summary()).isEqualTo("not survived: r0 and 29 more are down already");
+        assertThat(evidence("n2")).containsExactly("node CONFIRMED", "software CONFIRMED", "check CONFIRMED");
+    }
+
+    private List<String> evidence(String node) {
+        return status().evidence("web").stream()
+                .filter(link -> link.node().equals(node))
+                .map(link -> link.name() + " " + link.verdict())
+                .toList();
+    }
+
+    @Test
+    void aLostCarrierCountsLikeAFailedCheck() {
+        webOnN1(UNFENCED + resources(primitive("web", "ocf:heartbeat:IPaddr2", "ip", "10.0.0.9")));
+        cluster.apply(new Entry.SetAttribute(N2, LostCarriers.ATTRIBUTE, Optional.of("web=eth1"), 100));
+
+        assertThat(cluster.findings()).containsExactly("failed n2 web: device eth1 has no carrier");
+        assertThat(TargetChecks.doubted(cluster.state.node(N2))).containsExactly(new ResourceId("web"));
+        assertThat(evidence("n2")).contains("network FAILED");
+        assertThat(evidence("n3")).contains("network CONFIRMED");
     }
 
     @Test
@@ -117,26 +177,27 @@ class TargetCheckerTest {
         webOnN1(resources(WEB));
         fails("n2 web", "no image");
         cluster.advance(10);
-        long entries = cluster.index;
         cluster.restart(N2);
+        cluster.advance(1);
+        assertThat(cluster.findings()).containsExactly("failed n2 web: no image");
         cluster.advance(10);
-        assertThat(cluster.index).isEqualTo(entries);
         assertThat(cluster.findings()).containsExactly("failed n2 web: no image");
     }
 
     @Test
-    void aFindingIsAProblemOnlyOnTheRealTargetAndChangesNoDestination() {
+    void aFailoverAvoidsAFailedTargetUnlessAllHaveFailed() {
         webOnN1("<crm_config><cluster_property_set id='o'><nvpair id='o1' name='stonith-enabled' value='false'/>"
                 + "</cluster_property_set></crm_config>" + resources("<group id='shop'>" + WEB + "</group>")
                 + "<constraints><rsc_location id='a' rsc='shop' node='n1' score='9'/>"
                 + "<rsc_location id='b' rsc='shop' node='n2' score='5'/></constraints>");
-        fails("n3 web", "no image");
-        cluster.advance(10);
-        assertThat(cluster.findings()).hasSize(1);
-        assertThat(status().healthWithForecasts().problems()).isEmpty();
-
         fails("n2 web", "no file");
-        cluster.advance(HOUR);
+        cluster.advance(10);
+        assertThat(status().healthWithForecasts().problems()).isEmpty();
+        assertThat(status().ifLost("n1").destinations()).isEqualTo(Map.of("shop", List.of("n3")));
+        assertThat(evidence("n2")).contains("check FAILED");
+
+        fails("n3 web", "no image");
+        cluster.advance(60);
         assertThat(status().healthWithForecasts().problems())
                 .containsExactly(ProblemCode.FAILOVER_CHECK_FAILED.of(
                         "shop", "web fails its check on its failover target n2: no file"));
@@ -289,10 +350,10 @@ class TargetCheckerTest {
 
     @Test
     void theCallsFollowTheChangeOrTheRequestAmongManyResources() {
-        String others = IntStream.range(0, 2000)
-                .mapToObj(i -> primitive("r" + i, AGENT))
-                .collect(Collectors.joining());
+        String others = many(2000);
         webOnN1(resources(others + WEB));
+        cluster.advance(1);
+        assertThat(cluster.takeCalls()).as("the first calls have no pause").hasSize(60);
         cluster.advance(5);
         assertThat(cluster.takeCalls()).as("one call for each node and tick").hasSize(15);
 
@@ -321,7 +382,7 @@ class TargetCheckerTest {
     }
 
     @Test
-    void aHangingAgentProvesNothingAndBlocksNoMonitor() {
+    void aHangingAgentFailsItsCheckAndBlocksNoMonitor() {
         cluster = new CheckedCluster(resources(WEB), Duration.ofMillis(500));
         cluster.runs("web", N1);
         Semaphore released = new Semaphore(0);
@@ -330,8 +391,8 @@ class TargetCheckerTest {
             return Result.ok();
         });
         try {
-            cluster.advance(3);
-            assertThat(cluster.findings()).anyMatch(line -> line.startsWith("inconclusive n2 web: no response"));
+            cluster.advance(10);
+            assertThat(cluster.findings()).anyMatch(line -> line.startsWith("failed n2 web: no response"));
             assertThat(onN2(Operation.MONITOR).join().end()).isEqualTo(OperationRunner.End.DONE);
         } finally {
             released.release();

@@ -1,5 +1,7 @@
 package org.systole.core.state.codec;
 
+import org.systole.core.state.report.TargetChecks;
+import java.util.stream.Collectors;
 import static org.systole.core.state.StoredXml.of;
 
 import java.time.Instant;
@@ -208,7 +210,7 @@ public final class CibRendering {
         return element.withChildren(children);
     }
 
-    /** Which agents the node lacks of those that the cluster needs. A witness runs nothing and has none. */
+    /** Which agents the node lacks, and which resources are known not to work there. A witness runs nothing and has none. */
     private Element equipment(Element element, NodeRecord node) {
         if (node.life() != Life.ONLINE || node.agents().isEmpty()) {
             boolean down = node.isDownAndIdle() && state.roll().witnesses().contains(node.node());
@@ -218,6 +220,9 @@ public final class CibRendering {
         missing.addAll(ResourceRecords.of(node.resources()).agents());
         missing.removeIf(agent -> AgentTemplate.covers(node.agents(), agent));
         Element said = node.witness() ? element.with("witness", "true") : element;
+        String doubted =
+                TargetChecks.doubted(node).stream().map(ResourceId::value).collect(Collectors.joining(" "));
+        said = doubted.isEmpty() ? said : said.with("doubted", doubted);
         return missing.isEmpty() ? said : said.with("missing-agents", String.join(" ", missing));
     }
 

@@ -1,5 +1,11 @@
 package org.systole.core.state.report;
 
+import org.systole.support.Booleans;
+import org.systole.cib.view.resource.Primitive;
+import java.util.stream.Stream;
+import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.Map;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,7 +21,28 @@ public final class LostCarriers {
     /** The node attribute that holds the encoded report. */
     public static final String ATTRIBUTE = NodeRecord.PRIVATE + "dead-links:no-carrier";
 
+    /** The node attribute that also lists the addresses whose device or subnet is missing. */
+    public static final String DEAD_LINKS = NodeRecord.PRIVATE + "dead-links";
+
     private LostCarriers() {}
+
+    public static boolean isAddress(Primitive primitive) {
+        return primitive.type().equals("IPaddr") || primitive.type().equals("IPaddr2");
+    }
+
+    /** Whether the nodes look at the link of an address with these parameters. */
+    public static boolean isChecked(Map<String, String> parameters) {
+        return Booleans.parse(parameters.getOrDefault("check_link_status", "").strip(), true)
+                && parameters.getOrDefault("network_namespace", "").isBlank();
+    }
+
+    /** The addresses for which the node has no working link, for any reason. */
+    public static SortedSet<ResourceId> deadLinks(NodeRecord node) {
+        return Stream.of(node.attributes().getOrDefault(DEAD_LINKS, "").split(" ", -1))
+                .filter(id -> !id.isBlank())
+                .map(ResourceId::new)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
 
     /** The devices by primitive, as the node has published them. */
     public static SortedMap<ResourceId, String> of(NodeRecord node) {

@@ -1,5 +1,8 @@
 package org.systole.core.state.report;
 
+import org.systole.cib.view.resource.Primitive;
+import org.systole.api.agent.AgentTemplate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +19,7 @@ import org.systole.core.state.NodeRecord;
 import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.state.report.TargetReport.Status;
 
-/** The failover checks of all online nodes. No decision of the cluster reads them; see decision 0055. Immutable. */
+/** The failover checks of all online nodes. See decision 0055. Immutable. */
 public final class TargetChecks {
     private final ClusterState state;
     private final SortedMap<NodeId, TargetReport> reports = new TreeMap<>();
@@ -46,6 +49,23 @@ public final class TargetChecks {
     /** Whether the node is online and can run resources. */
     public static boolean takesPart(NodeRecord node) {
         return node.online() && !node.witness();
+    }
+
+    /** Whether a node that may take the resource over checks it. */
+    public static boolean isChecked(Primitive primitive, NodeRecord node) {
+        return !primitive.fencing()
+                && !primitive.connection()
+                && primitive.managed()
+                && !primitive.maintenance()
+                && primitive.checksFailover()
+                && AgentTemplate.covers(node.agents(), primitive.agent());
+    }
+
+    /** The primitives that are known not to work on the node. The scheduler prefers other nodes for them. */
+    public static SortedSet<ResourceId> doubted(NodeRecord node) {
+        SortedSet<ResourceId> all = new TreeSet<>(LostCarriers.of(node).keySet());
+        TargetReport.decode(published(node)).with(Status.FAILED).forEach(all::add);
+        return all;
     }
 
     /** The node's encoded report. */
@@ -99,6 +119,18 @@ public final class TargetChecks {
         return nodes;
     }
 
+    /** The nodes that have yet to probe or check some resource for the first time. */
+    public SortedSet<NodeId> unchecked() {
+        SortedSet<NodeId> nodes = new TreeSet<>(reports.keySet());
+        nodes.removeIf(node -> reports.get(node).complete());
+        return nodes;
+    }
+
+    /** How long ago the checks have passed on a node that takes part, at most. */
+    public Duration maxAge(NodeId node) {
+        return Duration.ofMinutes(reports.get(node).maxAgeMinutes());
+    }
+
     /** Whether the nodes are still comparing a failure with the check on the node that runs the resource. */
     public boolean isBeingConfirmed(Finding finding) {
         return reports.get(finding.node()).status(finding.resource()).equals(Optional.of(Status.UNCONFIRMED))
@@ -106,21 +138,46 @@ public final class TargetChecks {
                 && !reference(finding.resource()).equals(Optional.of(Status.REFERENCE_NOT_PASSED));
     }
 
-    /** By node, then primitive. */
+    /** By node, then primitive. A lost carrier counts as a failed check of its address. */
     public List<Finding> findings() {
         List<Finding> all = new ArrayList<>();
-        reports.forEach((node, report) -> report.results().forEach((primitive, result) -> {
-            Status status = result.status();
-            if (status != Status.REFERENCE_PASSED
-                    && status != Status.REFERENCE_NOT_PASSED
-                    && !runs(state.node(node), primitive)) {
-                String note = status == Status.UNCONFIRMED ? " (not known to pass on a node that runs it)" : "";
-                service(primitive)
-                        .ifPresent(service -> all.add(new Finding(
-                                service, primitive, node, status == Status.FAILED, (result.reason() + note).strip())));
+        AllowedNodes allowed = AllowedNodes.at(state, state.time());
+        reports.forEach((node, report) -> {
+            SortedMap<ResourceId, String> carriers = LostCarriers.of(state.node(node));
+            SortedSet<ResourceId> primitives = new TreeSet<>(report.results().keySet());
+            primitives.addAll(carriers.keySet());
+            for (ResourceId primitive : primitives) {
+                Optional.ofNullable(carriers.get(primitive))
+                        .filter(_ -> mayTakeOver(allowed, state.node(node), primitive))
+                        .flatMap(device -> finding(node, primitive, true, "device " + device + " has no carrier"))
+                        .or(() -> validation(node, primitive))
+                        .ifPresent(all::add);
             }
-        }));
+        });
         return all;
+    }
+
+    private boolean mayTakeOver(AllowedNodes allowed, NodeRecord node, ResourceId id) {
+        return state.view()
+                .primitive(id)
+                .filter(primitive -> allowed.takesResources(node) && allowed.allows(primitive, node))
+                .isPresent();
+    }
+
+    /** The result of the agent's validation on a node that takes part, unless it has passed. */
+    public Optional<Finding> validation(NodeId node, ResourceId primitive) {
+        return Optional.ofNullable(reports.get(node).results().get(primitive)).flatMap(result -> switch (result.status()) {
+            case REFERENCE_PASSED, REFERENCE_NOT_PASSED -> Optional.empty();
+            case UNCONFIRMED ->
+                finding(node, primitive, false, result.reason() + " (not known to pass on a node that runs it)");
+            case FAILED, INCONCLUSIVE -> finding(node, primitive, result.status() == Status.FAILED, result.reason());
+        });
+    }
+
+    private Optional<Finding> finding(NodeId node, ResourceId primitive, boolean failed, String reason) {
+        return service(primitive)
+                .filter(_ -> !runs(state.node(node), primitive))
+                .map(service -> new Finding(service, primitive, node, failed, reason.strip()));
     }
 
     /** The top-level resource; empty if the resource is not configured. */

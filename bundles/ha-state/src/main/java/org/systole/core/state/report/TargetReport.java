@@ -17,8 +17,11 @@ import org.systole.core.state.NodeRecord;
  *
  * @param answered the ID of the last request that the node has completed; empty if there was none
  * @param results by primitive
+ * @param complete false while a resource has yet to be probed or checked for the first time
+ * @param maxAgeMinutes how long ago a resource that is not listed has passed, at most
  */
-public record TargetReport(String answered, SortedMap<ResourceId, Result> results) {
+public record TargetReport(
+        String answered, SortedMap<ResourceId, Result> results, boolean complete, long maxAgeMinutes) {
     /** The node attribute that holds the encoded report. */
     public static final String ATTRIBUTE = NodeRecord.PRIVATE + "failover-check";
 
@@ -27,6 +30,8 @@ public record TargetReport(String answered, SortedMap<ResourceId, Result> result
     static final int MAX_CHARACTERS = 128 << 10;
 
     private static final int MAX_REASON_LENGTH = 400;
+    private static final String INCOMPLETE = "incomplete";
+    private static final String AGE = "minutes=";
 
     /** In the order in which they are kept when a report is too large. */
     public enum Status {
@@ -38,7 +43,7 @@ public record TargetReport(String answered, SortedMap<ResourceId, Result> result
         REFERENCE_NOT_PASSED,
         /** Fails here, and is not known to pass anywhere. */
         UNCONFIRMED,
-        /** The agent did not respond, or the failure may be due to a resource that is not active here. */
+        /** The check was skipped, or its failure may be due to a resource that is not active here. */
         INCONCLUSIVE
     }
 
@@ -55,19 +60,30 @@ public record TargetReport(String answered, SortedMap<ResourceId, Result> result
         results = Collections.unmodifiableSortedMap(new TreeMap<>(results));
     }
 
+    /** A complete report of recent results. */
+    public TargetReport(String answered, SortedMap<ResourceId, Result> results) {
+        this(answered, results, true, 1);
+    }
+
     /** Skips what it cannot read, which a later version or an operator may have written. */
     public static TargetReport decode(String text) {
         String[] parts = text.split("\\|", -1);
         SortedMap<ResourceId, Result> results = new TreeMap<>();
+        boolean complete = true;
+        long minutes = 1;
         for (int i = 1; i < parts.length; i++) {
             String[] fields = parts[i].split(" ", 3);
+            complete &= !parts[i].equals(INCOMPLETE);
+            if (parts[i].startsWith(AGE) && parts[i].substring(AGE.length()).matches("\\d{1,9}")) {
+                minutes = Long.parseLong(parts[i].substring(AGE.length()));
+            }
             if (fields.length == 3 && !fields[0].isBlank()) {
                 Stream.of(Status.values())
                         .filter(status -> status.name().equals(fields[1]))
                         .forEach(status -> results.put(new ResourceId(fields[0]), new Result(status, fields[2])));
             }
         }
-        return new TargetReport(parts[0], results);
+        return new TargetReport(parts[0], results, complete, minutes);
     }
 
     /** Empty if there is nothing to report. Only the first results keep their reasons. */
@@ -75,6 +91,7 @@ public record TargetReport(String answered, SortedMap<ResourceId, Result> result
         List<Map.Entry<ResourceId, Result>> sorted = new ArrayList<>(results.entrySet());
         sorted.sort(Comparator.comparing(entry -> entry.getValue().status()));
         StringBuilder text = new StringBuilder(answered);
+        text.append(complete ? "" : "|" + INCOMPLETE).append(maxAgeMinutes > 1 ? "|" + AGE + maxAgeMinutes : "");
         int reasons = 0;
         for (Map.Entry<ResourceId, Result> entry : sorted) {
             String reason = entry.getValue().reason();

@@ -1,5 +1,6 @@
 package org.systole.core.node.plugin.view;
 
+import org.systole.core.state.report.AllowedNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package org.systole.core.node.plugin.view;
 
+import org.systole.core.state.report.AllowedNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;

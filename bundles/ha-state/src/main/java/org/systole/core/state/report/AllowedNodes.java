@@ -1,5 +1,7 @@
-package org.systole.core.node.plugin.view;
+package org.systole.core.state.report;
 
+import org.systole.cib.view.rule.EvaluationTime;
+import org.systole.core.state.ClusterState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +45,12 @@ public final class AllowedNodes {
                         && !c.dependentPromoted()
                         && c.nodeAttribute().equals("#uname"))
                 .collect(Collectors.groupingBy(Colocation::dependent));
+    }
+
+    /** Takes the cluster time in seconds since the epoch. */
+    public static AllowedNodes at(ClusterState state, long seconds) {
+        EvaluationTime time = state.evaluationTime(seconds);
+        return new AllowedNodes(state.view(), RuleContext.at(time.instant(), time.zone()));
     }
 
     /** Whether the node is neither in standby nor in maintenance. */
