@@ -233,11 +233,11 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
             conflicts.forget(settings.address());
             return steps.ok();
         }
-        return settings.request().probe() ? steps.ok() : refresh(settings, holding, deadline, steps);
+        return settings.request().probe() ? steps.ok() : refresh(settings, holding, look.value(), deadline, steps);
     }
 
     /** The part of a recurring monitor that concerns the other hosts on the link. */
-    private Result refresh(Settings settings, Holding holding, Deadline deadline, Steps steps)
+    private Result refresh(Settings settings, Holding holding, Look look, Deadline deadline, Steps steps)
             throws InterruptedException {
         int count =
                 announcer.takeDeferred(settings.address()) ? settings.announcements() : settings.refreshAnnouncements();
@@ -247,7 +247,7 @@ public final class IpaddrAgent implements ResourceAgent, ShowsLife {
         }
         Place place = new Place(holding.device(), holding.address().prefix());
         return conflicts
-                .otherHost(settings, place, new Neighbours(commands(settings)), deadline)
+                .otherHost(settings, place, new Neighbours(commands(settings), look.links()), deadline)
                 .map(host -> steps.end(
                         Status.DEGRADED,
                         host + " also answers for address " + settings.address() + " on " + place.device()

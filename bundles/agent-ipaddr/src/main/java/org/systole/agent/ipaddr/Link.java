@@ -9,9 +9,15 @@ import java.util.TreeMap;
 /**
  * A network device with its addresses, as {@code ip -j address show} tells.
  *
+ * @param hardwareAddress in lower case; empty if the device has none
  * @param flags such as {@code UP} (an administrator wants it) and {@code LOWER_UP} (there is a carrier)
  */
-record Link(String name, List<String> alternativeNames, List<String> flags, List<Assigned> addresses) {
+record Link(
+        String name,
+        List<String> alternativeNames,
+        String hardwareAddress,
+        List<String> flags,
+        List<Assigned> addresses) {
     Link {
         alternativeNames = List.copyOf(alternativeNames);
         flags = List.copyOf(flags);
@@ -52,6 +58,7 @@ record Link(String name, List<String> alternativeNames, List<String> flags, List
                 .map(entry -> new Link(
                         text(entry, "ifname"),
                         strings(entry.get("altnames")),
+                        entry.containsKey("address") ? text(entry, "address") : "",
                         strings(entry.get("flags")),
                         assigned.getOrDefault(text(entry, "ifname"), List.of())))
                 .toList();

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.systole.agent.ipaddr.Question.Answer;
 import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
@@ -27,9 +28,20 @@ final class Neighbours {
     private static final Path SYSTEM_PYTHON = Path.of("/usr/bin/python3");
 
     private final CommandRunner commands;
+    private final List<String> ownHardware;
 
     Neighbours(CommandRunner commands) {
+        this(commands, List.of());
+    }
+
+    /** Linux answers for its addresses on all of its devices, so what comes from these is no other host's answer. */
+    Neighbours(CommandRunner commands, List<Link> ownDevices) {
         this.commands = commands;
+        this.ownHardware = ownDevices.stream()
+                .map(Link::hardwareAddress)
+                .filter(hardware -> !hardware.isEmpty())
+                .distinct()
+                .toList();
     }
 
     /**
@@ -47,7 +59,10 @@ final class Neighbours {
     Heard ask(String device, Address address) throws InterruptedException {
         Answer answer = address.isVersion6() ? new Answer.NoProgram() : new Question(commands, device, address).ask();
         if (answer instanceof Answer.Owner owner) {
-            return new Heard(owner.hardwareAddress(), "");
+            // arping ends at the first answer, so it cannot tell whether another host answers too.
+            return ownHardware.stream().anyMatch(owner.hardwareAddress()::equalsIgnoreCase)
+                    ? askRaw(device, address)
+                    : new Heard(owner.hardwareAddress(), "");
         }
         if (answer instanceof Answer.NoProgram) {
             return askRaw(device, address);
@@ -59,8 +74,9 @@ final class Neighbours {
     }
 
     private Heard askRaw(String device, Address address) throws InterruptedException {
-        Command.Completed completed = commands.run(
-                raw("ask", device, address, Long.toString(ASK_WINDOW.toMillis())), ASK_WINDOW.plus(START_LIMIT));
+        Command question = raw("ask", device, address, Long.toString(ASK_WINDOW.toMillis()))
+                .and(ownHardware.toArray(String[]::new));
+        Command.Completed completed = commands.run(question, ASK_WINDOW.plus(START_LIMIT));
         if (completed.exit() == 1 && completed.out().strip().matches("[0-9a-f:]{17}")) {
             return new Heard(completed.out().strip(), "");
         }

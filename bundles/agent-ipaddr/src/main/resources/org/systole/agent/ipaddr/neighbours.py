@@ -1,4 +1,5 @@
-# ask DEVICE ADDRESS WINDOW_MS: prints who answers for the address and ends with 1, or ends with 0 when nobody does.
+# ask DEVICE ADDRESS WINDOW_MS [IGNORED...]: prints who answers for the address and ends with 1, or ends with 0 when
+# nobody does. Answers from the IGNORED hardware addresses do not count.
 # tell DEVICE ADDRESS COUNT INTERVAL_MS: tells everybody on the link that the address is at this device.
 # Version 4 speaks ARP (RFC 826, RFC 5227), version 6 neighbour discovery (RFC 4861); both on raw sockets.
 import select
@@ -53,15 +54,16 @@ def answers(frame, mac, address):
     return frame[12:14] == struct.pack("!H", IP6) and frame[54:55] == bytes([ADVERTISE]) and frame[62:78] == address
 
 
-def ask(link, mac, address, window):
+def ask(link, mac, address, window, ignored):
     end = time.monotonic() + window
     for wait_until in (end - window / 2, end):
         link.send(question(mac, address))
         while time.monotonic() < wait_until:
             if select.select([link], [], [], max(0, wait_until - time.monotonic()))[0]:
                 frame = link.recv(2048)
-                if answers(frame, mac, address):
-                    print(":".join("%02x" % byte for byte in frame[6:12]))
+                sender = ":".join("%02x" % byte for byte in frame[6:12])
+                if answers(frame, mac, address) and sender not in ignored:
+                    print(sender)
                     sys.exit(1)
 
 
@@ -80,6 +82,6 @@ own = raw.getsockname()[4]
 if len(own) != 6:
     sys.exit("device %s has no Ethernet address" % device)
 if verb == "ask":
-    ask(raw, own, packed, float(sys.argv[4]) / 1000)
+    ask(raw, own, packed, float(sys.argv[4]) / 1000, sys.argv[5:])
 else:
     tell(raw, own, packed, int(sys.argv[4]), float(sys.argv[5]) / 1000)

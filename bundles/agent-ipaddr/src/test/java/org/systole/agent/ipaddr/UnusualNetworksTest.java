@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.process.CommandRunner;
@@ -115,6 +116,25 @@ class UnusualNetworksTest {
         assertThat(calls.with("nodad", "true").monitor().status()).isEqualTo(Status.OK);
         hosts.must("ip", "-n", hosts.peer, "route", "del", "local", IP, "dev", "lo");
         await().atMost(TwoHosts.LONG).until(() -> calls.monitor().status() == Status.OK);
+    }
+
+    /** Linux answers for each of its addresses on every device. */
+    @Test
+    void aSecondDeviceOnTheSameSwitchIsNoConflictAndHidesNone() throws Exception {
+        hosts.must("ip", "-n", hosts.peer, "link", "add", "switch", "up", "type", "bridge");
+        for (String port : List.of("eth0", "eth1")) {
+            hosts.must("ip", "-n", hosts.peer, "link", "set", port, "master", "switch");
+        }
+        AgentCalls waiting = calls.withMeta(Request.ONCE, "true");
+        assertThat(calls.start().reason()).isEmpty();
+        assertThat(waiting.monitor().reason()).isEmpty();
+
+        agent.close(); // forgets the result
+        hosts.must("ip", "-n", hosts.peer, "address", "add", IP + "/24", "dev", "switch");
+
+        String other = hosts.on(hosts.peer, "-br", "link", "show", "switch").split(" +", -1)[2];
+        await().atMost(TwoHosts.LONG)
+                .untilAsserted(() -> assertThat(waiting.monitor().reason()).containsIgnoringCase(other));
     }
 
     @Test
