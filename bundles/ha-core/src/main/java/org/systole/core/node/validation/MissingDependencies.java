@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.model.ResourceId;
@@ -34,11 +35,15 @@ final class MissingDependencies {
     private static final Pattern PATH = Pattern.compile("(?<![\\w./~$}-])/(?!/)[^\\s'\"`,:;=()\\[\\]<>]*[\\w-]");
     /** Stock agents that mount file systems or write files, in places that no parameter names. */
     private static final Set<String> UNPREDICTABLE =
-            Set.of("CTDB", "ManageRAID", "ZFS", "docker-compose", "nfsserver", "smb-share");
+            Set.of("CTDB", "ManageRAID", "ZFS", "anything", "docker-compose", "nfsserver", "smb-share");
 
     /** Stock agents, other than those for addresses, that can create a network interface or a route. */
     private static final Pattern CHANGES_NETWORK = Pattern.compile(
-            "iface-.*|Route|ipsec|anything|VirtualDomain|Xen|vmware|ManageVE|lxc|docker|podman|rkt|openstack-.*");
+            "iface-.*|Route|ipsec|VirtualDomain|Xen|vmware|ManageVE|lxc|docker|podman|rkt|openstack-.*");
+
+    /** Scripts also exit with "not installed" for a missing address or route, so the reason must tell. */
+    private static final Pattern SOFTWARE =
+            Pattern.compile("(?i)\\b(agent|binary|command|executable|install|installed|program)\\b");
 
     private static final Set<String> KNOWN_PROVIDERS = Set.of("heartbeat", "linbit", "pacemaker");
     /** What is in these appears when a device is activated or a daemon starts. */
@@ -70,14 +75,12 @@ final class MissingDependencies {
                 .filter(other -> !other.id().equals(resource.id()))
                 .filter(other -> providedPath(other).isPresent() && !isActive.test(other))
                 .toList();
-        Optional<Primitive> blamed = disks.stream()
-                .filter(disk -> mentions(reason, disk))
-                .findFirst()
-                .or(() -> namedAddress(resource, reason));
+        Optional<Primitive> blamed =
+                disks.stream().filter(disk -> mentions(reason, disk)).findFirst();
         if (blamed.isPresent()) {
             return blamed.map(Primitive::id);
         }
-        String values = String.join(" ", parameters.apply(resource).values());
+        String values = inputs(resource);
         List<Primitive> missing = Stream.concat(
                         disks.stream().filter(disk -> mentions(values, disk)),
                         prerequisites(resource).stream().filter(isActive.negate()))
@@ -88,14 +91,28 @@ final class MissingDependencies {
                         || lacksImage(resource, reason, values, missing))) {
             return Optional.empty();
         }
+        boolean lacksSoftware = status == Status.NOT_INSTALLED
+                && (!resource.agentClass().equals("ocf")
+                        || SOFTWARE.matcher(reason).find());
         return missing.stream()
-                .filter(other -> status != Status.NOT_INSTALLED || mayInstall(other, resource, values))
+                .filter(other -> mayProvide(other, resource, values, lacksSoftware))
                 .findFirst()
                 .map(Primitive::id);
     }
 
-    /** Whether the dependency may provide what the resource reports as "not installed". */
-    private boolean mayInstall(Primitive dependency, Primitive resource, String values) {
+    /** The parameters that may name something that must exist. A mount creates its own mount point. */
+    private String inputs(Primitive resource) {
+        return parameters.apply(resource).entrySet().stream()
+                .filter(parameter -> !isMount(resource) || !parameter.getKey().equals("directory"))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.joining(" "));
+    }
+
+    /**
+     * Whether the dependency may provide what the resource lacks. An address lacks only its network, and a mount only
+     * its source. Any other resource may lack anything.
+     */
+    private boolean mayProvide(Primitive dependency, Primitive resource, String values, boolean lacksSoftware) {
         if (!isPredictable(dependency)) {
             return true;
         }
@@ -106,10 +123,14 @@ final class MissingDependencies {
                     ? !isSet(resource, "nic") && (isSet(dependency, "nic") || isSet(dependency, "cidr_netmask"))
                     : CHANGES_NETWORK.matcher(dependency.type()).matches();
         }
-        if (resource.type().startsWith("Filesystem") && providedPath(dependency).isPresent()) {
-            return mentions(values, dependency);
+        if (isMount(resource)) {
+            return providedPath(dependency).isPresent() ? mentions(values, dependency) : !isAddress;
         }
-        return !isAddress;
+        return !isAddress || !lacksSoftware;
+    }
+
+    private static boolean isMount(Primitive primitive) {
+        return primitive.type().startsWith("Filesystem");
     }
 
     private boolean isSet(Primitive primitive, String parameter) {
@@ -127,24 +148,14 @@ final class MissingDependencies {
                         .allMatch(disk -> mentions(values, disk) && !mentions(String.join(" ", IMAGE_STORES), disk));
     }
 
-    /** An inactive address that the resource depends on and that the text names. */
-    private Optional<Primitive> namedAddress(Primitive resource, String text) {
-        return prerequisites(resource).stream()
-                .filter(other -> ReservedAddresses.isAddressAgent(other.agent()) && !isActive.test(other))
-                .filter(other -> Stream.ofNullable(parameters.apply(other).get("ip"))
-                        .map(ip -> Pattern.compile("(?<![\\w.])" + Pattern.quote(ip) + "(?!\\w)"))
-                        .anyMatch(ip -> ip.matcher(text).find()))
-                .findFirst();
-    }
-
     private static boolean isPredictable(Primitive primitive) {
-        return primitive.type().startsWith("Filesystem")
+        return isMount(primitive)
                 || (KNOWN_PROVIDERS.contains(primitive.provider()) && !UNPREDICTABLE.contains(primitive.type()));
     }
 
     /** The mount point or the symbolic link that appears when the resource starts. */
     private Optional<Path> providedPath(Primitive primitive) {
-        boolean mounts = primitive.type().startsWith("Filesystem");
+        boolean mounts = isMount(primitive);
         return mounts || primitive.type().equals("symlink")
                 ? path(parameters.apply(primitive).getOrDefault(mounts ? "directory" : "link", ""))
                 : Optional.empty();

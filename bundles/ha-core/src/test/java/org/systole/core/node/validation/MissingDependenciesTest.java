@@ -22,17 +22,18 @@ import org.systole.cib.view.resource.Primitive;
 
 /** In all texts, {@code @} stands for a directory of the test, in which {@code san} is an empty mount point. */
 class MissingDependenciesTest {
-    private static final Map<String, String> OTHERS = Map.of(
-            "disk", primitive("disk", "ocf:heartbeat:Filesystem", "directory", "@/san/"),
-            "store", primitive("store", "ocf:heartbeat:Filesystem", "directory", "/var/lib/containers"),
-            "link", primitive("link", "ocf:heartbeat:symlink", "link", "@/etc/made"),
-            "ip", primitive("ip", "ocf:heartbeat:IPaddr2"),
-            "subnet", primitive("subnet", "ocf:heartbeat:IPaddr2", "nic", "eth1", "cidr_netmask", "24"),
-            "drbd", primitive("drbd", "ocf:linbit:drbd"),
-            "vlan", primitive("vlan", "ocf:heartbeat:iface-vlan"),
-            "lvm", primitive("lvm", "ocf:heartbeat:LVM-activate"),
-            "pool", primitive("pool", "ocf:heartbeat:ZFS"),
-            "site", primitive("site", "ocf:site:Mounter"));
+    private static final Map<String, String> OTHERS = Map.ofEntries(
+            Map.entry("disk", primitive("disk", "ocf:heartbeat:Filesystem", "directory", "@/san/")),
+            Map.entry("store", primitive("store", "ocf:heartbeat:Filesystem", "directory", "/var/lib/containers")),
+            Map.entry("link", primitive("link", "ocf:heartbeat:symlink", "link", "@/etc/made")),
+            Map.entry("ip", primitive("ip", "ocf:heartbeat:IPaddr2")),
+            Map.entry("subnet", primitive("subnet", "ocf:heartbeat:IPaddr2", "nic", "eth1", "cidr_netmask", "24")),
+            Map.entry("drbd", primitive("drbd", "ocf:linbit:drbd")),
+            Map.entry("vlan", primitive("vlan", "ocf:heartbeat:iface-vlan")),
+            Map.entry("lvm", primitive("lvm", "ocf:heartbeat:LVM-activate")),
+            Map.entry("run", primitive("run", "ocf:heartbeat:anything")),
+            Map.entry("pool", primitive("pool", "ocf:heartbeat:ZFS")),
+            Map.entry("site", primitive("site", "ocf:site:Mounter")));
 
     @TempDir
     Path root;
@@ -68,13 +69,12 @@ class MissingDependenciesTest {
     }
 
     /** IPsrcaddr exits with "not installed" on every node that does not have the address. */
-    @ParameterizedTest
-    @CsvSource({"192.0.2.1, ip", "192.0.2.10, ''"})
-    void anAddressExplainsAFailureThatNamesIt(String named, String expected) {
+    @Test
+    void anAddressExplainsAFailureThatNamesIt() {
         String group = "<group id='g'>" + primitive("ip", "ocf:heartbeat:IPaddr2", "ip", "192.0.2.1")
                 + primitive("web", "ocf:heartbeat:IPsrcaddr") + "</group>";
-        assertThat(explanation(group, "", "", Status.NOT_INSTALLED, "[" + named + "] is not served"))
-                .isEqualTo(expected);
+        assertThat(explanation(group, "", "", Status.NOT_INSTALLED, "[192.0.2.1] is not served"))
+                .isEqualTo("ip");
     }
 
     @ParameterizedTest
@@ -98,6 +98,12 @@ class MissingDependenciesTest {
             site       | ''            | 5 | @/etc/web.conf not found           | site
             ip         | ''            | 6 | cannot bind, see @/etc/main.conf   | ip
             ip         | ''            | 5 | the program is missing             | ''
+            ip         | ''            | 5 | couldn't find command: nginx       | ''
+            ip disk    | ''            | 5 | couldn't find command: nginx       | disk
+            subnet     | ''            | 5 | Gateway 192.0.2.1 is unreachable.  | subnet
+            ip         | ''            | 5 | validate-all exited with 5         | ip
+            ip         | ''            | 1 | no response from agent             | ip
+            run        | ''            | 5 | @/etc/web.conf not found           | run
             ip         | ''            | 6 | image registry/shop:1 not found    | ''
             ip disk    | -v @/san/a:/a | 6 | image registry/shop:1 not found    | ''
             disk       | ''            | 6 | image registry/shop:1 not found    | disk
@@ -135,8 +141,26 @@ class MissingDependenciesTest {
         String members = Stream.of(before.split(" ")).map(OTHERS::get).collect(Collectors.joining())
                 + primitive("web", "ocf:heartbeat:" + type, parameter, value);
         String reason = parameter + "=" + value + " is missing";
-        assertThat(explanation("<group id='g'>" + members + "</group>", "", "", Status.NOT_INSTALLED, reason))
-                .isEqualTo(expected);
+        for (Status status : new Status[] {Status.NOT_INSTALLED, Status.GENERIC_ERROR}) {
+            assertThat(explanation("<group id='g'>" + members + "</group>", "", "", status, reason))
+                    .as("%s", status)
+                    .isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void anOuterMountDoesNotExplainTheDiskOfAnInnerOne() {
+        String inner = primitive("web", "ocf:heartbeat:Filesystem", "device", "/dev/sdz9", "directory", "@/san/logs");
+        String group = "<group id='g'>" + OTHERS.get("disk") + inner + "</group>";
+        assertThat(explanation(group, "", "", Status.GENERIC_ERROR, "/dev/sdz9 cannot be read"))
+                .isEmpty();
+    }
+
+    @Test
+    void anAddressDoesNotExplainAMissingUnit() {
+        String group = "<group id='g'>" + OTHERS.get("ip") + "<primitive id='web' class='systemd' type='a'/></group>";
+        assertThat(explanation(group, "", "", Status.NOT_INSTALLED, "a.service is masked"))
+                .isEmpty();
     }
 
     @Test
