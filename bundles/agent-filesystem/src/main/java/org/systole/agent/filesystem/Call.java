@@ -7,14 +7,20 @@ import org.systole.api.process.Command;
 import org.systole.api.process.Deadline;
 
 /** One operation under way: what it is about, where, until when. */
-record Call(Machine machine, Settings settings, Deadline deadline, Steps steps) {
+record Call(Machine machine, Settings settings, Deadline deadline, Steps steps, PendingAccesses accesses) {
+    Call(Machine machine, Settings settings, Deadline deadline, Steps steps) {
+        this(machine, settings, deadline, steps, new PendingAccesses());
+    }
+
     MountTable mounts() {
         return machine.mounts().get();
     }
 
     /** Runs a command that may wait for a disk; it is left behind when the time is up. */
     Command.Completed run(Command command, Duration limit) throws InterruptedException {
-        return machine.commands().run(command, limit);
+        Command.Completed completed = machine.commands().run(command, limit);
+        accesses.add(completed, machine.processes());
+        return completed;
     }
 
     /** When to give up, so that the reason is told before the core stops listening. */
@@ -29,6 +35,6 @@ record Call(Machine machine, Settings settings, Deadline deadline, Steps steps) 
     }
 
     SourceFinder finder() {
-        return new SourceFinder(machine.commands(), deadline);
+        return new SourceFinder(this::run, accesses, deadline);
     }
 }

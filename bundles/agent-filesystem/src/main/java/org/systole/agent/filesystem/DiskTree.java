@@ -53,6 +53,25 @@ record DiskTree(Path sys) {
                         .findFirst();
     }
 
+    /** Whether a multipath device has no disk below it that may work. It then queues or fails all I/O. */
+    boolean hasNoWorkingPath(String multipath) {
+        return names("class/block/" + multipath + "/slaves").stream()
+                .allMatch(name -> state(name).filter(path -> !path.works()).isPresent());
+    }
+
+    /** Whether it is a DRBD device, or a volume on one. */
+    boolean liesOnDrbd(String disk) {
+        return disk.startsWith("drbd")
+                || names("class/block/" + disk + "/slaves").stream().anyMatch(this::liesOnDrbd);
+    }
+
+    /** Whether it is a single SCSI path in the ALUA state in which it refuses reads until it is activated. */
+    boolean isStandby(String disk) {
+        return text("class/block/" + disk + "/device/access_state")
+                .filter("standby"::equals)
+                .isPresent();
+    }
+
     /** The disks a device lies on directly, with their states. */
     List<Disk> below(String disk) {
         return names("class/block/" + disk + "/slaves").stream()

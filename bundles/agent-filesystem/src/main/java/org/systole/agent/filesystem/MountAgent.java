@@ -15,17 +15,14 @@ import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.agent.Steps;
 import org.systole.api.linux.RecentFile;
-import org.systole.api.process.Command;
 import org.systole.api.process.Deadline;
 
 /** What both agents of this bundle do; they differ in one default. */
 final class MountAgent {
-    /** In OCF 1.1, {@code validate-all} checks the local host only at this level. */
-    private static final int HOST_CHECK_LEVEL = 10;
-
     private final Machine machine;
     private final Metadata metadata;
     private final Probes probes = new Probes();
+    private final MountValidation validation = new MountValidation();
     private final RecentFile mountinfo = new RecentFile(Path.of("/proc/self/mountinfo"));
 
     MountAgent(Machine machine, String description, List<Parameter> parameters) {
@@ -56,7 +53,7 @@ final class MountAgent {
             case START -> new MountStart(call).start();
             case STOP -> new MountStop(call).stop();
             case MONITOR -> new MountMonitor(call, probes).monitor();
-            case VALIDATE -> validate(call);
+            case VALIDATE -> validation.validate(call);
             case PROMOTE, DEMOTE, RELOAD, NOTIFY, MIGRATE_TO, MIGRATE_FROM ->
                 new Result(
                         Status.UNIMPLEMENTED,
@@ -82,28 +79,5 @@ final class MountAgent {
         Call call = new Call(machine, new Settings(request), deadline, new Steps(machine.ticker()));
         Checked<String> point = MountPoint.of(call, call.mounts());
         return point.isRefused() ? () -> true : new StillMounted(mountinfo, point.value());
-    }
-
-    /** The device may exist only on other nodes, so only a check of this host looks for it. */
-    private static Result validate(Call call) throws InterruptedException {
-        Optional<String> conflict = new MountConflicts(call).find();
-        if (conflict.isPresent()) {
-            return call.steps().end(Status.INVALID_PARAMETER, conflict.get());
-        }
-        if (call.settings().request().checkLevel() >= HOST_CHECK_LEVEL) {
-            Checked<Source> source = call.finder().find(call.settings(), call.mounts());
-            if (source.isRefused()) {
-                return call.steps().refused(source);
-            }
-            Optional<String> missing = NetworkMountProgram.missing(call);
-            if (missing.isPresent()) {
-                return call.steps().end(Status.NOT_INSTALLED, missing.get());
-            }
-        }
-        Command.Completed completed =
-                call.run(Command.of("mount", "--version"), call.deadline().left());
-        return completed.ok()
-                ? call.steps().ok()
-                : call.steps().end(Status.NOT_INSTALLED, completed.summary() + "; install util-linux (mount)");
     }
 }

@@ -8,15 +8,10 @@ import org.systole.api.linux.MountTable;
 
 /** Finds a mount that does not belong to a resource, and that its start would hide or its stop would remove. */
 record MountConflicts(Call call) {
-    Optional<String> find() throws InterruptedException {
+    Optional<String> find(Checked<Source> found, String point, MountTable table) {
         Settings settings = call.settings();
-        MountTable table = call.mounts();
-        Checked<String> point = MountPoint.of(call, table);
-        if (point.isRefused()) {
-            return Optional.empty();
-        }
-        ResourceMounts resource = ResourceMounts.of(call, point.value(), table);
-        if (table.at(point.value())
+        ResourceMounts resource = ResourceMounts.of(call, found, point, table);
+        if (table.at(point)
                 .filter(mount -> resource.source().isRefused()
                         ? mount.source().equals(settings.device())
                         : resource.source().value().is(mount))
@@ -24,9 +19,9 @@ record MountConflicts(Call call) {
             return Optional.empty();
         }
         Optional<String> inDirectory = table.mounts().stream()
-                .filter(mount -> isWithin(mount, point.value()) && !isReleased(mount))
+                .filter(mount -> isWithin(mount, point) && !isReleased(mount))
                 // An NFS server's state is commonly mounted over the kernel's rpc_pipefs.
-                .filter(mount -> mount.point().equals(point.value())
+                .filter(mount -> mount.point().equals(point)
                         || mount.source().contains("/")
                         || call.records().hasOwner(mount))
                 .findFirst()

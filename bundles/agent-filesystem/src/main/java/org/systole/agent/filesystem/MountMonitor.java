@@ -1,5 +1,12 @@
 package org.systole.agent.filesystem;
 
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -19,8 +26,7 @@ final class MountMonitor {
 
     private static final String LUSTRE = "lustre";
 
-    /** How file systems show that an error has ended all writing. Others only show {@code ro}. */
-    private static final List<String> FROZEN = List.of("emergency_ro", "shutdown");
+    private static final Duration STAT_LIMIT = Duration.ofSeconds(2);
 
     private final Call call;
     private final Probes probes;
@@ -98,7 +104,9 @@ final class MountMonitor {
     }
 
     private Result look(Source source, Mount mount) throws InterruptedException {
-        Optional<String> trouble = readOnly(mount);
+        Optional<String> trouble = isShutDown(mount)
+                ? Optional.of("has been shut down, as after a disk error; check the kernel log and the file system")
+                : readOnly(mount);
         if (trouble.isEmpty() && call.settings().request().checkLevel() >= READ_LEVEL) {
             trouble = call.steps().take("read", () -> probes.read(call, source, mount));
         }
@@ -114,7 +122,8 @@ final class MountMonitor {
         if (source.isExclusive() && mount.readOnly() && mustBeWritable(mount)) {
             warning = Optional.of("is read-only; if that is intended, set options=ro or check_read_only=false");
         }
-        Result result = paths(source, mount);
+        Result result =
+                SanPaths.of(call, source).map(state -> judge(state, mount)).orElseGet(call.steps()::ok);
         return warning.isPresent()
                         && result.status() == Status.OK
                         && !call.settings().request().probe()
@@ -131,29 +140,34 @@ final class MountMonitor {
         return !meant && call.settings().checksReadOnly();
     }
 
+    /** Then nothing can be read either. XFS shows it only by failing a stat, which it answers from memory. */
+    private boolean isShutDown(Mount mount) throws InterruptedException {
+        if (!mount.fsType().equals("xfs")) {
+            return mount.superOptions().contains("shutdown");
+        }
+        return call.accesses()
+                .run(call.endBy().within(STAT_LIMIT).left(), () -> failsWithIoError(Path.of(mount.point())))
+                .orElse(false);
+    }
+
+    private static boolean failsWithIoError(Path point) {
+        try {
+            Files.readAttributes(point, BasicFileAttributes.class);
+            return false;
+        } catch (IOException e) {
+            return !(e instanceof NoSuchFileException || e instanceof AccessDeniedException);
+        }
+    }
+
     /** After an error, the kernel marks only the superblock as read-only. A remount marks the mount too. */
     private Optional<String> readOnly(Mount mount) {
-        boolean afterError = mount.superOptions().stream().anyMatch(FROZEN::contains)
+        boolean afterError = mount.superOptions().contains("emergency_ro")
                 || (mount.superOptions().contains("ro")
                         && !mount.options().contains("ro")
                         && !call.records().wasReadOnly(call.settings()));
         return afterError && mustBeWritable(mount)
                 ? Optional.of("has become read-only, as after a disk error; check the kernel log and the file system")
                 : Optional.empty();
-    }
-
-    private Result paths(Source source, Mount mount) throws InterruptedException {
-        if (call.settings().paths().equals("off") || source.kind() != Source.Kind.BLOCK) {
-            return call.steps().ok();
-        }
-        Optional<SanPaths.State> state = call.steps()
-                .take(
-                        "check the paths",
-                        () -> new SanPaths(
-                                        call.machine().commands(),
-                                        call.machine().sys())
-                                .look(call.settings().paths(), source.device(), call.endBy()));
-        return state.map(found -> judge(found, mount)).orElseGet(call.steps()::ok);
     }
 
     /** While one path is left the data can be reached, so the resource works, but nothing more may happen. */

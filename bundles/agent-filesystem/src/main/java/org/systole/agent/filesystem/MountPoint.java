@@ -6,7 +6,6 @@ import java.time.Duration;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.linux.MountTable;
-import org.systole.api.process.Bounded;
 
 /** The directory of a resource as the kernel names it: every link in it followed. */
 final class MountPoint {
@@ -25,7 +24,8 @@ final class MountPoint {
         if (table.at(directory).isPresent()) {
             return Checked.of(directory);
         }
-        return Bounded.run(call.deadline().within(LIMIT).left(), () -> Checked.of(real(directory)))
+        return call.accesses()
+                .run(call.deadline().within(LIMIT).left(), () -> Checked.of(real(directory)))
                 .orElseGet(() -> Checked.refused(
                         Status.GENERIC_ERROR,
                         "directory=" + directory + " of " + call.settings().resource() + " does not respond within "

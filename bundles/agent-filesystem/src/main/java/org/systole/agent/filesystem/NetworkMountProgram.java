@@ -10,11 +10,9 @@ final class NetworkMountProgram {
     private NetworkMountProgram() {}
 
     /** The reason why this node cannot mount the resource, if it lacks that program. */
-    static Optional<String> missing(Call call) throws InterruptedException {
+    static Optional<String> missing(Call call) {
         Optional<String> helper = neededBy(call.settings());
-        if (helper.isEmpty()
-                || !call.run(Command.of(helper.get(), "-V"), call.deadline().left())
-                        .notInstalled()) {
+        if (helper.isEmpty() || call.machine().programs().test(helper.get())) {
             return Optional.empty();
         }
         return Optional.of("device=" + call.settings().device() + " of "

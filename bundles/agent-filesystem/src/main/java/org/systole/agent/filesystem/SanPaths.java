@@ -54,6 +54,16 @@ final class SanPaths {
         }
     }
 
+    /** The state of the paths to a resource's disk, if {@code san_paths} asks for it. */
+    static Optional<State> of(Call call, Source source) throws InterruptedException {
+        String mode = call.settings().paths();
+        if (mode.equals("off") || source.kind() != Source.Kind.BLOCK) {
+            return Optional.empty();
+        }
+        SanPaths paths = new SanPaths(call::run, call.machine().sys());
+        return call.steps().take("check the paths", () -> paths.look(mode, source.device(), call.endBy()));
+    }
+
     /** The state of the paths to a block device; empty where there is nothing to watch. */
     Optional<State> look(String mode, String device, Deadline deadline) throws InterruptedException {
         String disk = disks.disk(device);

@@ -11,7 +11,6 @@ import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.linux.Mount;
 import org.systole.api.linux.MountTable;
-import org.systole.api.process.Bounded;
 import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
 import org.systole.api.process.Deadline;
@@ -25,10 +24,12 @@ final class SourceFinder {
     private static final Map<String, String> WITHOUT_CACHE = Map.of("BLKID_FILE", "/dev/null");
 
     private final CommandRunner commands;
+    private final PendingAccesses accesses;
     private final Deadline deadline;
 
-    SourceFinder(CommandRunner commands, Deadline deadline) {
+    SourceFinder(CommandRunner commands, PendingAccesses accesses, Deadline deadline) {
         this.commands = commands;
+        this.accesses = accesses;
         this.deadline = deadline;
     }
 
@@ -53,7 +54,7 @@ final class SourceFinder {
         if (!device.matches("/[^/].*") || !settings.mayBeOnDisk()) {
             return named;
         }
-        return Bounded.run(
+        return accesses.run(
                         deadline.within(LOOK_LIMIT).left(),
                         () -> outsideDev(settings).orElse(named))
                 .orElseGet(() -> Checked.refused(
@@ -118,7 +119,7 @@ final class SourceFinder {
 
     private Checked<Source> byPath(Settings settings, MountTable table) throws InterruptedException {
         Duration limit = deadline.within(LOOK_LIMIT).left();
-        Optional<Optional<Path>> real = Bounded.run(limit, () -> real(Path.of(settings.device())));
+        Optional<Optional<Path>> real = accesses.run(limit, () -> real(Path.of(settings.device())));
         if (real.isEmpty() || real.get().isEmpty()) {
             return Checked.refused(
                     real.isEmpty() ? Status.GENERIC_ERROR : Status.NOT_INSTALLED,

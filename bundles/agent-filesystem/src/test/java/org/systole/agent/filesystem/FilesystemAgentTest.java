@@ -1,6 +1,7 @@
 package org.systole.agent.filesystem;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +63,8 @@ class FilesystemAgentTest {
                 Ticker.system(),
                 Path.of("/sys"),
                 source -> Optional.empty(),
-                new MountRecords(records));
+                new MountRecords(records),
+                program -> true);
     }
 
     @Test
@@ -98,17 +100,15 @@ class FilesystemAgentTest {
     })
     void onlyTheValidationOfThisHostNeedsTheMountHelper(String device, String fstype, String options, String helper)
             throws Exception {
-        Machine machine = machine(
+        Machine machine = new Machine(
+                ProcessTable.local(),
                 () -> MountTable.parse(ROOT),
-                command -> command.words().get(0).equals("mount")
-                        ? new Command.Completed(command.words(), 0, "", "", false, Duration.ZERO)
-                        : new Command.Completed(
-                                command.words(),
-                                Command.Completed.NOT_STARTED,
-                                "",
-                                "No such file",
-                                false,
-                                Duration.ZERO));
+                (command, limit) -> fail("it ran " + command),
+                Ticker.system(),
+                Path.of("/sys"),
+                source -> Optional.empty(),
+                new MountRecords(records),
+                "mount"::equals);
         AgentCalls calls = new AgentCalls(
                 new FilesystemAgent(machine),
                 Map.of("device", device, "directory", "/mnt", "fstype", fstype, "options", options));
