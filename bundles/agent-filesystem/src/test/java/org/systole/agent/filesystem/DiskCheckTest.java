@@ -181,7 +181,8 @@ class DiskCheckTest {
                 Operation.VALIDATE, new ResourceId("disk"), new NodeId("n1"), calls.parameters(), limit, 10, false));
         Call call = new Call(machine, settings, Deadline.in(limit, Ticker.system()), new Steps(Ticker.system()));
 
-        Result result = new DiskCheck(call, new Source(Source.Kind.BLOCK, device, "", "")).unreadable("Invalid exchange");
+        Result result =
+                new DiskCheck(call, new Source(Source.Kind.BLOCK, device, "", "")).unreadable("Invalid exchange");
 
         assertThat(SkippedValidation.is(result.status().code(), result.reason())).isTrue();
     }
