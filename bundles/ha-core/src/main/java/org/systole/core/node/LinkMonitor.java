@@ -53,6 +53,7 @@ final class LinkMonitor {
     private volatile Optional<Addresses> addresses = Optional.empty();
 
     // Only the polling thread uses these.
+    private final CarrierLosses losses = new CarrierLosses();
     private Map<ResourceId, Boolean> mustLeave = Map.of();
     private CompletableFuture<?> publishing = CompletableFuture.completedFuture(null);
 
@@ -113,19 +114,15 @@ final class LinkMonitor {
                         Duration.ofNanos(System.nanoTime()),
                         snapshot.time()))
                 .forEach(resource -> clearFailures(cluster, resource));
-        SortedMap<ResourceId, String> withoutCarrier = new TreeMap<>();
-        dead.forEach((resource, link) -> {
-            if (link.state() == State.NO_CARRIER) {
-                withoutCarrier.put(resource, link.device());
-            }
-        });
+        SortedMap<ResourceId, String> withoutCarrier =
+                losses.update(dead, LostCarriers.of(node).keySet(), Duration.ofNanos(System.nanoTime()));
         if (publishing.isDone() && snapshot.quorate()) {
             publishing = CompletableFuture.allOf(
                     publish(cluster, node, LinkFailover.ATTRIBUTE, LinkFailover.encode(dead.keySet())),
                     publish(cluster, node, LostCarriers.ATTRIBUTE, LostCarriers.encode(withoutCarrier)));
         }
         monitorChanges(node, dead);
-        problems = problems(snapshot, allowed, dead);
+        problems = problems(snapshot, allowed, withoutCarrier);
         try {
             check.refreshNames();
         } catch (InterruptedException e) {
@@ -193,14 +190,12 @@ final class LinkMonitor {
         changed.forEach(runMonitors);
     }
 
-    private List<String> problems(NodeSnapshot snapshot, AllowedNodes allowed, SortedMap<ResourceId, Link> dead) {
+    private List<String> problems(NodeSnapshot snapshot, AllowedNodes allowed, SortedMap<ResourceId, String> lost) {
         SortedMap<String, SortedSet<ResourceId>> byDevice = new TreeMap<>();
         addresses(snapshot).stream()
-                .filter(resource -> dead.containsKey(resource.id())
-                        && dead.get(resource.id()).state() == State.NO_CARRIER
+                .filter(resource -> lost.containsKey(resource.id())
                         && allowed.allows(resource, snapshot.state().node(self)))
-                .forEach(resource -> byDevice.computeIfAbsent(
-                                dead.get(resource.id()).device(), device -> new TreeSet<>())
+                .forEach(resource -> byDevice.computeIfAbsent(lost.get(resource.id()), device -> new TreeSet<>())
                         .add(resource.id()));
         List<String> current = byDevice.entrySet().stream()
                 .map(entry -> "device " + entry.getKey() + " of " + self + " has no carrier, so clients cannot reach "

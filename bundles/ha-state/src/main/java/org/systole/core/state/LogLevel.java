@@ -72,6 +72,9 @@ public final class LogLevel {
     /** A start that fails with a hard error bans the node, whatever {@code start-failure-is-fatal} says. */
     public static final int FATAL_HARD_ERRORS = 7;
 
+    /** The outage records count an address on a device without a carrier as down. */
+    public static final int UNREACHABLE_OUTAGES = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

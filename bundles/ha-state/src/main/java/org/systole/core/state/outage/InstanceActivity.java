@@ -3,10 +3,13 @@ package org.systole.core.state.outage;
 import java.util.List;
 import java.util.Map;
 import org.systole.api.model.ResourceId;
+import org.systole.core.state.ClusterState;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.OperationRecord;
 import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.report.LostCarriers;
 
 /** What a resource on one node means to the clients of its service. */
 enum InstanceActivity {
@@ -18,22 +21,29 @@ enum InstanceActivity {
     DEMOTING,
     STOPPING,
     FAILED,
+    /** It runs, but its network device has no carrier. */
+    NO_CARRIER,
     /** It may be running, and will be probed. */
     UNKNOWN,
     /** It may be running on a node that is to be fenced. */
     UNREACHABLE;
 
-    static InstanceActivity of(NodeRecord node, ResourceId resource) {
+    static InstanceActivity of(ClusterState state, NodeRecord node, ResourceId resource) {
         ResourceRecord record = node.resources().get(resource);
         if (record == null) {
             return INACTIVE;
         }
         InstanceActivity recorded = of(record);
         return switch (node.life()) {
-            case ONLINE -> recorded;
+            case ONLINE -> recorded == RUNNING && lacksCarrier(state, node, resource) ? NO_CARRIER : recorded;
             case DOWN -> node.drained() && record.runs() ? recorded : INACTIVE; // unmanaged resources stay
             case UNCLEAN, UNSEEN -> recorded == INACTIVE ? INACTIVE : UNREACHABLE;
         };
+    }
+
+    private static boolean lacksCarrier(ClusterState state, NodeRecord node, ResourceId resource) {
+        return state.level() >= LogLevel.UNREACHABLE_OUTAGES
+                && LostCarriers.reason(node, resource).isPresent();
     }
 
     private static InstanceActivity of(ResourceRecord record) {

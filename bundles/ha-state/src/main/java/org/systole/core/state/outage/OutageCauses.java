@@ -3,6 +3,7 @@ package org.systole.core.state.outage;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Derived;
+import org.systole.cib.report.UnreachableAddresses;
 import org.systole.cib.view.Turns;
 import org.systole.core.state.ClusterShutdown;
 import org.systole.core.state.ClusterState;
@@ -13,6 +14,7 @@ import org.systole.core.state.OutageContext;
 import org.systole.core.state.OutageRecord;
 import org.systole.core.state.OutageRecord.Cause;
 import org.systole.core.state.outage.OutageRules.Change;
+import org.systole.core.state.report.LostCarriers;
 import org.systole.policy.state.RestartPhase;
 import org.systole.support.Booleans;
 
@@ -32,6 +34,10 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
     OutageRecord outage(String service, Change change) {
         OutageRecord outage = OutageRecord.open(
                 service, Cause.FAILURE, change.after().node().value(), "", stamp.millis() - stamp.silentMillis());
+        if (change.to() == InstanceActivity.NO_CARRIER) {
+            long lost = stamp.millis() - LostCarriers.DELAY.toMillis();
+            return withFault(OutageRecord.open(service, Cause.FAILURE, outage.node(), "", lost), change);
+        }
         boolean requested =
                 entry instanceof Entry.FenceRequest request && request.reason().startsWith(OutageRecord.DRILL_REASON);
         if (change.to() == InstanceActivity.STOPPING || change.to() == InstanceActivity.DEMOTING) {
@@ -57,6 +63,11 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
     /** The record with the failure or the loss of a node as its cause. */
     OutageRecord withFault(OutageRecord outage, Change change) {
         NodeRecord node = change.after();
+        if (change.to() == InstanceActivity.NO_CARRIER) {
+            String reason = LostCarriers.reason(node, change.resource()).orElseThrow();
+            return outage.withCause(
+                    Cause.FAILURE, shortened(UnreachableAddresses.sentence(change.resource().value(), reason)));
+        }
         if (entry instanceof Entry.FenceRequest || (entry instanceof Entry.Lost lost && lost.running())) {
             return outage.withCause(Cause.FENCED, shortened(node.node() + " " + node.why()));
         }

@@ -23,6 +23,7 @@ import org.systole.core.state.OutageRecord;
 import org.systole.core.state.ServiceOutages;
 import org.systole.core.state.machine.RequestedRestarts;
 import org.systole.core.state.outage.OutageRules.Change;
+import org.systole.core.state.report.LostCarriers;
 
 /**
  * Updates the {@link OutageHistory} after each committed entry. It finds the services that the entry has affected, and
@@ -143,25 +144,36 @@ public final class OutageRecorder {
         if (entry instanceof Entry.FenceIntent intent) {
             NodeRecord target = after.node(intent.order().target());
             target.resources().keySet().stream()
-                    .filter(id -> InstanceActivity.of(target, id) == InstanceActivity.UNREACHABLE)
-                    .forEach(id -> add(new Change(target, target, id)));
+                    .filter(id -> InstanceActivity.of(after, target, id) == InstanceActivity.UNREACHABLE)
+                    .forEach(id -> add(change(target, target, id)));
         }
         if (before.nodes() == after.nodes()) {
             return;
         }
         after.nodes().forEach((name, now) -> {
             NodeRecord was = before.node(name);
-            if (was != now) {
+            if (was != now || before.level() != after.level()) {
                 SortedSet<ResourceId> ids = new TreeSet<>(now.changedSince(was));
-                if (was.life() != now.life()) {
+                if (was.life() != now.life() || carriersDiffer(was, now)) {
                     ids.addAll(now.resources().keySet());
                 }
                 ids.stream()
-                        .map(id -> new Change(was, now, id))
+                        .map(id -> change(was, now, id))
                         .filter(change -> change.from() != change.to())
                         .forEach(this::add);
             }
         });
+    }
+
+    private Change change(NodeRecord was, NodeRecord now, ResourceId id) {
+        return new Change(was, now, id, InstanceActivity.of(before, was, id), InstanceActivity.of(after, now, id));
+    }
+
+    /** A report also begins to count when the level rises. */
+    private boolean carriersDiffer(NodeRecord was, NodeRecord now) {
+        String report = now.attributes().getOrDefault(LostCarriers.ATTRIBUTE, "");
+        return !report.equals(was.attributes().getOrDefault(LostCarriers.ATTRIBUTE, ""))
+                || (!report.isEmpty() && before.level() != after.level());
     }
 
     /** The entry, if it has lost a node that was online and not shutting down. */

@@ -29,16 +29,15 @@ final class OutageRules {
     /** A resource on one node, before and after the entry. */
     record Change(
             NodeRecord before, NodeRecord after, ResourceId resource, InstanceActivity from, InstanceActivity to) {
-        Change(NodeRecord before, NodeRecord after, ResourceId resource) {
-            this(before, after, resource, InstanceActivity.of(before, resource), InstanceActivity.of(after, resource));
-        }
-
         boolean isStart() {
             return to == InstanceActivity.STARTING || to == InstanceActivity.PROMOTING;
         }
 
         boolean isFault() {
-            return from != to && (to == InstanceActivity.FAILED || to == InstanceActivity.UNREACHABLE);
+            return from != to
+                    && (to == InstanceActivity.FAILED
+                            || to == InstanceActivity.UNREACHABLE
+                            || to == InstanceActivity.NO_CARRIER);
         }
     }
 

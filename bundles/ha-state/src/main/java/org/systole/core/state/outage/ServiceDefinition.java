@@ -89,12 +89,13 @@ record ServiceDefinition(List<List<ResourceId>> members, boolean cloned, boolean
     /** The node on which the service runs; of several, that of its first member or instance. */
     Optional<NodeId> runningOn(ClusterState state) {
         Optional<NodeId> first = state.nodes().values().stream()
-                .filter(node -> isWanted() && has(node, members.get(0), this::isServedBy))
-                .filter(node -> !cloned || members.stream().allMatch(ids -> has(node, ids, this::isServedBy)))
+                .filter(node -> isWanted() && has(state, node, members.get(0), this::isServedBy))
+                .filter(node -> !cloned || members.stream().allMatch(ids -> has(state, node, ids, this::isServedBy)))
                 .map(NodeRecord::node)
                 .findFirst();
         return first.filter(node -> members.stream()
-                .allMatch(ids -> has(state.node(node), ids, this::isServedBy) || has(state, ids, this::isServedBy)));
+                .allMatch(ids ->
+                        has(state, state.node(node), ids, this::isServedBy) || has(state, ids, this::isServedBy)));
     }
 
     /** Whether some part of it may be running without the cluster knowing. */
@@ -107,12 +108,13 @@ record ServiceDefinition(List<List<ResourceId>> members, boolean cloned, boolean
     }
 
     private static boolean has(ClusterState state, List<ResourceId> ids, Predicate<InstanceActivity> wanted) {
-        return state.nodes().values().stream().anyMatch(node -> has(node, ids, wanted));
+        return state.nodes().values().stream().anyMatch(node -> has(state, node, ids, wanted));
     }
 
-    private static boolean has(NodeRecord node, List<ResourceId> ids, Predicate<InstanceActivity> wanted) {
+    private static boolean has(
+            ClusterState state, NodeRecord node, List<ResourceId> ids, Predicate<InstanceActivity> wanted) {
         for (ResourceId id : ids) {
-            if (wanted.test(InstanceActivity.of(node, id))) {
+            if (wanted.test(InstanceActivity.of(state, node, id))) {
                 return true;
             }
         }

@@ -1,10 +1,16 @@
 package org.systole.core.state.report;
 
+import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.report.UnreachableAddresses;
 import org.systole.core.state.NodeRecord;
 
 /**
@@ -15,7 +21,30 @@ public final class LostCarriers {
     /** The node attribute that holds the encoded report. */
     public static final String ATTRIBUTE = NodeRecord.PRIVATE + "dead-links:no-carrier";
 
+    /** A node reports a carrier that has been absent for this long, which a renegotiation of the link is not. */
+    public static final Duration DELAY = Duration.ofSeconds(3);
+
     private LostCarriers() {}
+
+    /** The reports of those of these nodes that are online. Every interface takes its verdict from this. */
+    public static UnreachableAddresses among(Collection<NodeRecord> nodes) {
+        Map<String, Map<String, String>> devices = new TreeMap<>();
+        for (NodeRecord node : nodes) {
+            if (node.online() && node.attributes().containsKey(ATTRIBUTE)) {
+                Map<String, String> byPrimitive = new TreeMap<>();
+                of(node).forEach((resource, device) -> byPrimitive.put(resource.value(), device));
+                devices.put(node.node().value(), byPrimitive);
+            }
+        }
+        return new UnreachableAddresses(devices);
+    }
+
+    /** Why clients cannot reach the instance on this node. */
+    public static Optional<String> reason(NodeRecord node, ResourceId instance) {
+        return node.attributes().containsKey(ATTRIBUTE)
+                ? among(List.of(node)).reason(instance.value(), node.node().value())
+                : Optional.empty();
+    }
 
     /** The devices by primitive, as the node has published them. */
     public static SortedMap<ResourceId, String> of(NodeRecord node) {

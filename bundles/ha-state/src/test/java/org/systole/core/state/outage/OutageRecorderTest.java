@@ -34,12 +34,55 @@ import org.systole.core.state.machine.RequestedRestarts;
 import org.systole.core.state.machine.Return;
 import org.systole.core.state.machine.Verdict;
 import org.systole.core.state.operation.Known;
+import org.systole.core.state.report.LostCarriers;
 import org.systole.core.state.secret.WorkerView;
 
 /** Each outage is described as its cause, its nodes, its phases after the last sign of life, and its end. */
 class OutageRecorderTest {
     private final OutageStory story = new OutageStory();
     private final StateBuilder cluster = story.cluster;
+
+    @Nested
+    class WhenACarrierIsLost {
+        private void report(String node, String devices) {
+            Optional<String> value = Optional.of(devices).filter(text -> !text.isEmpty());
+            cluster.apply(new Entry.SetAttribute(new NodeId(node), LostCarriers.ATTRIBUTE, value, 100));
+        }
+
+        @Test
+        void theServiceIsDownFromTheLossUntilItsEnd() {
+            cluster.after(60_000);
+            report("n2", "ip=eth0");
+            assertThat(story.outages("app")).isEmpty();
+
+            report("n1", "ip=eth0");
+            cluster.after(7000).restored();
+            report("n1", "");
+
+            assertThat(story.outages("app")).containsExactly("unplanned failure n1>n1 detected=3000 recovered=10000");
+            assertThat(story.history().of("app").get(0).detail())
+                    .isEqualTo("clients cannot reach ip: device eth0 of n1 has no carrier");
+        }
+
+        @Test
+        void aMoveToThatNodeDoesNotEndTheOutage() {
+            report("n2", "ip=eth0");
+            story.stopApp("n1").startApp("n2");
+
+            assertThat(story.outages("app")).singleElement().asString().matches("unplanned failure .* open");
+        }
+
+        @Test
+        void itCountsOnlyOnceAllNodesRecordIt() {
+            OutageStory mixed = new OutageStory(LogLevel.OLDEST_PEER);
+            mixed.cluster.apply(new Entry.SetAttribute(N1, LostCarriers.ATTRIBUTE, Optional.of("ip=eth0"), 100));
+            assertThat(mixed.history().service("app")).isPresent();
+            assertThat(mixed.outages("app")).isEmpty();
+
+            mixed.cluster.after(60_000).knowing(LogLevel.NEWEST);
+            assertThat(mixed.outages("app")).containsExactly("unplanned failure n1> detected=3000 open");
+        }
+    }
 
     @Nested
     class WhenANodeIsLost {

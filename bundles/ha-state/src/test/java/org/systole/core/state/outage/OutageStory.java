@@ -27,14 +27,20 @@ import org.systole.core.state.operation.OperationRecord;
 final class OutageStory {
     static final NodeId N1 = new NodeId("n1");
 
-    final StateBuilder cluster = StateBuilder.cluster("n1", "n2", "n3")
-            .recordingOutages()
-            .joined("n1")
-            .joined("n2")
-            .joined("n3")
-            .knowing(LogLevel.NEWEST);
+    final StateBuilder cluster;
 
     OutageStory() {
+        this(LogLevel.NEWEST);
+    }
+
+    OutageStory(int level) {
+        String[] nodes = {"n1", "n2", "n3"};
+        cluster = (level == LogLevel.NEWEST ? StateBuilder.cluster(nodes) : StateBuilder.ofEarlierVersion(nodes))
+                .recordingOutages()
+                .joined("n1")
+                .joined("n2")
+                .joined("n3")
+                .knowing(level);
         change(
                 "resources",
                 "",
