@@ -4,7 +4,11 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
+import org.systole.cib.report.ClusterReport.Clone;
+import org.systole.cib.report.ClusterReport.Group;
+import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.NodeLine;
+import org.systole.cib.report.ClusterReport.Place;
 import org.systole.core.command.Measures;
 import org.systole.core.console.ProductVersion;
 import org.systole.core.model.Problem;
@@ -41,6 +45,7 @@ final class OwnNames {
                         .gauge(),
                 problems(reading),
                 running(reading),
+                groups(reading),
                 wanted(reading));
     }
 
@@ -63,9 +68,21 @@ final class OwnNames {
     }
 
     private static long places(Copy copy) {
-        return copy.instance().places().stream()
-                .filter(p -> copy.runsOn(p.node()))
-                .count();
+        long serving = copy.instance().places().stream().filter(Place::serves).count();
+        return copy.instance().runs() ? Math.max(1, serving) : 0; // a live migration counts once
+    }
+
+    private static MetricSnapshot groups(Reading reading) {
+        Family running =
+                new Family("systole_group_running", "Number of copies of a group in which all members run", "group");
+        for (Item item : reading.report().resources()) {
+            if (item instanceof Group group) {
+                running.with(group.runs(), group.id());
+            } else if (item instanceof Clone clone && clone.ofGroup()) {
+                running.with(clone.copies().stream().filter(Group::runs).count(), clone.child());
+            }
+        }
+        return running.gauge();
     }
 
     private static MetricSnapshot wanted(Reading reading) {

@@ -34,10 +34,7 @@ record Reading(
         /** Whether it does its work on that node; what an unclean node does, nobody knows. */
         boolean runsOn(String node) {
             return instance.places().stream()
-                    .anyMatch(p -> p.node().equals(node)
-                            && !p.unclean()
-                            && !p.failed()
-                            && !p.role().endsWith("ing"));
+                    .anyMatch(p -> p.node().equals(node) && p.serves());
         }
 
         String primitive() {

@@ -2,6 +2,7 @@ package org.systole.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import org.junit.jupiter.api.Test;
 
 class HealthTest {
@@ -29,6 +30,17 @@ class HealthTest {
 
         assertThat(group("web", "")).isEqualTo(new Health(503, "not running on node1: web-fs"));
         assertThat(group("web-ip", "").status()).isEqualTo(200);
+    }
+
+    @Test
+    void theMetricOfAGroupAgrees() {
+        cluster.failed("web-fs", true);
+
+        assertThat(OwnNames.of(Reading.of(cluster.snapshot())))
+                .filteredOn(family -> family.getMetadata().getName().equals("systole_group_running"))
+                .flatMap(family -> ((GaugeSnapshot) family).getDataPoints())
+                .map(point -> point.getLabels().get("group") + " " + point.getValue())
+                .containsExactlyInAnyOrder("web 0.0", "mail 1.0");
     }
 
     @Test

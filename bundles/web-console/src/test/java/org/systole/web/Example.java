@@ -62,7 +62,7 @@ public final class Example implements Console, Insight {
                 new Votes(2, 2));
         SortedMap<String, SortedMap<String, Presence>> places = new TreeMap<>();
         places.put(service, new TreeMap<>());
-        places.get(service).put(node, new Presence("Started", 1, 1, false, false, 5));
+        places.get(service).put(node, new Presence("Started", 1, 1, false, false, false, 5));
         overview = new Overview(view, open, places);
     }
 

@@ -33,8 +33,8 @@ class ProblemCodesIT {
 
     /**
      * These need a PVFS2 set-up, further machines, a replaced Raft log, an unfinished upgrade, or last only for a
-     * moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent, and
-     * {@link PossiblyActiveIT} the crash loop.
+     * moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent,
+     * {@link PossiblyActiveIT} the crash loop, and {@link RebootIT} the unreachable service, with a second network.
      */
     private static final List<String> NOT_PROVOKED = List.of(
             "diverged-logs",
@@ -43,6 +43,7 @@ class ProblemCodesIT {
             "other",
             "pvfs2-server-missing",
             "resource-crashing",
+            "resource-unreachable",
             "shared-file",
             "shared-file-conflict",
             "storage-creation",

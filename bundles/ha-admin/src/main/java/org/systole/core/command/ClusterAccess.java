@@ -18,6 +18,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
+import org.systole.cib.report.UnreachableAddresses;
 import org.systole.cib.view.WorkerDeclarations;
 import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.core.console.PluginView;
@@ -314,6 +315,11 @@ public interface ClusterAccess {
                     .readiness()
                     .filter(live -> live.get().hasFencingRequest(node, cuts))
                     .isPresent();
+        }
+
+        /** Where clients could not reach an address. The {@link #report} shows that for those that are active. */
+        public UnreachableAddresses unreachable() {
+            return source.unreachable();
         }
 
         /** The recorded outages of the services; costs nothing. */

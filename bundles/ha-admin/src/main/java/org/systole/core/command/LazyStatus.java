@@ -6,6 +6,7 @@ import org.systole.api.agent.AgentTemplate;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.FencingLine;
+import org.systole.cib.report.UnreachableAddresses;
 import org.systole.core.command.ClusterAccess.FencingRecord;
 import org.systole.core.console.ProductVersion;
 import org.systole.core.request.NotAllowed;
@@ -21,6 +22,7 @@ public final class LazyStatus {
     private final List<FencingRecord> fencing;
     private final Element shown;
     private final Optional<String> refusal;
+    private final UnreachableAddresses unreachable;
     private ClusterReport report;
     private StatusModel status;
 
@@ -30,6 +32,16 @@ public final class LazyStatus {
 
     /** With a refusal, the caller may read too little of the CIB for a correct status. */
     public LazyStatus(StatusModel.Input input, List<FencingRecord> fencing, Element shown, Optional<String> refusal) {
+        this(input, fencing, shown, refusal, UnreachableAddresses.NONE);
+    }
+
+    private LazyStatus(
+            StatusModel.Input input,
+            List<FencingRecord> fencing,
+            Element shown,
+            Optional<String> refusal,
+            UnreachableAddresses unreachable) {
+        this.unreachable = unreachable;
         this.input = input;
         this.fencing = fencing;
         this.shown = shown;
@@ -38,7 +50,16 @@ public final class LazyStatus {
 
     /** Forecasts still use the whole CIB, because a masked secret would look like a changed one. */
     LazyStatus showing(Element masked) {
-        return new LazyStatus(input, fencing, masked, refusal);
+        return new LazyStatus(input, fencing, masked, refusal, unreachable);
+    }
+
+    /** The same with the nodes' reports of their links, which the CIB does not have. */
+    public LazyStatus with(UnreachableAddresses addresses) {
+        return new LazyStatus(input, fencing, shown, refusal, addresses);
+    }
+
+    UnreachableAddresses unreachable() {
+        return unreachable;
     }
 
     StatusModel.Input input() {
@@ -78,7 +99,7 @@ public final class LazyStatus {
                     .toList();
             report = REPORTS.report(
                     shown,
-                    new ClusterReport.Surroundings("systole", ProductVersion.VALUE, this::note, lines),
+                    new ClusterReport.Surroundings("systole", ProductVersion.VALUE, this::note, lines, unreachable),
                     input.time());
         }
         return report;

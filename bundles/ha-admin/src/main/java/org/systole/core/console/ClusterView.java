@@ -62,6 +62,11 @@ public record ClusterView(
         return Problem.causes(health.problems());
     }
 
+    /** The code of its health as a word. */
+    public String healthStatus() {
+        return List.of("OK", "WARN", "CRITICAL").get(health.code());
+    }
+
     /** The same, looked at later. What it holds is shared, so that one can see cheaply that nothing is new. */
     public ClusterView at(long later) {
         return copy(later, health);
@@ -162,8 +167,9 @@ public record ClusterView(
      * @param kind primitive, group or clone
      * @param parent id of the group or clone around it; empty for none
      * @param agent of a primitive, {@code class:provider:type}; empty for the others
-     * @param role the role of a primitive; of a group or clone, {@code Started} when all members that should run do,
-     *     {@code Partial} when some do, {@code Stopped} when none does
+     * @param role the role of a primitive; of a group or clone, {@code Started} when it runs, {@code Stopped} when
+     *     nothing of it is active, and otherwise {@code Partial}; of each, also {@link #UNKNOWN} or
+     *     {@link #UNREACHABLE}
      * @param nodes where it is active
      * @param managed whether the cluster starts and stops it
      * @param disabled whether it is stopped on purpose
@@ -172,6 +178,7 @@ public record ClusterView(
      * @param failCount failures counted on all nodes
      * @param members ids of what is in it
      * @param lastRecovery of the service that it is or belongs to
+     * @param running whether it serves its clients: every member of a group, and one whole copy of a clone
      */
     public record ResourceView(
             String id,
@@ -187,16 +194,20 @@ public record ClusterView(
             String note,
             long failCount,
             List<String> members,
-            Optional<RecoveryView> lastRecovery) {
+            Optional<RecoveryView> lastRecovery,
+            boolean running) {
         /** The role, without quorum or in maintenance mode, if the nodes where it was last active are lost. */
         public static final String UNKNOWN = "Unknown";
+
+        /** The role of an address that has started where clients cannot reach it, and of what contains it. */
+        public static final String UNREACHABLE = "Unreachable";
 
         public ResourceView {
             nodes = List.copyOf(nodes);
             members = List.copyOf(members);
         }
 
-        /** Without a recorded recovery. */
+        /** Without a recorded recovery, and running if its role says so. */
         public ResourceView(
                 String id,
                 String kind,
@@ -225,7 +236,8 @@ public record ClusterView(
                     note,
                     failCount,
                     members,
-                    Optional.empty());
+                    Optional.empty(),
+                    !failed && List.of("Started", "Promoted", "Unpromoted").contains(role));
         }
     }
 

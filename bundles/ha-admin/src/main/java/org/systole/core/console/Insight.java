@@ -93,9 +93,11 @@ public interface Insight {
      * @param active how many primitives of it are there
      * @param all how many would be if it were there as a whole
      * @param unclean whether nobody can tell, because the node is lost and not fenced yet
+     * @param unreachable whether an address of it has started there, and clients cannot reach it
      * @param since when the last of them was started there, in seconds since the epoch; 0 if nobody knows
      */
-    record Presence(String role, int active, int all, boolean failed, boolean unclean, long since) {}
+    record Presence(
+            String role, int active, int all, boolean failed, boolean unclean, boolean unreachable, long since) {}
 
     /**
      * A reason of the planner.

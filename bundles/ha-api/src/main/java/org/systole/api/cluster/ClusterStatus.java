@@ -77,8 +77,9 @@ public record ClusterStatus(
      * @param id as in the configuration
      * @param parent the id of the group or clone that contains it; empty if there is none
      * @param agent {@code class:provider:type}; empty for a group or clone
-     * @param role such as {@code Started}, {@code Stopped}, {@code Promoted}, {@code Partial} for a group or clone that
-     *     runs in part, or {@code Unknown} without quorum
+     * @param role such as {@code Started}, {@code Stopped}, {@code Promoted}, {@code Unreachable} if its address has no
+     *     link to the clients, or {@code Unknown} on a lost node. A group is {@code Started} only while all its members
+     *     run, and a clone while one whole copy does; with fewer they are {@code Partial}
      * @param nodes the names of the nodes on which it is active
      * @param disabled whether it is stopped on purpose
      * @param failed whether it has failed and is not yet recovered

@@ -50,11 +50,21 @@ public record ClusterReport(
      * @param notes remarks on resources that are not running, by their agent, such as {@code agent missing}
      * @param fencing fencings, oldest first
      */
-    public record Surroundings(String stack, String version, UnaryOperator<String> notes, List<FencingLine> fencing) {
+    public record Surroundings(
+            String stack,
+            String version,
+            UnaryOperator<String> notes,
+            List<FencingLine> fencing,
+            UnreachableAddresses unreachable) {
         public static final Surroundings NONE = new Surroundings("unknown", "unknown", agent -> "", List.of());
 
         public Surroundings {
             fencing = List.copyOf(fencing);
+        }
+
+        /** Where nothing is known of the nodes' links. */
+        public Surroundings(String stack, String version, UnaryOperator<String> notes, List<FencingLine> fencing) {
+            this(stack, version, notes, fencing, UnreachableAddresses.NONE);
         }
     }
 
@@ -194,6 +204,19 @@ public record ClusterReport(
                     .toList();
         }
 
+        /** Whether it serves its clients: every member of a group, and one whole copy of a clone. */
+        default boolean runs() {
+            return !instances().isEmpty() && instances().stream().allMatch(Instance::runs);
+        }
+
+        /** Why clients cannot reach a part of it that has started; empty if they can. */
+        default Optional<String> unreachable() {
+            return instances().stream()
+                    .flatMap(instance -> instance.places().stream())
+                    .flatMap(place -> place.unreachable().stream())
+                    .findFirst();
+        }
+
         <R> R accept(Visitor<R> visitor);
 
         /** One method per kind of resource. */
@@ -285,6 +308,14 @@ public record ClusterReport(
             return flags.contains(Flag.DISCONNECTED) || places.stream().anyMatch(Place::failed);
         }
 
+        /** A live migration does not interrupt it, although neither node has it to itself. */
+        @Override
+        public boolean runs() {
+            return !flags.contains(Flag.DISCONNECTED)
+                    && places.stream()
+                            .anyMatch(place -> place.serves() || (place.isSound() && place.role.equals("Migrating")));
+        }
+
         /** The role: of the first place, or {@code Stopped}. */
         public String role() {
             return places.isEmpty() ? "Stopped" : places.get(0).role();
@@ -296,8 +327,15 @@ public record ClusterReport(
      *
      * @param role Started, Promoted, Unpromoted, Starting, Stopping, Promoting, Demoting, Migrating
      * @param task a recurring task under way there, such as {@code Monitoring}; mostly empty
+     * @param linkFault why clients could not reach this address on the node
      */
-    public record Place(String node, String role, boolean failed, Contact contact, String task) {
+    public record Place(
+            String node, String role, boolean failed, Contact contact, String task, Optional<String> linkFault) {
+        /** Without a fault of a link. */
+        public Place(String node, String role, boolean failed, Contact contact, String task) {
+            this(node, role, failed, contact, task, Optional.empty());
+        }
+
         /** The state of the node. */
         public enum Contact {
             ONLINE,
@@ -309,6 +347,24 @@ public record ClusterReport(
         /** Whether the node is unclean, so that nobody knows. */
         public boolean unclean() {
             return contact == Contact.UNCLEAN;
+        }
+
+        /** Whether the resource is known to work for its clients on this node. */
+        public boolean serves() {
+            return isSound() && !isChanging();
+        }
+
+        /** Why clients cannot reach a resource that would otherwise serve them. */
+        public Optional<String> unreachable() {
+            return linkFault.filter(_ -> !failed && !unclean() && !isChanging());
+        }
+
+        private boolean isSound() {
+            return !failed && !unclean() && linkFault.isEmpty();
+        }
+
+        private boolean isChanging() {
+            return role.endsWith("ing");
         }
     }
 
@@ -375,6 +431,11 @@ public record ClusterReport(
         @Override
         public List<Instance> instances() {
             return copies.stream().flatMap(c -> c.members().stream()).toList();
+        }
+
+        @Override
+        public boolean runs() {
+            return copies.stream().anyMatch(Group::runs);
         }
 
         @Override

@@ -14,6 +14,7 @@ import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.report.OperationLine;
+import org.systole.cib.report.UnreachableAddresses;
 import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.Turns;
 import org.systole.cib.view.rule.Validity;
@@ -164,6 +165,10 @@ final class ReportProblems {
             found.add(ProblemCode.RESOURCE_CHANGING.of(
                     primitive, id + " is " + instance.role().toLowerCase(Locale.ROOT)));
         }
+        instance.unreachable()
+                .filter(_ -> !instance.disabled())
+                .ifPresent(reason -> found.add(
+                        ProblemCode.RESOURCE_UNREACHABLE.of(primitive, UnreachableAddresses.sentence(id, reason))));
         instance.places().stream()
                 .filter(place -> !place.failed() && !place.unclean())
                 .forEach(place -> degraded(instance, place.node()));

@@ -11,8 +11,6 @@ import org.systole.core.console.Order;
 
 /** {@code type=Cluster}. */
 final class ClusterBean implements ClusterMXBean {
-    private static final List<String> HEALTH = List.of("OK", "WARN", "CRITICAL");
-
     private final Supplier<ClusterView> view;
     private final Operator operator;
 
@@ -68,7 +66,7 @@ final class ClusterBean implements ClusterMXBean {
 
     @Override
     public String getHealthStatus() {
-        return HEALTH.get(getHealthCode());
+        return view.get().healthStatus();
     }
 
     @Override
@@ -139,7 +137,12 @@ final class ClusterBean implements ClusterMXBean {
 
     @Override
     public int getRunningResources() {
-        return primitives(r -> !r.nodes().isEmpty());
+        return primitives(ResourceView::running);
+    }
+
+    @Override
+    public int getDownResources() {
+        return primitives(r -> !r.running() && !r.disabled());
     }
 
     @Override

@@ -69,8 +69,11 @@ public interface ClusterMXBean {
     @Description("Primitives in the configuration")
     int getResources();
 
-    @Description("Primitives that are active")
+    @Description("Primitives that serve their clients")
     int getRunningResources();
+
+    @Description("Primitives that are not disabled and do not serve their clients, for whatever reason")
+    int getDownResources();
 
     @Description("Primitives that are stopped but not disabled")
     int getStoppedResources();

@@ -44,6 +44,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
     private final Instruments instruments;
     private final ThreadPoolExecutor notifier;
     private final Notices events;
+    private final Notices cluster;
     private final Map<ObjectName, Notices> nodes = new TreeMap<>();
     private final Map<ObjectName, Notices> resources = new TreeMap<>();
     private final Set<ObjectName> registered = new HashSet<>();
@@ -64,6 +65,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
                 DaemonThreads.factory("systole-management-notify"),
                 new ThreadPoolExecutor.DiscardOldestPolicy());
         this.events = Notices.ofEvents(notifier);
+        this.cluster = Notices.ofAttribute(notifier, "HealthStatus");
         this.last = watch.view();
     }
 
@@ -71,7 +73,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
     public void open() {
         Supplier<ClusterView> view = watch::view;
         Notices silent = Notices.none();
-        register(Names.of("Cluster"), new ClusterBean(view, operator), ClusterMXBean.class, silent);
+        register(Names.of("Cluster"), new ClusterBean(view, operator), ClusterMXBean.class, cluster);
         register(Names.of("Membership"), new SmallBeans.Membership(view), MembershipMXBean.class, silent);
         register(Names.of("Quorum"), new SmallBeans.Quorum(view), QuorumMXBean.class, silent);
         register(Names.of("Planner"), new SmallBeans.Planner(view, operator), PlannerMXBean.class, silent);
@@ -97,6 +99,16 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
         news.forEach(e -> events.event(Names.of("Events"), e));
         if (!same) {
             tellStates(view);
+        }
+        if (view.health().code() != last.health().code()) {
+            long sequence = watch.events().last();
+            cluster.changed(
+                    Names.of("Cluster"),
+                    sequence,
+                    view.taken(),
+                    "HealthStatus",
+                    last.healthStatus(),
+                    view.healthStatus());
         }
         last = view;
     }

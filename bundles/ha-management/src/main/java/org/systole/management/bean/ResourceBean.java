@@ -66,12 +66,7 @@ final class ResourceBean implements ResourceMXBean {
 
     @Override
     public boolean isRunning() {
-        ResourceView now = resource();
-        List<String> unclean = view.get().nodes().stream()
-                .filter(node -> node.unclean() && !node.online())
-                .map(ClusterView.NodeView::name)
-                .toList();
-        return !unclean.containsAll(now.nodes()) && !now.role().equals(ResourceView.UNKNOWN);
+        return resource().running();
     }
 
     @Override

@@ -17,10 +17,11 @@ public interface ResourceMXBean {
     @Description("The agent of a primitive, class:provider:type")
     String getAgent();
 
-    @Description("Role: Started, Stopped, Promoted, Unpromoted, Starting, Stopping, Unknown; for a group also Partial")
+    @Description("Role: Started, Stopped, Promoted, Unpromoted, Starting, Stopping, Unreachable, Unknown;"
+            + " for a group or clone also Partial")
     String getRole();
 
-    @Description("Whether the resource is active on any node that is not lost")
+    @Description("Whether the resource serves its clients: every member of a group, and one whole copy of a clone")
     boolean isRunning();
 
     @Description("Nodes on which the resource is active")

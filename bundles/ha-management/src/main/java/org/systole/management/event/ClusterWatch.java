@@ -39,6 +39,9 @@ public final class ClusterWatch implements AutoCloseable {
     private final LongSupplier nanoTime;
     private volatile ClusterView view;
     private volatile long readAt;
+    /** What the listeners have last seen. It differs from {@link #view} when that is outdated. */
+    private ClusterView announced;
+
     private boolean failing;
     private long restsUntil;
 
@@ -61,6 +64,7 @@ public final class ClusterWatch implements AutoCloseable {
         this.restsUntil = readAt;
         this.console = console;
         this.view = first(console);
+        this.announced = view;
         this.thread = new PeriodicExecutor(DaemonThreads.factory("systole-management-watch"));
     }
 
@@ -111,14 +115,10 @@ public final class ClusterWatch implements AutoCloseable {
     void look() {
         try {
             long begun = nanoTime.getAsLong();
-            ClusterView before = view;
             ClusterView now = console.view();
-            List<Event> news = ViewChanges.between(before, now).stream()
-                    .map(c -> events.add(now.taken(), c))
-                    .toList();
             view = now;
             readAt = begun;
-            listeners.forEach(l -> l.seen(now, news));
+            announce(now);
             failing = false;
         } catch (RuntimeException e) {
             if (!failing) {
@@ -127,7 +127,19 @@ public final class ClusterWatch implements AutoCloseable {
                         e);
             }
             failing = true;
+            ClusterView outdated = view();
+            if (outdated.health().code() != announced.health().code()) {
+                announce(outdated);
+            }
         }
+    }
+
+    private void announce(ClusterView now) {
+        List<Event> news = ViewChanges.between(announced, now).stream()
+                .map(c -> events.add(now.taken(), c))
+                .toList();
+        announced = now;
+        listeners.forEach(l -> l.seen(now, news));
     }
 
     @Override

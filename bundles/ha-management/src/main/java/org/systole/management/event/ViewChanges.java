@@ -23,6 +23,7 @@ public final class ViewChanges {
             "org.systole.cluster.quorum.regained",
             "org.systole.cluster.coordinator.changed",
             "org.systole.cluster.maintenance.changed",
+            "org.systole.cluster.health.changed",
             "org.systole.config.changed",
             "org.systole.node.online",
             "org.systole.node.lost",
@@ -49,7 +50,7 @@ public final class ViewChanges {
     /** An event that has no number yet. */
     public record Change(String type, String object, String message) {}
 
-    /** What happened, cluster first, then nodes, fencing, resources. */
+    /** What happened, cluster first, then nodes, fencing, resources, and last the health that results. */
     public static List<Change> between(ClusterView before, ClusterView after) {
         ViewChanges changes = new ViewChanges(before, after);
         changes.cluster();
@@ -60,7 +61,19 @@ public final class ViewChanges {
         if (before.resources() != after.resources()) {
             changes.resources();
         }
+        changes.health();
         return changes.out;
+    }
+
+    private void health() {
+        if (before.health().code() != after.health().code()) {
+            String cause =
+                    after.problems().stream().findFirst().map(": "::concat).orElse("");
+            add(
+                    "cluster.health.changed",
+                    "",
+                    "The health changed from " + before.healthStatus() + " to " + after.healthStatus() + cause + ".");
+        }
     }
 
     private void add(String type, String object, String message) {

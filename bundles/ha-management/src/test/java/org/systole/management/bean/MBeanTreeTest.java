@@ -77,13 +77,12 @@ class MBeanTreeTest {
     }
 
     @Test
-    void aResourceOnALostNodeDoesNotCountAsRunning() {
-        ClusterView lost =
-                FakeConsole.view(List.of(FakeConsole.node("node1", "UNCLEAN (offline)"), NODES.get(1)), RESOURCES);
+    void aGroupThatIsActiveInPartDoesNotCountAsRunning() {
+        ClusterView partial =
+                FakeConsole.view(NODES, List.of(FakeConsole.resource("web", "group", "Partial", "node1")));
 
         assertThat(new ResourceBean("ip0", console::view, null).isRunning()).isTrue();
-        assertThat(new ResourceBean("ip0", () -> lost, null).isRunning()).isFalse();
-        assertThat(new ResourceBean("fencing", () -> lost, null).isRunning()).isTrue();
+        assertThat(new ResourceBean("web", () -> partial, null).isRunning()).isFalse();
     }
 
     @Test
@@ -312,6 +311,28 @@ class MBeanTreeTest {
                 server.invoke(name("type=Events"), "eventsSince", new Object[] {0L}, new String[] {"long"});
         assertThat(asked).hasSize(1);
         assertThat(asked[0].get("type")).isEqualTo("org.systole.node.lost");
+    }
+
+    @Test
+    void aChangeOfHealthIsANotificationOfTheClusterAndAnEvent() throws Exception {
+        List<Notification> heard = Collections.synchronizedList(new ArrayList<>());
+        server.addNotificationListener(name("type=Cluster"), (notification, h) -> heard.add(notification), null, null);
+        watch.start(Duration.ofMillis(10));
+        console.show(FakeConsole.view(NODES, RESOURCES, List.of(), false, "0.1.0"));
+        await().until(() -> heard.size() == 1);
+        console.show(FakeConsole.view(NODES, RESOURCES));
+        await().until(() -> heard.size() == 2);
+
+        assertThat(heard)
+                .map(AttributeChangeNotification.class::cast)
+                .map(change -> change.getAttributeName() + " " + change.getOldValue() + " " + change.getNewValue())
+                .containsExactly("HealthStatus OK CRITICAL", "HealthStatus CRITICAL OK");
+        assertThat(watch.events().since(0))
+                .filteredOn(event -> event.type().equals("org.systole.cluster.health.changed"))
+                .map(event -> event.message())
+                .containsExactly(
+                        "The health changed from OK to CRITICAL: no quorum.",
+                        "The health changed from CRITICAL to OK.");
     }
 
     @Test

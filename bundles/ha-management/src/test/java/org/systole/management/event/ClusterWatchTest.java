@@ -85,6 +85,38 @@ class ClusterWatchTest {
     }
 
     @Test
+    void aViewThatCannotBeReadChangesTheHealthOnce() {
+        AtomicLong nanos = new AtomicLong();
+        AtomicBoolean broken = new AtomicBoolean();
+        Console failing = new Console() {
+            @Override
+            public ClusterView view() {
+                if (broken.get()) {
+                    throw new IllegalStateException("broken");
+                }
+                return console.view();
+            }
+
+            @Override
+            public Reply run(Call call) {
+                return console.run(call);
+            }
+        };
+        try (ClusterWatch watch = new ClusterWatch(failing, nanos::get)) {
+            broken.set(true);
+            nanos.set(Duration.ofSeconds(11).toNanos());
+            watch.look();
+            watch.look();
+            broken.set(false);
+            watch.look();
+
+            assertThat(watch.events().since(0))
+                    .map(event -> event.message().replaceFirst("[:.].*", ""))
+                    .containsExactly("The health changed from OK to WARN", "The health changed from WARN to OK");
+        }
+    }
+
+    @Test
     void updatesContinueAfterAListenerCouldNotStartAThread() {
         AtomicBoolean failed = new AtomicBoolean();
         try (ClusterWatch watch = new ClusterWatch(console)) {

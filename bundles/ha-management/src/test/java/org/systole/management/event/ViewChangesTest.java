@@ -12,6 +12,8 @@ import org.systole.core.console.ClusterView.FencingView;
 import org.systole.management.event.ViewChanges.Change;
 
 class ViewChangesTest {
+    private static final String HEALTH = "org.systole.cluster.health.changed";
+
     private static List<String> types(ClusterView before, ClusterView after) {
         return ViewChanges.between(before, after).stream().map(Change::type).toList();
     }
@@ -115,14 +117,15 @@ class ViewChangesTest {
         ClusterView with = view(List.of(), List.of(), List.of(), true, "0.1.0");
         ClusterView without = view(List.of(), List.of(), List.of(), false, "0.1.0");
 
-        assertThat(types(with, without)).containsExactly("org.systole.cluster.quorum.lost");
-        assertThat(types(without, with)).containsExactly("org.systole.cluster.quorum.regained");
+        assertThat(types(with, without)).containsExactly("org.systole.cluster.quorum.lost", HEALTH);
+        assertThat(types(without, with)).containsExactly("org.systole.cluster.quorum.regained", HEALTH);
     }
 
     @Test
     void everyTypeIsAnnounced() {
         assertThat(ViewChanges.TYPES)
                 .containsAll(types(web("Stopped"), web("Started", "node1")))
+                .contains(HEALTH)
                 .doesNotHaveDuplicates();
     }
 }

@@ -52,7 +52,7 @@ public final class ClusterReports {
                 .collect(Collectors.toCollection(TreeSet::new));
         this.instances = Instances.including(snapshot, absent);
         this.nodes = NodeStatuses.of(snapshot, instances);
-        this.reported = new ReportedInstances(snapshot, nodes, unclean, surroundings.notes(), true);
+        this.reported = new ReportedInstances(snapshot, nodes, unclean, surroundings, true);
         this.resources = new ReportedResources(snapshot, instances, nodes, reported);
     }
 

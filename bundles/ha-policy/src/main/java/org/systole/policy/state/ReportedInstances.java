@@ -6,11 +6,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.systole.api.model.NodeId;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Instance.Flag;
 import org.systole.cib.report.ClusterReport.Place;
+import org.systole.cib.report.ClusterReport.Surroundings;
 import org.systole.cib.report.OperationLine;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.TargetRole;
@@ -24,26 +24,25 @@ public final class ReportedInstances {
     private final ClusterSnapshot snapshot;
     private final NodeStatuses nodes;
     private final Set<String> unclean;
-    private final UnaryOperator<String> notes;
+    private final Surroundings surroundings;
     private final boolean showPending;
 
     /**
      * Creates the translation for one snapshot.
      *
      * @param unclean nodes to show as unclean even if the scheduler does not fence them
-     * @param notes by agent, why its resources do not run
      * @param showPending whether operations in progress are shown
      */
     ReportedInstances(
             ClusterSnapshot snapshot,
             NodeStatuses nodes,
             Set<String> unclean,
-            UnaryOperator<String> notes,
+            Surroundings surroundings,
             boolean showPending) {
         this.snapshot = snapshot;
         this.nodes = nodes;
         this.unclean = unclean;
-        this.notes = notes;
+        this.surroundings = surroundings;
         this.showPending = showPending;
     }
 
@@ -130,7 +129,12 @@ public final class ReportedInstances {
             role = "Migrating"; // between the two halves of a migration, it is no fault to be active on both nodes
         }
         return new Place(
-                state.node().value(), role, failed, contact, showPending && state.monitoring() ? "Monitoring" : "");
+                state.node().value(),
+                role,
+                failed,
+                contact,
+                showPending && state.monitoring() ? "Monitoring" : "",
+                surroundings.unreachable().reason(instance.id().value(), state.node().value()));
     }
 
     private static String pendingRole(HistoryEntry pending, String otherwise) {
@@ -156,7 +160,7 @@ public final class ReportedInstances {
     }
 
     private String note(Instance instance) {
-        String note = notes.apply(instance.primitive().agent());
+        String note = surroundings.notes().apply(instance.primitive().agent());
         if (!note.isEmpty()) {
             return note;
         }

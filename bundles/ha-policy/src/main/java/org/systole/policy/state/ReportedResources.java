@@ -13,6 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.Place;
+import org.systole.cib.report.ClusterReport.Surroundings;
 import org.systole.cib.view.resource.Bundle;
 import org.systole.cib.view.resource.CloneSet;
 import org.systole.cib.view.resource.Resource;
@@ -45,7 +46,7 @@ public final class ReportedResources {
      */
     public static List<Item> of(
             ClusterSnapshot snapshot, Instances instances, NodeStatuses nodes, boolean showPending) {
-        ReportedInstances reported = new ReportedInstances(snapshot, nodes, Set.of(), agent -> "", showPending);
+        ReportedInstances reported = new ReportedInstances(snapshot, nodes, Set.of(), Surroundings.NONE, showPending);
         ReportedResources resources = new ReportedResources(snapshot, instances, nodes, reported);
         List<Item> items = new ArrayList<>();
         instances.units().forEach(unit -> items.add(resources.item(unit)));

@@ -17,6 +17,7 @@ public enum ProblemCode {
     DIVERGED_LOGS(true, "To list the changes, run on NODE: systole set-aside show"),
     RESOURCE_MULTIPLE_ACTIVE(true, "The cluster stops it there, unless it is unmanaged or has multiple-active=block."),
     RESOURCE_FAILED(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),
+    RESOURCE_UNREACHABLE(true, "Check the cable and the switch port, or make a node with a link available to it."),
     RESOURCE_STOPPED(true, "To see the cause: systole why RESOURCE"),
     RESOURCE_BANNED(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),
     RESOURCE_CRASHING(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),

@@ -43,6 +43,7 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
             ProblemCode.MAINTENANCE,
             ProblemCode.RESOURCE_MULTIPLE_ACTIVE,
             ProblemCode.RESOURCE_FAILED,
+            ProblemCode.RESOURCE_UNREACHABLE,
             ProblemCode.RESOURCE_STOPPED,
             ProblemCode.RESOURCE_CHANGING,
             ProblemCode.INSTANCE_FAILED,
@@ -202,6 +203,7 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
                         "all", p.all(),
                         "failed", p.failed(),
                         "unclean", p.unclean(),
+                        "unreachable", p.unreachable(),
                         "since", p.since())));
         Map<String, Object> out = Json.object(
                 "id", r.id(),
@@ -212,6 +214,7 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
                 "managed", r.managed(),
                 "disabled", r.disabled(),
                 "blocked", r.blocked(),
+                "running", r.running(),
                 "failed", r.failed(),
                 "failures", r.failCount(),
                 "note", r.note(),

@@ -20,7 +20,7 @@ const chip = (text, look) => el("span", { class: `chip ${look}` }, text);
 function cell(service, node, next) {
   const place = service.places[node.name];
   if (place) {
-    const look = place.failed || place.unclean ? "bad" : place.role.endsWith("ing") || place.active < place.all ? "busy" : "good";
+    const look = place.failed || place.unclean || place.unreachable ? "bad" : place.role.endsWith("ing") || place.active < place.all ? "busy" : "good";
     return el("td", { class: "place", "data-node": node.name }, chip(presence(place), look), since(place.since));
   }
   return next.includes(node.name)

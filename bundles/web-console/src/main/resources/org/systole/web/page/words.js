@@ -41,15 +41,15 @@ export function because(service) {
 /** The state of a service in a word, and how it looks. */
 export function state(resource) {
   const places = Object.values(resource.places);
-  const whole = places.filter((p) => p.active >= p.all);
   if (places.some((p) => p.failed)) return ["failed", "bad"];
   if (places.some((p) => p.unclean)) return ["on a lost node", "bad"];
+  if (places.some((p) => p.unreachable)) return ["unreachable", "bad"];
   const moving = places.find((p) => p.role.endsWith("ing"));
   if (moving) return [moving.role.toLowerCase(), "busy"];
   if (places.length === 0) {
     return resource.disabled ? ["stopped (disabled)", "off"] : [resource.note ? `stopped: ${resource.note}` : "stopped", "bad"];
   }
-  if (resource.kind !== "clone" && whole.length === 0) return [resource.disabled ? "stopping" : "partially running", "busy"];
+  if (!resource.running) return resource.disabled ? ["stopping", "busy"] : ["partially running", "bad"];
   return resource.managed ? ["running", "good"] : ["running (unmanaged)", "off"];
 }
 
@@ -57,6 +57,7 @@ export function state(resource) {
 export function presence(place) {
   if (place.failed) return "failed";
   if (place.unclean) return "unknown";
+  if (place.unreachable) return "unreachable";
   if (place.role === "Started" || place.active < place.all) {
     return place.active < place.all ? `${place.active} of ${place.all} running` : "running";
   }

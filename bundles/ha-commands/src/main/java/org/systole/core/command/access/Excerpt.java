@@ -70,7 +70,7 @@ final class Excerpt {
                 PluginView.NONE,
                 whole.keepsResources(),
                 sayable
-                        ? new LazyStatus(input, excerpt.fencing(whole))
+                        ? new LazyStatus(input, excerpt.fencing(whole)).with(whole.unreachable())
                         : new LazyStatus(input, List.of(), left, Optional.of(refusal)));
     }
 

@@ -104,6 +104,7 @@ public final class Insights {
                             all,
                             places.stream().anyMatch(Place::failed),
                             places.stream().anyMatch(Place::unclean),
+                            places.stream().anyMatch(p -> p.unreachable().isPresent()),
                             whereabouts.since(here, node).orElse(0L)));
         });
         return out;

@@ -365,6 +365,9 @@ public final class Status {
         if (instances.stream().anyMatch(Instance::failed)) {
             return "FAILED";
         }
+        if (item.unreachable().isPresent()) {
+            return "UNREACHABLE";
+        }
         Optional<String> changing = instances.stream()
                 .map(Instance::role)
                 .filter(r -> r.endsWith("ing"))
@@ -379,8 +382,7 @@ public final class Status {
         if (active == 0) {
             return "stopped" + (service.isEmpty() ? note : service);
         }
-        boolean all = active == instances.size() || item instanceof ClusterReport.Clone;
-        return (all ? "running" : "partly running") + service;
+        return (item.runs() ? "running" : "partly running") + service;
     }
 
     /** How long ago the last of the instances was started there. */

@@ -19,6 +19,7 @@ import org.systole.cib.report.ClusterReport.Group;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.NodeLine;
+import org.systole.cib.report.ClusterReport.Place;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.Steps;
 import org.systole.core.command.operation.FailedActions;
@@ -125,28 +126,29 @@ public final class Views {
         List<ResourceView> out = new ArrayList<>();
         for (Item item : report.resources()) {
             if (item instanceof Clone clone) {
-                out.add(resource(clone, "clone", "", List.of(clone.child())));
+                out.add(resource(clone, "clone", clone.runs(), "", List.of(clone.child())));
                 Group copies = new Group(clone.child(), clone.managed(), clone.disabled(), clone.instances());
-                add(copies, clone.ofGroup(), clone.id(), out);
+                add(copies, clone.ofGroup(), clone.runs(), clone.id(), out);
             } else {
-                add(item, item instanceof Group, "", out);
+                add(item, item instanceof Group, item.runs(), "", out);
             }
         }
         return out;
     }
 
     /** The copies of an anonymous clone have no names of their own, so they show as one. */
-    private void add(Item item, boolean isGroup, String parent, List<ResourceView> out) {
+    private void add(Item item, boolean isGroup, boolean runs, String parent, List<ResourceView> out) {
         Map<String, List<Instance>> byId = item.instances().stream()
                 .collect(Collectors.groupingBy(Instance::id, LinkedHashMap::new, Collectors.toList()));
         if (isGroup) {
-            out.add(resource(item, "group", parent, List.copyOf(byId.keySet())));
+            out.add(resource(item, "group", runs, parent, List.copyOf(byId.keySet())));
         }
         byId.forEach((id, copies) -> {
             Instance first = firstActive(copies);
             out.add(resource(
                     new Group(id, first.managed(), first.disabled(), copies),
                     "primitive",
+                    copies.stream().anyMatch(Instance::runs),
                     isGroup ? item.id() : parent,
                     List.of()));
         });
@@ -156,11 +158,13 @@ public final class Views {
         return copies.stream().filter(Instance::active).findFirst().orElse(copies.get(0));
     }
 
-    private ResourceView resource(Item item, String kind, String parent, List<String> members) {
+    private ResourceView resource(Item item, String kind, boolean runs, String parent, List<String> members) {
         List<Instance> all = item.instances();
         Optional<Instance> primitive = kind.equals("primitive") ? Optional.of(firstActive(all)) : Optional.empty();
-        long active = all.stream().filter(Instance::active).count();
-        String role = active == 0 ? "Stopped" : active == all.size() || kind.equals("clone") ? "Started" : "Partial";
+        Optional<String> unreachable = item.unreachable().filter(_ -> !runs);
+        String role = unreachable.isPresent()
+                ? ResourceView.UNREACHABLE
+                : primitive.map(Instance::role).orElseGet(() -> roleOfWhole(item, runs));
         String note = all.stream()
                 .map(Instance::note)
                 .filter(n -> !n.isEmpty())
@@ -171,22 +175,43 @@ public final class Views {
                 kind,
                 parent,
                 primitive.map(Instance::agent).orElse(""),
-                report.isUnknown(all)
-                        ? ResourceView.UNKNOWN
-                        : primitive.map(Instance::role).orElse(role),
+                report.isUnknown(all) ? ResourceView.UNKNOWN : role,
                 item.nodes().stream().sorted().toList(),
                 item.managed(),
                 item.disabled(),
                 all.stream().anyMatch(Instance::failed),
                 all.stream().anyMatch(Instance::blocked),
-                primitive.map(Instance::note).orElse(note),
+                unreachable
+                        .or(() -> primitive.map(Instance::note))
+                        .orElseGet(() -> note.isEmpty() && role.equals("Partial") ? notRunning(all) : note),
                 all.stream()
                         .map(Instance::id)
                         .distinct()
                         .mapToLong(this::failCount)
                         .sum(),
                 members,
-                all.stream().findFirst().map(instance -> recoveries.get(instance.id())));
+                all.stream().findFirst().map(instance -> recoveries.get(instance.id())),
+                runs);
+    }
+
+    private static String roleOfWhole(Item item, boolean runs) {
+        if (runs) {
+            return "Started";
+        }
+        List<Place> places =
+                item.instances().stream().flatMap(i -> i.places().stream()).toList();
+        if (places.isEmpty()) {
+            return "Stopped";
+        }
+        return places.stream().allMatch(Place::unclean) ? ResourceView.UNKNOWN : "Partial";
+    }
+
+    private static String notRunning(List<Instance> members) {
+        return members.stream()
+                .filter(member -> !member.runs())
+                .findFirst()
+                .map(member -> member.id() + " is not running")
+                .orElse("");
     }
 
     private long failCount(String id) {

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -25,6 +26,7 @@ import org.systole.cib.change.Alterations;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.NodesChange.Replace;
 import org.systole.cib.change.Outcome;
+import org.systole.cib.report.UnreachableAddresses;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.command.Invitations;
@@ -64,6 +66,7 @@ public final class FakeCluster implements ClusterAccess {
     private Optional<Replace> invited = Optional.empty();
     private volatile ClusterUsers users = ClusterUsers.NONE;
     private SetAsideLogs setAside = SetAsideLogs.NONE;
+    private volatile UnreachableAddresses unreachable = UnreachableAddresses.NONE;
     private boolean planning;
     private boolean storesSecretsWithChanges;
     private CompletableFuture<Boolean> caughtUp = CompletableFuture.completedFuture(false);
@@ -300,7 +303,25 @@ public final class FakeCluster implements ClusterAccess {
 
     @Override
     public Snapshot snapshot() {
-        return snapshot;
+        Snapshot s = snapshot;
+        return unreachable.isEmpty()
+                ? s
+                : new Snapshot(
+                        s.self(),
+                        s.cib(),
+                        s.leadership(),
+                        s.quorate(),
+                        s.present(),
+                        s.plan(),
+                        s.plugins(),
+                        s.keepsResources(),
+                        s.source().with(unreachable));
+    }
+
+    /** The device eth0 of the node, which this address needs, has no carrier from now on. */
+    public FakeCluster withoutCarrier(String node, String address) {
+        unreachable = new UnreachableAddresses(Map.of(node, Map.of(address, "eth0")));
+        return this;
     }
 
     /** Judges as a coordinator does. */

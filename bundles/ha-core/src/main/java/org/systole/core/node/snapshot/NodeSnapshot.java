@@ -32,6 +32,7 @@ import org.systole.core.state.Fencing;
 import org.systole.core.state.LastFailures;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.codec.RenderedCib;
+import org.systole.core.state.report.LostCarriers;
 import org.systole.core.status.Acknowledgement;
 import org.systole.core.status.SharedFileProblems;
 import org.systole.core.status.StatusModel;
@@ -205,7 +206,7 @@ public record NodeSnapshot(
                 plan,
                 plugins,
                 keepsResources,
-                new LazyStatus(input, fencing));
+                new LazyStatus(input, fencing).with(LostCarriers.among(state.nodes().values())));
     }
 
     /** The log still names the previous coordinator right after an election, and while there is no quorum. */
