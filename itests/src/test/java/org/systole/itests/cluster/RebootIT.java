@@ -1,6 +1,7 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -10,11 +11,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.Layout;
+import org.systole.itests.fixture.NetworkLayout;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.BedException;
 
@@ -67,6 +71,50 @@ class RebootIT {
             assertThat(cluster.fencings()).isEmpty();
             assertThat(cluster.ranTwice()).isFalse();
         }
+    }
+
+    /** The nodes reach each other over a second network, which the client does not have. */
+    @Test
+    void theOnlyNodeThatClientsCanReachReturnsToService() throws IOException {
+        ClusterSpec spec = ClusterSpec.of(Layout.PAIR).withNetwork(new NetworkLayout(false, 2, false));
+        try (TestCluster started = TestCluster.start("reboot-carrier", spec)) {
+            cluster = started;
+            awaitHealthy("node2");
+            start("node2", GATED);
+            awaitLog("node2", "Running the command");
+            cluster.awaitService("node1");
+
+            long unplugged = System.nanoTime();
+            cluster.bed().unplug("node1");
+            awaitOutput("node2", "systole status", "device eth0 of node1 has no carrier");
+            everyInterfaceSaysThatTheServiceIsDown();
+            cluster.require("node2", "echo 0 >/run/code");
+            awaitLog("node2", "returns to service, and waits for another turn: clients cannot reach");
+            cluster.awaitService("node2");
+            assertThat(requests()).isEmpty();
+
+            awaitOutput("node2", "systole wait; systole availability service", "running on node2");
+            Matcher recorded = Pattern.compile("service was down for ([0-9.]+) s, unplanned: .* has no carrier")
+                    .matcher(cluster.require("node2", "systole availability service"));
+            assertThat(recorded.find()).isTrue();
+            double seen = cluster.longestOutage(unplugged).toMillis() / 1000.0;
+            System.out.println("The client saw " + seen + " s: " + recorded.group());
+            assertThat(Double.parseDouble(recorded.group(1))).isCloseTo(seen, within(3.0));
+            assertThat(cluster.fencings()).isEmpty();
+            assertThat(cluster.ranTwice()).isFalse();
+        }
+    }
+
+    private void everyInterfaceSaysThatTheServiceIsDown() {
+        String jolokia = "sed 's/^/user=admin:/' /var/lib/systole/var/admin.password"
+                + " | curl -s -m 10 -K - 127.0.0.1:8778/jolokia/";
+        awaitOutput("node2", "systole status", "[critical resource-unreachable:");
+        assertThat(cluster.run("node2", "systole status").text()).containsPattern("service +UNREACHABLE +node1");
+        awaitOutput("node2", "systole availability service", "service has been down for");
+        awaitOutput("node2", "curl -s 127.0.0.1:9664/metrics", "systole_group_running{group=\"service\"} 0.0");
+        awaitOutput("node1", "curl -s -w ' %{http_code}' 127.0.0.1:9664/health/group/service", " 503");
+        awaitOutput("node2", jolokia + "'read/org.systole:type=Group,*/Running'", "\"Running\":false");
+        awaitOutput("node2", jolokia + "exec/org.systole:type=Events/eventsSince/0", "to CRITICAL: clients cannot");
     }
 
     private void refusals() {

@@ -2,14 +2,18 @@ package org.systole.core.command.forecast;
 
 import java.lang.ref.SoftReference;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
+import org.systole.cib.report.UnreachableAddresses;
 import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
@@ -86,9 +90,42 @@ public final class PlanForecast implements Session.Forecast {
         boolean releases = (verb instanceof Verb.ConfirmDown && now.live().isPresent())
                 || !after.fenced().containsAll(before.fenced());
         ForecastText text = new ForecastText(before, after);
+        List<String> unreachable = unreachable(now, before, after);
         return new Preview(
-                heading + text.of(releases),
-                Stream.concat(request.effect().stream(), text.effect(releases)).toList());
+                heading
+                        + text.of(releases)
+                        + unreachable.stream().map(line -> line + "\n").collect(Collectors.joining()),
+                Stream.of(request.effect().stream(), text.effect(releases), unreachable.stream())
+                        .flatMap(Function.identity())
+                        .toList());
+    }
+
+    @Override
+    public List<String> unreachable(Snapshot now, Verb verb) throws Refusal {
+        return now.unreachable().isEmpty()
+                ? List.of()
+                : after(now, verb)
+                        .map(result -> unreachable(now, after(now, Scenario.NOTHING), result))
+                        .orElse(List.of());
+    }
+
+    /** An address that would be stopped or unreachable anyway loses nothing. */
+    private static List<String> unreachable(Snapshot now, Forecast before, Forecast after) {
+        UnreachableAddresses addresses = now.unreachable();
+        List<String> lines = new ArrayList<>();
+        after.plan().placement().forEach((id, nodes) -> {
+            List<String> reasons = nodes.stream()
+                    .flatMap(node -> addresses.reason(id.value(), node.value()).stream())
+                    .toList();
+            if (!reasons.isEmpty()
+                    && reasons.size() == nodes.size()
+                    && before.plan().placement().getOrDefault(id, Collections.emptySortedSet()).stream()
+                            .anyMatch(node ->
+                                    addresses.reason(id.value(), node.value()).isEmpty())) {
+                lines.add("Clients could not reach " + id + ": " + reasons.getFirst() + ".");
+            }
+        });
+        return lines;
     }
 
     private Optional<Forecast> after(Snapshot now, Verb verb) throws Refusal {

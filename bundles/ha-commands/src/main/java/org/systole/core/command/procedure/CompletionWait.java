@@ -73,6 +73,7 @@ public record CompletionWait(Session session) {
         return session.program().equals("systole") && !snapshot.source().isRefused()
                 ? snapshot.status().health().problems().stream()
                         .filter(problem -> problem.code() == ProblemCode.RESOURCE_FAILED
+                                || problem.code() == ProblemCode.RESOURCE_UNREACHABLE
                                 || (!stops && problem.code() == ProblemCode.RESOURCE_STOPPED))
                 : Stream.empty();
     }

@@ -52,6 +52,10 @@ record DrillPlan(
             throw unsafe(service.id() + " has no failover target: the loss of " + source + " is " + forecast.summary()
                     + ". See systole why " + service.id());
         }
+        Optional<String> unreachable = DrillService.unreachableOn(now, service.id(), targets.get(0));
+        if (unreachable.isPresent()) {
+            throw unsafe("The drill would take the service down, because " + unreachable.get() + ".");
+        }
         DrillPlan bare =
                 new DrillPlan(service, source, targets.get(0), session.words().has("fence"), List.of(), List.of());
         return bare.fence ? bare.byFencing(now, forecast) : bare.byMoving(session, now, drill);

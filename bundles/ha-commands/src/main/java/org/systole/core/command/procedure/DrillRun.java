@@ -140,8 +140,11 @@ final class DrillRun {
 
     private void moveBack(Snapshot now, boolean expectsScore) throws Refusal {
         Element preference = preference(now, plan.source());
+        Optional<String> unreachable = DrillService.unreachableOn(now, service.id(), plan.source());
         if (service.node(now).equals(Optional.of(plan.source()))) {
             report.print(service.name() + " runs on " + plan.source() + " again.");
+        } else if (unreachable.isPresent()) {
+            failures.add("It was not moved back, because " + unreachable.get() + ".");
         } else if (plan.canMove(session, now, preference, plan.source())) {
             replaceConstraint(preference);
             check.ifPresent(DrillCheck::reset);
@@ -209,6 +212,10 @@ final class DrillRun {
         Optional<String> state = now.report().node(node).map(line -> line.state());
         if (!state.equals(Optional.of("online"))) {
             return Optional.of(node + " is " + state.orElse("no longer a member") + ".");
+        }
+        Optional<String> unreachable = DrillService.unreachableOn(now, service.id(), node);
+        if (unreachable.isPresent()) {
+            return unreachable.map(reason -> "It met a real failure: " + reason + ".");
         }
         boolean failedOver = plan.fence()
                 && node.equals(plan.target())

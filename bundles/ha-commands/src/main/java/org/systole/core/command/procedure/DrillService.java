@@ -71,6 +71,16 @@ record DrillService(String id, boolean promotable) {
                 .findFirst();
     }
 
+    /** Why clients could not reach an enabled address of the service on that node. */
+    static Optional<String> unreachableOn(Snapshot now, String service, String node) {
+        return item(now, service).stream()
+                .flatMap(item -> item.instances().stream())
+                .filter(instance -> !instance.disabled())
+                .flatMap(instance -> now.unreachable().reason(instance.id(), node).stream())
+                .map(reason -> "clients cannot reach " + service + " on " + node + ": " + reason)
+                .findFirst();
+    }
+
     /** For messages. */
     String name() {
         return promotable ? "the primary of " + id : id;

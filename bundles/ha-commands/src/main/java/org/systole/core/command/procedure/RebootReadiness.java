@@ -54,7 +54,7 @@ final class RebootReadiness {
         enum Kind {
             /** It is expected to end by itself. */
             PENDING,
-            /** Another node is unavailable, so this one is needed. */
+            /** Another node is unavailable, or clients cannot reach it, so this one is needed. */
             NODE_NEEDED,
             /** The cluster has nothing left to do, but a service is down or has not moved. */
             NOT_MOVED
@@ -126,6 +126,7 @@ final class RebootReadiness {
                 .or(this::unmanaged)
                 .or(this::quorumLoss)
                 .or(this::withoutTarget)
+                .or(this::unreachableTarget)
                 .or(() -> status.failedCheckOn(status.ifInStandby(self).destinations())
                         .map(RebootReadiness::unhealthy))
                 .or(this::pendingActions);
@@ -136,6 +137,7 @@ final class RebootReadiness {
         Optional<String> needed = first(problem -> UNAVAILABLE.contains(problem.code())
                         && !problem.subject().equals(self)
                         && !isInOtherDomain(problem))
+                .or(() -> first(problem -> isUnreachableElsewhere(problem) && !isInOtherDomain(problem)))
                 .map(RebootReadiness::describe);
         if (needed.isPresent()) {
             return needed.map(reason -> new Obstacle(Obstacle.Kind.NODE_NEEDED, reason));
@@ -201,6 +203,23 @@ final class RebootReadiness {
                 && (problem.code() == ProblemCode.FAILOVER_NO_TARGET
                         || (problem.code() == ProblemCode.NODE_STANDBY
                                 && problem.subject().equals(self)));
+    }
+
+    private boolean isUnreachableElsewhere(Problem problem) {
+        return problem.code() == ProblemCode.RESOURCE_UNREACHABLE
+                && now.report().instances().stream()
+                        .filter(instance -> instance.primitive().equals(problem.subject()))
+                        .anyMatch(instance -> !instance.nodes().contains(self));
+    }
+
+    /** With an acknowledged warning, the node would otherwise take its turn and give it back again and again. */
+    private Optional<String> unreachableTarget() {
+        return now.unreachable().isEmpty()
+                ? Optional.empty()
+                : status.ifInStandby(self).destinations().entrySet().stream()
+                        .flatMap(service -> service.getValue().stream()
+                                .flatMap(node -> DrillService.unreachableOn(now, service.getKey(), node).stream()))
+                        .findFirst();
     }
 
     private boolean isUnintendedOutage(Problem problem) {

@@ -49,6 +49,7 @@ public record ChangeSubmitter(Session session) {
         refuseFencing(() -> fenced, unconfirmed);
         if (session.words().has("safe")) {
             refuseIfOthersStop(verb);
+            refuseIfUnreachable(verb);
         }
         if (session.words().has("dry-run")) {
             Session.Forecast.Preview preview = session.forecast().preview(session.snapshot(), verb);
@@ -225,6 +226,19 @@ public record ChangeSubmitter(Session session) {
                     "Nothing was changed: --safe is set, and this would also stop resources that the command does not"
                             + " name:\n  "
                             + String.join("\n  ", others));
+        }
+    }
+
+    /** Naming a service permits its move, but not its loss. */
+    private void refuseIfUnreachable(Verb verb) throws Refusal {
+        List<String> unreachable = session.forecast().unreachable(session.snapshot(), verb);
+        if (!unreachable.isEmpty()) {
+            session.record("refused: --safe, and services would be unreachable");
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    "Nothing was changed: --safe is set, and this would move a service to a node without a link to its"
+                            + " clients:\n  "
+                            + String.join("\n  ", unreachable));
         }
     }
 

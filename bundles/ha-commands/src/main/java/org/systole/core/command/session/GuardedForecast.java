@@ -50,6 +50,11 @@ final class GuardedForecast implements Session.Forecast {
     }
 
     @Override
+    public List<String> unreachable(Snapshot now, Verb verb) throws Refusal {
+        return forecast.unreachable(cluster.whole(), permitted(verb));
+    }
+
+    @Override
     public boolean endsQuorum(Snapshot now, Verb verb) throws Refusal {
         return forecast.endsQuorum(cluster.whole(), permitted(verb));
     }

@@ -105,6 +105,13 @@ public final class Session {
         List<String> stopped(Snapshot now, Verb verb, Set<String> named) throws Refusal;
 
         /**
+         * The addresses that a change would move out of their clients' reach, each in a sentence.
+         *
+         * @throws Refusal where the change would be refused
+         */
+        List<String> unreachable(Snapshot now, Verb verb) throws Refusal;
+
+        /**
          * Whether the cluster would lose quorum.
          *
          * @throws Refusal where the change would be refused

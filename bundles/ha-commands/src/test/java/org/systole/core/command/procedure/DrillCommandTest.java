@@ -98,6 +98,17 @@ class DrillCommandTest {
     }
 
     @Test
+    void refusesATargetThatClientsCannotReach() {
+        cluster.withoutCarrier("node5", "server1_address");
+
+        for (String mode : List.of("--dry-run", "--yes", "--fence --yes")) {
+            assertThat(run("drill server1 " + mode)).isEqualTo(ExitCode.UNSAFE);
+            assertThat(terminal.err()).contains("device eth0 of node5 has no carrier");
+        }
+        assertThat(cluster.asked()).isEmpty();
+    }
+
+    @Test
     void aPinnedServiceCanBeDrilledByFencing() {
         require("constraint update home1 score=INFINITY");
 

@@ -196,6 +196,23 @@ class RebootStepTest {
     }
 
     @Test
+    void returnsToServiceIfClientsCannotReachTheOtherNode() {
+        reachTheCommand();
+        cluster.withoutCarrier("node2", "web");
+
+        assertThat(step("reboot")).startsWith("waiting node1 returns to service").contains("resource-unreachable:web");
+        assertThat(phase()).isEmpty();
+    }
+
+    @Test
+    void takesNoTurnThatWouldMoveAServiceOutOfReach() {
+        cluster.withoutCarrier("node2", "web");
+
+        assertThat(step("command")).startsWith("waiting").contains("clients cannot reach web on node2");
+        assertThat(phase()).isEmpty();
+    }
+
+    @Test
     void givesUpIfTheServiceStaysDown() {
         step("command");
         runWebOn("nowhere");

@@ -49,6 +49,30 @@ class SafeTest {
     }
 
     @Test
+    void aNamedServiceMayNotMoveOutOfItsClientsReach() {
+        String reason = "Clients could not reach server0_address: device eth0 of node5 has no carrier.";
+        cluster.withoutCarrier("node5", "server0_address");
+
+        assertThat(run("systole", "move", "server0", "node5", "--safe")).isEqualTo(ExitCode.UNSAFE);
+        assertThat(terminal.err()).contains(reason);
+        assertThat(run("crm_resource", "-M", "-r", "server0", "-N", "node5", "--safe"))
+                .isEqualTo(ExitCode.UNSAFE);
+        assertThat(run("systole", "move", "server0", "node5", "--dry-run")).isEqualTo(ExitCode.OK);
+        assertThat(terminal.out()).contains(reason);
+        assertThat(cluster.asked()).isEmpty();
+    }
+
+    @Test
+    void anUnreachableServiceMayStayOrLeave() {
+        cluster.withoutCarrier("node1", "server0_address");
+
+        assertThat(run("crm_attribute", "-n", "batch-limit", "-v", "5", "--safe"))
+                .isEqualTo(ExitCode.OK);
+        assertThat(run("crm_resource", "-M", "-r", "server0", "-N", "node5", "--safe"))
+                .isEqualTo(ExitCode.OK);
+    }
+
+    @Test
     void whatStopsNothingIsMade() {
         assertThat(run("crm_attribute", "-n", "batch-limit", "-v", "5", "--safe"))
                 .isEqualTo(ExitCode.OK);

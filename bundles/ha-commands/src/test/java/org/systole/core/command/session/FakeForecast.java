@@ -26,6 +26,11 @@ public final class FakeForecast implements Session.Forecast {
     }
 
     @Override
+    public List<String> unreachable(Snapshot now, Verb verb) {
+        return List.of();
+    }
+
+    @Override
     public boolean endsQuorum(Snapshot now, Verb verb) {
         return false;
     }
