@@ -5,12 +5,17 @@ import org.systole.cib.view.resource.Primitive;
 import java.util.stream.Stream;
 import java.util.TreeSet;
 import java.util.SortedSet;
-import java.util.Map;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.report.UnreachableAddresses;
 import org.systole.core.state.NodeRecord;
 
 /**
@@ -23,6 +28,9 @@ public final class LostCarriers {
 
     /** The node attribute that also lists the addresses whose device or subnet is missing. */
     public static final String DEAD_LINKS = NodeRecord.PRIVATE + "dead-links";
+
+    /** A node reports a carrier that has been absent for this long, which a renegotiation of the link is not. */
+    public static final Duration DELAY = Duration.ofSeconds(3);
 
     private LostCarriers() {}
 
@@ -42,6 +50,26 @@ public final class LostCarriers {
                 .filter(id -> !id.isBlank())
                 .map(ResourceId::new)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The reports of those of these nodes that are online. Every interface takes its verdict from this. */
+    public static UnreachableAddresses among(Collection<NodeRecord> nodes) {
+        Map<String, Map<String, String>> devices = new TreeMap<>();
+        for (NodeRecord node : nodes) {
+            if (node.online() && node.attributes().containsKey(ATTRIBUTE)) {
+                Map<String, String> byPrimitive = new TreeMap<>();
+                of(node).forEach((resource, device) -> byPrimitive.put(resource.value(), device));
+                devices.put(node.node().value(), byPrimitive);
+            }
+        }
+        return new UnreachableAddresses(devices);
+    }
+
+    /** Why clients cannot reach the instance on this node. */
+    public static Optional<String> reason(NodeRecord node, ResourceId instance) {
+        return node.attributes().containsKey(ATTRIBUTE)
+                ? among(List.of(node)).reason(instance.value(), node.node().value())
+                : Optional.empty();
     }
 
     /** The devices by primitive, as the node has published them. */
