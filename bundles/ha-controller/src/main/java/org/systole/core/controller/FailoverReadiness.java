@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.view.FenceAgentClass;
@@ -45,8 +47,19 @@ public final class FailoverReadiness {
     private final FencingReadiness fencing;
     private final boolean atWorkerLimit;
 
+    /** A node that cannot write cannot say so in the Raft log, so the state does not show these. */
+    private final List<Problem> failedDisks;
+
     /** Takes the cluster time in seconds since the epoch. */
     public FailoverReadiness(ClusterState state, View view, long at) {
+        this(state, view, at, List.of());
+    }
+
+    /** The same with the problems that the members have reported. */
+    public FailoverReadiness(ClusterState state, View view, long at, List<Problem> reported) {
+        this.failedDisks = reported.stream()
+                .filter(problem -> problem.code() == ProblemCode.DISK_FAILED)
+                .toList();
         this.state = state;
         this.view = view;
         this.at = at;
@@ -60,7 +73,12 @@ public final class FailoverReadiness {
 
     /** The same cluster with another {@code <configuration>}. */
     public FailoverReadiness with(Element configuration) {
-        return new FailoverReadiness(state.assuming(configuration), view, at);
+        return new FailoverReadiness(state.assuming(configuration), view, at, failedDisks);
+    }
+
+    /** Whether the node has reported that its disk fails or hangs. */
+    public boolean cannotWrite(NodeId node) {
+        return failedDisks.stream().anyMatch(problem -> problem.subject().equals(node.value()));
     }
 
     /** Whether the forecast for a worker has a condition that ends by time alone. */
@@ -130,8 +148,12 @@ public final class FailoverReadiness {
     }
 
     private Survivors without(NodeId lost) {
+        return without(lost, _ -> false);
+    }
+
+    private Survivors without(NodeId lost, Predicate<NodeId> alsoGone) {
         SortedMap<NodeId, Incarnation> others = new TreeMap<>(presentMembers);
-        others.remove(lost);
+        others.keySet().removeIf(alsoGone.or(lost::equals));
         NodeId coordinator = state.coordinator()
                 .filter(node -> others.containsKey(node))
                 .orElse(others.isEmpty() ? lost : others.firstKey());
@@ -144,8 +166,10 @@ public final class FailoverReadiness {
     }
 
     private Coverage outsideMaintenance(NodeId lost) {
-        Survivors rest = without(lost);
-        Optional<Problem> obstacle = quorum(rest);
+        // The loss is written to the Raft log, and a node whose write fails leaves the cluster.
+        Survivors rest = without(lost, this::cannotWrite);
+        Optional<Problem> obstacle =
+                quorum(rest).map(problem -> quorum(without(lost)).orElseGet(() -> lacksWriter(lost)));
         if (obstacle.isPresent()) {
             return Coverage.none(obstacle.get());
         }
@@ -173,6 +197,19 @@ public final class FailoverReadiness {
                                 + coverage.method()
                                 + (coverage.verified() ? "" : " (no device check yet)")
                                 + condition);
+    }
+
+    private Problem lacksWriter(NodeId lost) {
+        String nodes = without(lost).nodes().stream()
+                .filter(this::cannotWrite)
+                .map(NodeId::value)
+                .collect(Collectors.joining(" and "));
+        Problem problem = layout.isTwoNodeMode()
+                ? ProblemCode.TWO_NODE.of(
+                        "", nodes + " could not take over if " + lost + " failed: it cannot write to its disk")
+                : ProblemCode.FAILOVER_NO_QUORUM.of(
+                        "", "one more failure would end the quorum, because " + nodes + " cannot write to disk");
+        return problem.withRemedy("Repair the disk of " + nodes + ".");
     }
 
     private Optional<Problem> quorum(Survivors rest) {

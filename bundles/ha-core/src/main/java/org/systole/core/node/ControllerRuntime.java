@@ -60,6 +60,7 @@ final class ControllerRuntime {
     private final AtomicLong tickets = new AtomicLong();
     private final NodeExit exit = new NodeExit(() -> ControllerRuntime.this.logTrouble.failure());
     private final LogTrouble logTrouble;
+    private final DiskWriteCheck writes;
     private final PlanFiles planFiles;
     private final SignsOfLife signs;
     private final LinkMonitor links;
@@ -92,6 +93,8 @@ final class ControllerRuntime {
                 link.incarnation());
         this.now = NodeSnapshot.of(settings.self(), controller);
         this.logTrouble = services.add(new LogTrouble(settings, this::tell, timer, exit::fail));
+        this.writes = services.add(
+                new DiskWriteCheck(settings.self(), settings.base(), services.timer(), DiskWriteCheck::writeDurably));
         this.planFiles = services.add(new PlanFiles(settings.base(), settings.self()));
         LocalFencing fencing = services.add(
                 new LocalFencing(settings, plugIns, this::now, dispatch, this::publishCapabilities, this::tell));
@@ -126,7 +129,7 @@ final class ControllerRuntime {
                 activity,
                 new FencingEffects(
                         plugIns.fencing(),
-                        new Pair(link),
+                        new Pair(link, writes),
                         this::now,
                         this::tell,
                         (least, bound) -> ThreadLocalRandom.current().nextLong(least, bound)),
@@ -141,10 +144,15 @@ final class ControllerRuntime {
                 exit::leave);
     }
 
-    private record Pair(ClusterLink link) implements FencingEffects.PairLink {
+    private record Pair(ClusterLink link, DiskWriteCheck writes) implements FencingEffects.PairLink {
         @Override
         public boolean hasLeft() {
             return link.membership().hasLeft();
+        }
+
+        @Override
+        public CompletableFuture<Optional<String>> proveWrite() {
+            return writes.prove();
         }
 
         @Override
@@ -165,7 +173,9 @@ final class ControllerRuntime {
         if (!settings.isWorker()) {
             services.repeat("systole-last-active", EntryStamper.SAVE_INTERVAL, () -> {
                 readOwnClock();
-                made.save();
+                if (!made.save()) {
+                    writes.checkSoon();
+                }
             });
         }
         return made;
@@ -281,6 +291,10 @@ final class ControllerRuntime {
 
     LinkMonitor links() {
         return links;
+    }
+
+    DiskWriteCheck writes() {
+        return writes;
     }
 
     PlanFiles planFiles() {

@@ -28,7 +28,7 @@ final class DiskSpaceCheck implements NodeServices.Service {
     private static final long PROBE_SECONDS = 15;
 
     /** These need free space even to overwrite a file. */
-    private static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs", "nilfs2");
+    static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs", "nilfs2");
 
     private final Path var;
     private final ScheduledExecutorService thread = new PeriodicExecutor(DaemonThreads.factory("systole-disk-space"));

@@ -109,10 +109,11 @@ final class EntryStamper implements Dispatch.Stamper, NodeServices.Service {
         }
     }
 
-    void save() {
+    /** Returns false if the write has failed. */
+    boolean save() {
         OptionalLong last = activity.last();
         if (last.isEmpty() || monotonicMillis() - last.getAsLong() > 2 * SAVE_INTERVAL.toMillis()) {
-            return;
+            return true;
         }
         try {
             if (!Files.exists(file)) {
@@ -120,8 +121,10 @@ final class EntryStamper implements Dispatch.Stamper, NodeServices.Service {
             }
             long age = monotonicMillis() - last.getAsLong();
             Files.setLastModifiedTime(file, FileTime.fromMillis(wallMillis.getAsLong() - age));
+            return true;
         } catch (IOException e) {
             log.debug("Cannot record that this node is active: {}", e.toString());
+            return false;
         }
     }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongBinaryOperator;
@@ -31,6 +32,9 @@ public final class FencingEffects {
     public interface PairLink {
         /** Whether this node has left the cluster because of its own fault. */
         boolean hasLeft();
+
+        /** Writes to this node's disk durably. Completes in bounded time, with the reason if that fails. */
+        CompletableFuture<Optional<String>> proveWrite();
 
         /** May block. Returns the reason if it fails. */
         Optional<String> becomeSoleVoter(TakeoverStep.BecomeSoleVoter step);

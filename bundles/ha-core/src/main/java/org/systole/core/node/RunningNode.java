@@ -376,6 +376,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         return Optional.of(sharedFiles);
     }
 
+    /** The time since this node last wrote to its disk durably; empty if it has not yet. */
+    public Optional<Duration> lastWriteAge() {
+        return runtime.writes().lastWriteAge();
+    }
+
     @Override
     public Measures measures() {
         List<String> learned = link.learnedNetworks();

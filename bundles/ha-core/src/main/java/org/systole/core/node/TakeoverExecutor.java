@@ -36,9 +36,13 @@ final class TakeoverExecutor {
         Consumer<Optional<String>> ended = failure -> then.accept(new Submission(
                 failure.isEmpty() ? How.ACCEPTED : How.REFUSED, DiagnosticText.sanitize(failure.orElse(""))));
         switch (step) {
-            case TakeoverStep.PowerOff off -> powerOff(off.order(), ended);
+            case TakeoverStep.PowerOff off -> {
+                OffOnly orders = new OffOnly(new AtomicBoolean(true));
+                wanted = orders.wanted();
+                afterWrite(ended, () -> powerOff(off.order(), orders, ended));
+            }
             case TakeoverStep.CheckDevices check ->
-                fencing.execute(() -> ended.accept(failureOf(() -> check(check.order()))));
+                afterWrite(ended, () -> fencing.execute(() -> ended.accept(failureOf(() -> check(check.order())))));
             case TakeoverStep.BecomeSoleVoter sole ->
                 fencing.execute(() -> ended.accept(failureOf(() -> link.becomeSoleVoter(sole))));
             default -> {
@@ -46,6 +50,16 @@ final class TakeoverExecutor {
                 ended.accept(Optional.empty());
             }
         }
+    }
+
+    /** A node that cannot record its takeover would leave the peer off, and serve nothing itself. */
+    private void afterWrite(Consumer<Optional<String>> ended, Runnable step) {
+        var _ = link.proveWrite()
+                .thenAccept(failure -> failure.ifPresentOrElse(_ -> ended.accept(failure), step))
+                .exceptionally(e -> {
+                    ended.accept(Optional.of(e.toString()));
+                    return null;
+                });
     }
 
     private static Optional<String> failureOf(Supplier<Optional<String>> step) {
@@ -63,7 +77,7 @@ final class TakeoverExecutor {
                 .findFirst();
     }
 
-    private void powerOff(FencingOrder order, Consumer<Optional<String>> ended) {
+    private void powerOff(FencingOrder order, OffOnly orders, Consumer<Optional<String>> ended) {
         // The controller sees the new view before it learns why this node has left.
         if (link.hasLeft()) {
             ended.accept(Optional.of("this node has left the cluster because of its own fault"));
@@ -75,13 +89,12 @@ final class TakeoverExecutor {
             ended.accept(Optional.of("of " + order.devices() + ", only " + devices + " are enabled on this node"));
             return;
         }
-        wanted = new AtomicBoolean(true);
         FencingWorker.Job job = new FencingWorker.Job(
                 new Fencing(IntentId.NONE, order, Fencing.Outcome.PENDING, "", 0),
                 devices,
                 state.node(order.target()).armedMailboxes(),
                 Duration.ZERO,
-                new OffOnly(wanted));
+                orders);
         fencing.powerOff(
                 job,
                 (outcome, text) ->

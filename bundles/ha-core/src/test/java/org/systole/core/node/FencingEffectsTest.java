@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -52,9 +53,16 @@ class FencingEffectsTest implements FencingEffects.PairLink {
     private final FencingEffects effects = new FencingEffects(
             worker, this, () -> NodeSnapshot.of(SELF, controller), events::add, (least, bound) -> least);
 
+    private CompletableFuture<Optional<String>> written = CompletableFuture.completedFuture(Optional.empty());
+
     @Override
     public boolean hasLeft() {
         return true;
+    }
+
+    @Override
+    public CompletableFuture<Optional<String>> proveWrite() {
+        return written;
     }
 
     @Override
@@ -78,6 +86,13 @@ class FencingEffectsTest implements FencingEffects.PairLink {
     @Test
     void aNodeThatHasLeftDoesNotSwitchItsPeerOff() throws InterruptedException {
         assertThat(refusal(new TakeoverStep.PowerOff(ORDER))).contains("has left the cluster");
+    }
+
+    @Test
+    void aNodeThatCannotWriteDoesNotSwitchItsPeerOff() throws InterruptedException {
+        written = CompletableFuture.completedFuture(Optional.of("Read-only file system"));
+        assertThat(refusal(new TakeoverStep.PowerOff(ORDER))).isEqualTo("Read-only file system");
+        assertThat(refusal(new TakeoverStep.CheckDevices(ORDER))).isEqualTo("Read-only file system");
     }
 
     @Test

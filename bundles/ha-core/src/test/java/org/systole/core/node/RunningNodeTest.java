@@ -102,6 +102,7 @@ class RunningNodeTest {
     }
 
     private void begin(String policy) throws IOException {
+        Files.createDirectories(base.resolve("var"));
         Files.writeString(base.resolve("cib.xml"), """
                 <cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9">
                   <configuration>

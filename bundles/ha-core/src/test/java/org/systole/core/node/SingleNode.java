@@ -78,6 +78,7 @@ final class SingleNode implements AutoCloseable {
 
     /** Starts the node with this content of the resources section. */
     SingleNode(Path base, String resources) throws IOException {
+        Files.createDirectories(base.resolve("var"));
         Files.writeString(base.resolve("cib.xml"), """
                 <cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9"><configuration>
                   <crm_config><cluster_property_set id="o">

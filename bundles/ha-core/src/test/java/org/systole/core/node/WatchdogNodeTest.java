@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.agent.ResourceAgent;
@@ -60,6 +61,11 @@ class WatchdogNodeTest {
                 false,
                 List::of);
         node.start();
+    }
+
+    @BeforeEach
+    void createStateDirectory() throws IOException {
+        Files.createDirectory(base.resolve("var"));
     }
 
     @AfterEach

@@ -14,6 +14,7 @@ public enum ProblemCode {
     NODE_UNCLEAN(true, "It may still be running its resources. Start it, or repair the network to it."),
     FENCING_BLOCKED(true, "For the attempts so far, run: systole fence history"),
     NODE_STALLED(true, "Check the CPU load, disk, network and log file of the node."),
+    DISK_FAILED(true, "Repair the disk or file system of NODE. Its kernel log has the cause: dmesg"),
     DIVERGED_LOGS(true, "To list the changes, run on NODE: systole set-aside show"),
     RESOURCE_MULTIPLE_ACTIVE(true, "The cluster stops it there, unless it is unmanaged or has multiple-active=block."),
     RESOURCE_FAILED(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.cib.change.NodesChange;
@@ -110,6 +111,11 @@ final class ProcessFencing implements FencingEffects.PairLink, FencingTools {
     @Override
     public boolean hasLeft() {
         return false;
+    }
+
+    @Override
+    public CompletableFuture<Optional<String>> proveWrite() {
+        return CompletableFuture.completedFuture(Optional.empty());
     }
 
     @Override

@@ -193,7 +193,7 @@ public record NodeSnapshot(
                 votes,
                 all,
                 agents,
-                Optional.of(() -> new FailoverReadiness(state, view, time)),
+                Optional.of(() -> new FailoverReadiness(state, view, time, all)),
                 state.outages(),
                 coordinatorWaits);
         return new ClusterAccess.Snapshot(
