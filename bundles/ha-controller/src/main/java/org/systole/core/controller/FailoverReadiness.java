@@ -297,6 +297,9 @@ public final class FailoverReadiness {
                                 || needsFencing
                                 || (state.isWorker(node.node()) && !node.idle()))
                         .ifPresent(all::add);
+                if (obstacle.isEmpty() && needsFencing && needsFencing(node.node())) {
+                    all.addAll(fencing.brokenDevices(node.node()));
+                }
                 if (obstacle.isEmpty()
                         && needsFencing
                         && state.fencing()

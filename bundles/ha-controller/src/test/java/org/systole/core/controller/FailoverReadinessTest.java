@@ -13,6 +13,7 @@ import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.Entry;
@@ -78,6 +79,50 @@ class FailoverReadinessTest {
     }
 
     @Test
+    void theVoteOfANodeThatCannotWriteDoesNotCount() {
+        configure(PDU, "");
+        List<Problem> reported = List.of(ProblemCode.DISK_FAILED.of(Members.NODE1, "read-only"));
+        FailoverReadiness readiness = new FailoverReadiness(cluster.known.state, cluster.known.view, 100, reported);
+
+        assertThat(readiness.ifLost(Members.NODE1).obstacle()).isEmpty();
+        assertThat(readiness.ifLost(Members.NODE2).obstacle().orElseThrow().cause())
+                .isEqualTo("one more failure would end the quorum, because node1 cannot write to disk");
+    }
+
+    private void readAsOff(String device, NodeId executor, long at, NodeId... off) {
+        String digest = FencingDevices.of(cluster.known.state).device(device).orElseThrow().digest();
+        DeviceReport report = new DeviceReport(
+                device, executor, digest, true, new TreeSet<>(Members.NODES), "", at, new TreeSet<>(List.of(off)));
+        cluster.apply(new Entry.DevicesProved(executor, Members.life(executor), List.of(report), at));
+    }
+
+    @Test
+    void aLevelWhosePowerDevicesAllReadARunningNodeAsOffDoesNotCoverIt() {
+        configure(PDU + device("spare", "strip", ""), BOTH);
+        readAsOff("pdu", Members.NODE1, 100, Members.NODE2);
+        assertThat(problems()).as("its other supply may be on").isEmpty();
+
+        readAsOff("spare", Members.NODE1, 100, Members.NODE2);
+        assertThat(problems()).containsExactly("failover-no-fencing:node2");
+        assertThat(readiness().ifLost(Members.NODE2).obstacle().orElseThrow().cause())
+                .contains("reads as off at pdu and spare");
+
+        readAsOff("spare", Members.SELF, 101);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aBrokenDeviceIsNamedAlthoughAnotherLevelWorks() {
+        configure(device("spare", "strip", "") + PDU, "");
+        Members.NODES.forEach(node -> checkPdu(node, false));
+        assertThat(problems()).containsExactly("fence-device:pdu");
+
+        Members.NODES.forEach(node -> readAsOff("pdu", node, 101, Members.NODE2));
+        assertThat(problems()).containsExactly("fence-device:node2");
+        assertThat(readiness().ifLost(Members.NODE2).obstacle()).isEmpty();
+    }
+
+    @Test
     void theCheckOfALostNodeDoesNotCount() {
         configure(PDU, "");
         checkPdu(Members.NODE1, false);
@@ -100,7 +145,7 @@ class FailoverReadinessTest {
         configure(PDU + device("spare", "strip", ""), BOTH);
         Members.NODES.forEach(node -> checkPdu(node, false));
 
-        assertThat(problems()).containsExactly("failover-no-fencing:node2");
+        assertThat(problems()).containsExactly("fence-device:pdu", "failover-no-fencing:node2");
     }
 
     @Test

@@ -20,9 +20,14 @@ import org.systole.core.state.DeviceReport;
  * @param ok whether it answered as it should
  * @param nodes the nodes whose outlets were read as on or off, or that the device lists
  * @param said what it said
+ * @param off the nodes whose outlets all read as off
  */
-public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
+public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said, SortedSet<NodeId> off) {
     private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
+        this(ok, nodes, said, new TreeSet<>());
+    }
 
     /** Asks a device one thing; empty if a node is just fenced with it. */
     interface Look extends Function<Kind, Optional<Outcome>> {}
@@ -42,7 +47,7 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
             return outcome;
         };
         return check(device, cluster, readable, collecting)
-                .map(proof -> new DeviceProof(proof.ok(), proof.nodes(), proof.said() + warnings));
+                .map(proof -> new DeviceProof(proof.ok(), proof.nodes(), proof.said() + warnings, proof.off()));
     }
 
     private static Optional<DeviceProof> check(Device device, Collection<NodeId> cluster, boolean readable, Look look) {
@@ -52,7 +57,7 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
                             ? look.apply(Kind.LIST).map(list -> served(device, cluster, proof, list))
                             : Optional.of(proof));
         }
-        return device.plugs().isEmpty() ? listed(cluster, look) : read(device, cluster, look);
+        return device.plugs().isEmpty() ? listed(device, cluster, look) : read(device, cluster, look);
     }
 
     /** The list of slots does not say which nodes are covered: a node allocates its slot only after it has joined. */
@@ -77,8 +82,16 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
                     .filter(device::names)
                     .filter(n -> all || device.plugsOf(n).stream().allMatch(p -> isRead(outcome, p)))
                     .forEach(nodes::add);
-            return new DeviceProof(all, nodes, FencingWorker.describe(outcome));
+            return new DeviceProof(all, nodes, FencingWorker.describe(outcome), off(device, nodes, outcome));
         });
+    }
+
+    /** A node with two supplies runs while one of them is off. */
+    private static SortedSet<NodeId> off(Device device, SortedSet<NodeId> read, Outcome outcome) {
+        TreeSet<NodeId> off = new TreeSet<>(read);
+        off.removeIf(node -> device.plugsOf(node).isEmpty()
+                || !device.plugsOf(node).stream().allMatch(plug -> outcome.observed().get(plug) == PowerState.OFF));
+        return off;
     }
 
     private static Optional<DeviceProof> reached(Device device, Collection<NodeId> cluster, Look look) {
@@ -110,7 +123,7 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
     }
 
     /** A device that lists nothing is at least reached. */
-    private static Optional<DeviceProof> listed(Collection<NodeId> cluster, Look look) {
+    private static Optional<DeviceProof> listed(Device device, Collection<NodeId> cluster, Look look) {
         Optional<Outcome> list = look.apply(Kind.LIST);
         if (list.isPresent() && list.get() instanceof Outcome.Confirmed c) {
             TreeSet<NodeId> nodes = new TreeSet<>();
@@ -124,7 +137,8 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said) {
                     !unmapped,
                     nodes,
                     (unmapped ? "no outlet is named like a node, so set pcmk_host_map; it " : "") + "lists "
-                            + c.observed().keySet() + names(c.names())));
+                            + c.observed().keySet() + names(c.names()),
+                    off(device, nodes, c)));
         }
         return list.flatMap(l -> look.apply(Kind.MONITOR))
                 .map(m -> new DeviceProof(m instanceof Outcome.Confirmed, new TreeSet<>(), FencingWorker.describe(m)));

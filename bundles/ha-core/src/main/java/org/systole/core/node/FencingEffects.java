@@ -149,8 +149,8 @@ public final class FencingEffects {
                         d -> worker.prove(
                                 d,
                                 effect.nodes(),
-                                proof -> tell.accept(proof.map(
-                                                p -> new Event.DeviceProved(d.id(), true, p.ok(), p.nodes(), p.said()))
+                                proof -> tell.accept(proof.map(p -> new Event.DeviceProved(
+                                                d.id(), true, p.ok(), p.nodes(), p.said(), p.off()))
                                         .orElse(nothing))),
                         () -> tell.accept(nothing));
     }

@@ -1,5 +1,6 @@
 package org.systole.core.controller.event;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -73,11 +74,17 @@ public sealed interface Event {
      *
      * @param looked false if the device was needed to fence a node meanwhile, or is gone
      * @param nodes nodes whose outlets were read, or that it lists
+     * @param off nodes whose outlets all read as off
      */
-    record DeviceProved(String device, boolean looked, boolean ok, SortedSet<NodeId> nodes, String said)
+    record DeviceProved(
+            String device, boolean looked, boolean ok, SortedSet<NodeId> nodes, String said, SortedSet<NodeId> off)
             implements Event {
         public DeviceProved {
             said = DiagnosticText.sanitize(said);
+        }
+
+        public DeviceProved(String device, boolean looked, boolean ok, SortedSet<NodeId> nodes, String said) {
+            this(device, looked, ok, nodes, said, Collections.emptySortedSet());
         }
     }
 

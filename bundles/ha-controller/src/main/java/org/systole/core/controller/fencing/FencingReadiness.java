@@ -2,6 +2,7 @@ package org.systole.core.controller.fencing;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,12 +37,16 @@ import org.systole.core.state.NodeRecord;
 
 /** Judges from the configuration and the device checks whether the attempts of a {@link FencingRound} would succeed. */
 public final class FencingReadiness {
+    private static final String CORRECT_OUTLET =
+            "Correct pcmk_host_map, the address of the device, or the cabling. Then run: systole fencing drill";
+
     private final ClusterState state;
     private final DeviceReports reports;
     private final FencingMethods methods;
     private final Map<String, List<DeviceReport>> checks = new TreeMap<>();
     private final Map<NodeId, Levels> levels = new TreeMap<>();
     private final List<SortedSet<NodeId>> sharedOutlets;
+    private final boolean anyReadAsOff;
 
     /**
      * Whether a failed node could be fenced.
@@ -62,6 +67,7 @@ public final class FencingReadiness {
         FencingDevices devices = methods.devices();
         devices.all().forEach(device -> checks.putIfAbsent(device.id(), reports.on(device.id(), device.digest())));
         state.nodes().keySet().forEach(node -> levels.put(node, methods.levels(node)));
+        this.anyReadAsOff = reports.all().stream().anyMatch(report -> !report.readAsOff().isEmpty());
         this.sharedOutlets = SharedOutlets.find(devices, state.nodes().keySet());
     }
 
@@ -133,6 +139,13 @@ public final class FencingReadiness {
                             + failure(usable.get(usable.size() - 1), target).orElseThrow();
             return Coverage.none(ProblemCode.FAILOVER_NO_FENCING.of(target, cause + withoutWatchdog(target)));
         }
+        // Such a level would confirm at once, so no later one would be tried.
+        Optional<String> misread = readAsOff(working.get().level(), target);
+        if (misread.isPresent()) {
+            return Coverage.none(ProblemCode.FAILOVER_NO_FENCING
+                    .of(target, misread.get())
+                    .withRemedy(CORRECT_OUTLET));
+        }
         return new Coverage(
                 Optional.empty(),
                 usable.stream().anyMatch(attempt -> failure(attempt, target).isEmpty() && isVerified(attempt)),
@@ -140,6 +153,55 @@ public final class FencingReadiness {
                         target,
                         tries.subList(0, tries.indexOf(working.get()) + 1),
                         takesOver ? takeover.delays().of(state.node(self), true) : null));
+    }
+
+    /** The problem if all power devices of the level show a running member as off, by their newest checks. */
+    private Optional<String> readAsOff(Level level, NodeId target) {
+        if (!state.node(target).online() || !anyReadAsOff) {
+            return Optional.empty();
+        }
+        List<Device> power = level.devices().stream().filter(methods::mayCutPower).toList();
+        boolean off = !power.isEmpty()
+                && power.stream().allMatch(device -> checks.getOrDefault(device.id(), List.of()).stream()
+                        .filter(report -> state.node(report.node()).online() && passed(report, target))
+                        .max(Comparator.comparingLong(DeviceReport::at))
+                        .filter(report -> report.readAsOff().contains(target))
+                        .isPresent());
+        return off
+                ? Optional.of(target + " is running, but its outlet reads as off at "
+                        + power.stream().map(Device::id).collect(Collectors.joining(" and "))
+                        + ", so a fencing would leave it running")
+                : Optional.empty();
+    }
+
+    /** The devices that do not work for a member, whether or not another level covers that member. */
+    public List<Problem> brokenDevices(NodeId target) {
+        List<Problem> all = new ArrayList<>();
+        for (Level level : levels(target).levels()) {
+            readAsOff(level, target)
+                    .map(cause -> ProblemCode.FENCE_DEVICE.of(target, cause).withRemedy(CORRECT_OUTLET))
+                    .ifPresent(all::add);
+            level.devices().stream()
+                    .filter(device -> device.agentClass() != FenceAgentClass.EVIDENCE && failsEverywhere(device, target))
+                    .forEach(device -> all.add(ProblemCode.FENCE_DEVICE
+                            .of(device.id(), device.id() + " has failed its device check on all nodes that would use it")
+                            .withRemedy("To see the reason: systole fencing check")));
+        }
+        return all;
+    }
+
+    private boolean failsEverywhere(Device device, NodeId target) {
+        if (checks.getOrDefault(device.id(), List.of()).stream().allMatch(DeviceReport::ok)) {
+            return false;
+        }
+        List<NodeId> executors = state.fullMembers().stream()
+                .filter(node -> state.node(node).online() && device.canBeOperatedBy(state.node(node)))
+                .filter(node -> methods.layout().operatesDevices(node, target))
+                .toList();
+        return !executors.isEmpty()
+                && executors.stream().allMatch(node -> check(device, node)
+                        .filter(report -> !passed(report, target))
+                        .isPresent());
     }
 
     private static String withoutAttempt(NodeId target, Levels levels) {

@@ -198,7 +198,12 @@ public final class Participant {
 
     public void ended(Event.OperationEnded e) {
         executing.remove(e.id());
-        resultOf(e.id(), e.execution()).ifPresent(r -> unsettled.put(e.id(), r));
+        resultOf(e.id(), e.execution()).ifPresent(r -> {
+            unsettled.put(e.id(), r);
+            if (r.operation().equals("start")) {
+                proofs.operationEnded(r.resource(), "start", e.execution());
+            }
+        });
     }
 
     /** The result of an intent that the state shows under way here. */
@@ -251,9 +256,11 @@ public final class Participant {
 
     public void ended(Event.MonitorEnded e) {
         watching.ended(e);
+        proofs.operationEnded(e.key().resource(), "monitor", e.execution());
     }
 
     public void ended(Event.FencingEnded e) {
+        proofs.attemptEnded(e);
         fenced.put(
                 e.attempt().id(),
                 new Entry.FenceResult(

@@ -9,24 +9,37 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
+import org.systole.core.controller.CoordinatedCluster;
 import org.systole.core.controller.Members;
 import org.systole.core.controller.event.Effect;
 import org.systole.core.controller.event.Event;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.Entry;
+import org.systole.core.state.Fencing;
+import org.systole.core.state.FencingOrder;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.operation.IntentId;
+import org.systole.core.state.operation.OperationRecord.Ended;
 
 class ProofsTest {
     private static final NodeId NODE4 = new NodeId("node4");
 
-    private final Members cluster = new Members(
-            "<crm_config/><resources><primitive id='power' class='stonith' type='strip'/>"
-                    + "<primitive id='door' class='stonith' type='door'><instance_attributes id='a'>"
-                    + "<nvpair id='h' name='pcmk_host_list' value='node1'/></instance_attributes></primitive>"
-                    + "</resources>",
-            "stonith:strip");
-    private final Proofs proofs = new Proofs(cluster.known);
+    private static final String DEVICES = "<resources><primitive id='power' class='stonith' type='strip'/>"
+            + "<primitive id='door' class='stonith' type='door'><instance_attributes id='a'>"
+            + "<nvpair id='h' name='pcmk_host_list' value='node1'/></instance_attributes></primitive></resources>";
+
+    private Members cluster = new Members("<crm_config/>" + DEVICES, "stonith:strip");
+    private Proofs proofs = new Proofs(cluster.known);
+
+    private void withoutRoutineChecks() {
+        cluster = new Members(CoordinatedCluster.options("stonith-enabled=false") + DEVICES, "stonith:strip");
+        proofs = new Proofs(cluster.known);
+    }
 
     private List<Effect> at(long millis) {
         cluster.known.nowMillis = millis;
@@ -63,8 +76,130 @@ class ProofsTest {
         assertThat(at(10_000)).isEmpty();
     }
 
+    private void checked() {
+        at(0);
+        at(9_000);
+        found(true);
+        at(9_200);
+    }
+
+    private void reportedBy(NodeId node, boolean ok) {
+        DeviceReport report =
+                new DeviceReport("power", node, reports().getLast().digest(), ok, new TreeSet<>(), "", 100);
+        cluster.apply(new Entry.DevicesProved(node, Members.life(node), List.of(report), 100));
+    }
+
+    private void operationEnded(String operation, int rc) {
+        proofs.operationEnded(
+                new ResourceId("power"), operation, new Event.Execution(false, Ended.DONE, rc, "no route", 1));
+    }
+
     @Test
-    void aBadFindIsLookedAtAgainSoonAndAGoodOneAfterAnHour() {
+    void aRoutineCheckIsRecordedOnlyIfItsResultIsNew() {
+        checked();
+        List<DeviceReport> first = reports();
+        int checks = 0;
+        for (long second = 10; second < 460; second++) {
+            if (!at(second * 1000).isEmpty()) {
+                checks++;
+                found(true);
+            }
+        }
+        assertThat(checks).isEqualTo(10);
+        assertThat(reports()).isEqualTo(first);
+
+        assertThat(at(505_000)).hasSize(1);
+        found(false);
+        at(505_100);
+        assertThat(reports()).singleElement().matches(report -> !report.ok());
+        assertThat(at(511_000)).as("the device may have been busy").hasSize(1);
+    }
+
+    @Test
+    void twoNodesAreEnoughForTheRoutineChecksOfADevice() {
+        checked();
+        reportedBy(Members.NODE1, true);
+        reportedBy(Members.NODE2, true);
+        assertThat(at(100_000)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start", "monitor"})
+    void aFailedOperationCountsAtOnceAndALaterSuccessEndsThat(String operation) {
+        checked();
+        operationEnded(operation, 1);
+        at(12_000);
+        assertThat(reports())
+                .singleElement()
+                .matches(report -> !report.ok() && report.said().equals("its " + operation + " failed: no route"));
+        assertThat(at(14_000)).hasSize(1);
+        found(false);
+        operationEnded(operation, 1);
+        assertThat(at(20_000)).as("no news").isEmpty();
+
+        operationEnded(operation, 0);
+        assertThat(at(21_000)).hasSize(1);
+        found(true);
+        at(24_000);
+        assertThat(reports()).singleElement().matches(DeviceReport::ok);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no route, false", "not started: superseded by a later attempt, true"})
+    void aFailedAttemptCountsIfItHasReachedTheDriver(String said, boolean ok) {
+        checked();
+        FencingOrder order = new FencingOrder(
+                Members.NODE1,
+                Optional.of(Members.life(Members.NODE1)),
+                "off",
+                List.of("power"),
+                Members.SELF,
+                Members.life(Members.SELF),
+                1000,
+                "a test",
+                "tester",
+                100);
+        Fencing attempt = Fencing.pending(new IntentId(1, 7), order);
+        cluster.known.state = cluster.known.state.withFencing(cluster.known.state.fencing().begun(attempt));
+
+        proofs.attemptEnded(new Event.FencingEnded(attempt, Fencing.Outcome.FAILED, said));
+        at(12_000);
+
+        assertThat(reports()).singleElement().matches(report -> report.ok() == ok);
+    }
+
+    @Test
+    void aChangeOfAnotherNodesResultCausesOneCheck() {
+        checked();
+        reportedBy(Members.NODE1, true);
+        reportedBy(Members.NODE2, true);
+        at(10_000);
+        reportedBy(Members.NODE1, false);
+        at(11_000);
+        assertThat(at(18_000)).hasSize(1);
+        found(true);
+        reportedBy(Members.NODE1, true);
+        at(19_000);
+        assertThat(at(30_000)).as("they agree").isEmpty();
+    }
+
+    @Test
+    void onlyARunningNodeIsRecordedAsReadOff() {
+        at(0);
+        cluster.see(List.of(Members.NODE2, Members.SELF));
+        at(9_000);
+        TreeSet<NodeId> off = new TreeSet<>(List.of(Members.NODE1, Members.NODE2));
+        proofs.proved(new Event.DeviceProved("power", true, true, new TreeSet<>(Members.NODES), "", off));
+        at(9_200);
+        assertThat(reports().getFirst().readAsOff()).containsExactly(Members.NODE2);
+        assertThat(at(15_000)).isEmpty();
+
+        cluster.see(List.of(Members.NODE1, Members.SELF));
+        assertThat(at(16_000)).as("it has really lost power").hasSize(1);
+    }
+
+    @Test
+    void aBadFindIsLookedAtAgainSoonAndAGoodOneIsRecordedAgainAfterAnHour() {
         at(0);
         at(9_000);
         found(false);
@@ -73,12 +208,15 @@ class ProofsTest {
         assertThat(at(70_000)).hasSize(1);
         found(true);
         at(70_100);
-        assertThat(at(3_600_000)).isEmpty();
         assertThat(at(3_671_000)).hasSize(1);
+        found(true);
+        at(3_671_100);
+        assertThat(reports().getFirst().at()).isGreaterThan(3700);
     }
 
     @Test
     void aChangedDeviceIsCheckedAgainWithinSeconds() {
+        withoutRoutineChecks();
         at(0);
         at(9_000);
         found(true);
@@ -115,6 +253,7 @@ class ProofsTest {
 
     @Test
     void looksAtOnceWhenAnOperatorAsks() {
+        withoutRoutineChecks();
         at(0);
         at(9_000);
         found(true);
@@ -135,6 +274,7 @@ class ProofsTest {
 
     @Test
     void aDeviceThatListsItsNodesIsCheckedOnceMoreWhenANodeIsAdded() {
+        withoutRoutineChecks();
         addNodeAfterCheck();
 
         assertThat(at(20_000)).isEmpty();

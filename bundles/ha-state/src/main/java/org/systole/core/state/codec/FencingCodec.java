@@ -89,12 +89,15 @@ final class FencingCodec {
     }
 
     static Element write(DeviceReport r) {
-        return of("report", "device", r.device(), "node", r.node(), "digest", r.digest(), "ok", r.ok())
+        Element report = of("report", "device", r.device(), "node", r.node(), "digest", r.digest(), "ok", r.ok())
                 .with(
                         "nodes",
                         String.join(" ", r.nodes().stream().map(NodeId::value).toList()))
                 .with("said", r.said())
                 .with("at", String.valueOf(r.at()));
+        return r.readAsOff().isEmpty()
+                ? report
+                : report.with("off", r.readAsOff().stream().map(NodeId::value).collect(Collectors.joining(" ")));
     }
 
     static DeviceReport report(Element e) {
@@ -105,7 +108,8 @@ final class FencingCodec {
                 Boolean.parseBoolean(need(e, "ok")),
                 words(need(e, "nodes")).stream().map(NodeId::new).collect(Collectors.toCollection(TreeSet::new)),
                 need(e, "said"),
-                number(e, "at"));
+                number(e, "at"),
+                words(e.attribute("off", "")).stream().map(NodeId::new).collect(Collectors.toCollection(TreeSet::new)));
     }
 
     private static DeviceReports reports(Element e) {

@@ -91,8 +91,8 @@ final class TimeSetBack {
 
     private DeviceReports reports(DeviceReports reports) {
         List<DeviceReport> all = reports.all().stream()
-                .map(r ->
-                        new DeviceReport(r.device(), r.node(), r.digest(), r.ok(), r.nodes(), r.said(), stamp(r.at())))
+                .map(r -> new DeviceReport(
+                        r.device(), r.node(), r.digest(), r.ok(), r.nodes(), r.said(), stamp(r.at()), r.readAsOff()))
                 .toList();
         return new DeviceReports(all, stamp(reports.asked()));
     }
