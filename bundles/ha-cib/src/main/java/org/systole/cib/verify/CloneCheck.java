@@ -8,10 +8,6 @@ import org.systole.support.FileSystemTypes;
 
 /** Finds clones of a file system or an address that only one node may have. The agents refuse the same at the start. */
 final class CloneCheck {
-    private static final String DISKLESS_TYPE = "nfs4?|tmpfs|ramfs|overlay|fuse([.].*)?|bind";
-    private static final String LOCAL_TYPE = "ext[234]|xfs|btrfs|jfs|reiserfs|f2fs|vfat|exfat|ntfs3?";
-    private static final String DISK_NAME = "/dev/.*|-[LU].*|(LABEL|UUID|PARTLABEL|PARTUUID|ID)=.*";
-
     private CloneCheck() {}
 
     static void check(Use use, Report report) {
@@ -23,15 +19,7 @@ final class CloneCheck {
     }
 
     private static boolean isForOneMachine(Use use) {
-        String type = use.value("fstype");
-        List<String> options = use.mountOptions();
-        if (options.contains("bind") || options.contains("rbind") || type.matches(DISKLESS_TYPE)) {
-            return false;
-        }
-        if (FileSystemTypes.isShareable(type, List.of())) {
-            return !FileSystemTypes.isShareable(type, options);
-        }
-        return type.matches(LOCAL_TYPE) || use.value("device").matches(DISK_NAME) || options.contains("loop");
+        return FileSystemTypes.isForOneMachine(use.value("fstype"), use.value("device"), use.mountOptions());
     }
 
     private static void mount(Use use, Report report) {

@@ -92,7 +92,8 @@ public final class StatusModel {
      * @param method how the failure is detected and the node is fenced, and how long that takes
      * @param destinations the affected resources with their nodes afterwards, or none
      * @param failedChecks those of the affected resources on their destinations, where they would still be tried
-     * @param fileRisk why a shared file on a destination would keep an affected resource from working
+     * @param fileRisk why a shared file on a destination would keep an affected resource from working, or why a file
+     *     system could be mounted twice
      * @param unknown why the forecast cannot tell the outcome
      */
     public record Forecast(
@@ -109,6 +110,10 @@ public final class StatusModel {
                     && failedChecks.isEmpty()
                     && fileRisk.isEmpty()
                     && unknown.isEmpty();
+        }
+
+        private Forecast withFileRisk(String risk) {
+            return new Forecast(obstacle, method, destinations, lostServices, failedChecks, Optional.of(risk), unknown);
         }
 
         public String summary() {
@@ -219,13 +224,16 @@ public final class StatusModel {
         if (live.isPresent()) {
             all.addAll(withoutTarget());
             all.addAll(withFailedChecks());
+            all.addAll(withUnfencedMounts());
         }
         return ClusterHealth.of(all, this::isAcknowledged);
     }
 
     /** Whether only {@link #healthWithForecasts} finds such a problem. */
     public static boolean needsForecast(Problem problem) {
-        return problem.code() == ProblemCode.FAILOVER_NO_TARGET || problem.code() == ProblemCode.FAILOVER_CHECK_FAILED;
+        return problem.code() == ProblemCode.FAILOVER_NO_TARGET
+                || problem.code() == ProblemCode.FAILOVER_CHECK_FAILED
+                || problem.code() == ProblemCode.UNFENCED_MOUNT;
     }
 
     private List<Problem> withoutTarget() {
@@ -269,6 +277,18 @@ public final class StatusModel {
                         finding.service(),
                         finding.resource() + " fails its check on its failover target " + finding.node()
                                 + finding.detail()));
+    }
+
+    private List<Problem> withUnfencedMounts() {
+        return limited(
+                onlineNodes().stream().flatMap(node -> unfencedMounts(node, ifLost(node).destinations())),
+                MAX_FAILED_CHECKS,
+                "further file systems that could be mounted twice: ");
+    }
+
+    private Stream<Problem> unfencedMounts(String lost, SortedMap<String, List<String>> destinations) {
+        return live.map(FailoverReadiness::state).stream()
+                .flatMap(state -> UnfencedMounts.ifLost(state, state.node(new NodeId(lost)), destinations).stream());
     }
 
     /** Takes problems of one code. */
@@ -324,7 +344,11 @@ public final class StatusModel {
                                 Optional.empty(), false, "if it can be fenced, which only a running cluster knows")
                         : Coverage.none(ProblemCode.FAILOVER_NO_QUORUM.of("", "no quorum would be left")));
         if (coverage.obstacle().isEmpty()) {
-            return forecast(node, placement.ifLost(node), coverage.method() + notes(node));
+            Forecast forecast = forecast(node, placement.ifLost(node), coverage.method() + notes(node));
+            return unfencedMounts(node, forecast.destinations())
+                    .findFirst()
+                    .map(problem -> forecast.withFileRisk(problem.cause()))
+                    .orElse(forecast);
         }
         SortedMap<String, List<String>> nowhere = new TreeMap<>();
         report.resources().stream()

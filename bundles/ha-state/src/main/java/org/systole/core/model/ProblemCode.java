@@ -51,6 +51,10 @@ public enum ProblemCode {
     FAILOVER_NO_TARGET(false, "Check its constraints, fail counts and agents with: systole why RESOURCE"),
     FAILOVER_CHECK_FAILED(
             false, "Fix the cause on that node, or ban the service from it. Then run: systole failover check RESOURCE"),
+    UNFENCED_MOUNT(
+            false,
+            "Add a fence device, and set stonith-enabled=true. To accept the risk of a corrupt file system, run:"
+                    + " systole acknowledge unfenced-mount:RESOURCE"),
     TWO_NODE(false, "See docs/how-to/two-nodes.md."),
     CIRCUIT_BREAKER(false, "Fix the common cause, and run: systole fence release --reason TEXT"),
     FENCE_DEVICE(false, "To see the fencing levels: systole fencing check"),
