@@ -34,9 +34,10 @@ class ProblemCodesIT {
     /**
      * These need a PVFS2 set-up, further machines, a replaced Raft log, an unfinished upgrade, or last only for a
      * moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent, and
-     * {@link PossiblyActiveIT} the crash loop.
+     * {@link PossiblyActiveIT} the crash loop. {@link FailoverEvidenceIT} has the failed disk and the unfenced mount.
      */
     private static final List<String> NOT_PROVOKED = List.of(
+            "disk-failed",
             "diverged-logs",
             "duplicate-name",
             "failover-check-failed",
@@ -46,6 +47,7 @@ class ProblemCodesIT {
             "shared-file",
             "shared-file-conflict",
             "storage-creation",
+            "unfenced-mount",
             "unprobed-node",
             "unrecorded-resource");
 
