@@ -182,9 +182,10 @@ public final class FencingReadiness {
                     .map(cause -> ProblemCode.FENCE_DEVICE.of(target, cause).withRemedy(CORRECT_OUTLET))
                     .ifPresent(all::add);
             level.devices().stream()
-                    .filter(device -> device.agentClass() != FenceAgentClass.EVIDENCE && failsEverywhere(device, target))
+                    .filter(device -> device.agentClass() != FenceAgentClass.EVIDENCE)
+                    .filter(device -> failsEverywhere(device, target))
                     .forEach(device -> all.add(ProblemCode.FENCE_DEVICE
-                            .of(device.id(), device.id() + " has failed its device check on all nodes that would use it")
+                            .of(device.id(), device.id() + " fails its device check on all nodes that would use it")
                             .withRemedy("To see the reason: systole fencing check")));
         }
         return all;

@@ -37,8 +37,8 @@ import org.systole.core.state.report.DiagnosticText;
  * that a wrong password is known before the first node dies. What it found goes into the log. Nodes take turns, because
  * many a device lets one visitor in at a time, and nobody looks while a node is to be fenced.
  *
- * <p>In between, the {@link RoutineDeviceChecks} write only what has changed. A failed start, monitor or fencing attempt
- * counts as a failed check, and the other nodes check the device when one node's result changes.
+ * <p>In between, the {@link RoutineDeviceChecks} write only what has changed. A failed start, monitor or fencing
+ * attempt counts as a failed check, and the other nodes check the device when one node's result changes.
  */
 public final class Proofs {
     private static final long GOOD_SECONDS = 3600;
@@ -331,7 +331,8 @@ public final class Proofs {
         boolean news = !known.isWorker() && devices.device(id).filter(device -> !hasFailed(device)).isPresent();
         if (news) {
             String said = DiagnosticText.sanitize(reason);
-            found.put(id, new DeviceReport(id, known.self(), digests.get(id), false, new TreeSet<>(), said, known.at()));
+            found.put(
+                    id, new DeviceReport(id, known.self(), digests.get(id), false, new TreeSet<>(), said, known.at()));
         }
         return news;
     }

@@ -130,7 +130,8 @@ class EntryCodecTest {
     private static List<Entry> fencing(String text) {
         FencingOrder order =
                 new FencingOrder(NODE, Optional.of(LIFE), "off", List.of("pdu"), NODE, LIFE, 1000, text, text, 100);
-        DeviceReport report = new DeviceReport("pdu", NODE, text, false, new TreeSet<>(), text, 100, new TreeSet<>(List.of(NODE)));
+        DeviceReport report =
+                new DeviceReport("pdu", NODE, text, false, new TreeSet<>(), text, 100, new TreeSet<>(List.of(NODE)));
         return List.of(
                 new Entry.FenceIntent(1, order),
                 new Entry.FenceResult(NODE, INTENT, NODE, Fencing.Outcome.FAILED, text, 100),
