@@ -35,11 +35,14 @@ class ProblemCodesIT {
      * These need a PVFS2 set-up, further machines, a replaced Raft log, an unfinished upgrade, or last only for a
      * moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent,
      * {@link PossiblyActiveIT} the crash loop, and {@link RebootIT} the unreachable service, with a second network.
+     * {@link FailoverEvidenceIT} has the failed disk and the unfenced mount.
      */
     private static final List<String> NOT_PROVOKED = List.of(
+            "disk-failed",
             "diverged-logs",
             "duplicate-name",
             "failover-check-failed",
+            "failover-unchecked",
             "other",
             "pvfs2-server-missing",
             "resource-crashing",
@@ -47,6 +50,7 @@ class ProblemCodesIT {
             "shared-file",
             "shared-file-conflict",
             "storage-creation",
+            "unfenced-mount",
             "unprobed-node",
             "unrecorded-resource");
 

@@ -14,6 +14,7 @@ public enum ProblemCode {
     NODE_UNCLEAN(true, "It may still be running its resources. Start it, or repair the network to it."),
     FENCING_BLOCKED(true, "For the attempts so far, run: systole fence history"),
     NODE_STALLED(true, "Check the CPU load, disk, network and log file of the node."),
+    DISK_FAILED(true, "Repair the disk or file system of NODE. Its kernel log has the cause: dmesg"),
     DIVERGED_LOGS(true, "To list the changes, run on NODE: systole set-aside show"),
     RESOURCE_MULTIPLE_ACTIVE(true, "The cluster stops it there, unless it is unmanaged or has multiple-active=block."),
     RESOURCE_FAILED(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),
@@ -52,6 +53,10 @@ public enum ProblemCode {
     FAILOVER_CHECK_FAILED(
             false, "Fix the cause on that node, or ban the service from it. Then run: systole failover check RESOURCE"),
     FAILOVER_UNCHECKED(false, "This ends by itself. To speed it up, run: systole failover check"),
+    UNFENCED_MOUNT(
+            false,
+            "Add a fence device, and set stonith-enabled=true. To accept the risk of a corrupt file system, run:"
+                    + " systole acknowledge unfenced-mount:RESOURCE"),
     TWO_NODE(false, "See docs/how-to/two-nodes.md."),
     CIRCUIT_BREAKER(false, "Fix the common cause, and run: systole fence release --reason TEXT"),
     FENCE_DEVICE(false, "To see the fencing levels: systole fencing check"),
