@@ -54,7 +54,8 @@ public final class ForeignNodes {
         Set<String> formerWorkers = WorkerDeclarations.connections(earlier);
         formerWorkers.removeAll(WorkerDeclarations.connections(present));
         entries.stream().filter(ForeignNodes::isRemote).map(ForeignNodes::name).forEach(formerWorkers::remove);
-        return WorkerDeclarations.withoutConnections(earlier, formerWorkers)
+        Element pruned = WorkerDeclarations.withoutConnections(earlier, formerWorkers);
+        Element rest = pruned
                 .mapChildren(section -> section.name().equals("nodes")
                         ? section.mapChildren(node -> entries.stream()
                                 .filter(entry -> name(entry).equals(name(node)))
@@ -62,6 +63,7 @@ public final class ForeignNodes {
                                 .map(entry -> withIdentityOf(entry, node))
                                 .orElse(null))
                         : section);
+        return NodeEntryReferences.resolved(pruned, rest);
     }
 
     private static Element withIdentityOf(Element entry, Element node) {

@@ -1,7 +1,9 @@
 package org.systole.cib.change;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,6 +30,43 @@ public final class NodeEntryReferences {
                         .map(id -> ("<" + element.name() + "> " + element.id()).strip() + " refers to '" + id
                                 + "' in the entry of " + node + "; move that object or delete the reference first"))
                 .findFirst();
+    }
+
+    /**
+     * Resolves the references to what only the node entries of {@code whole} define. The first {@code id-ref} to such
+     * an element becomes its definition, and a permission on one is dropped, unless it has been moved in this way.
+     *
+     * @param rest the same {@code <configuration>} without some entries
+     */
+    static Element resolved(Element whole, Element rest) {
+        Map<String, Element> lost = new TreeMap<>();
+        whole.childOrEmpty("nodes")
+                .descendants()
+                .filter(element -> IdScope.key(element).isPresent())
+                .forEach(element -> lost.put(element.id(), element));
+        lost.keySet().removeAll(ids(rest));
+        if (lost.isEmpty()) {
+            return rest;
+        }
+        Element defined = withDefinitions(rest, lost, Set.copyOf(lost.keySet()));
+        return defined.mapChildren(section -> section.name().equals("acls")
+                ? section.mapChildren(role -> role.mapChildren(
+                        permission -> lost.containsKey(permission.attribute("reference", "")) ? null : permission))
+                : section);
+    }
+
+    /** Removes what it defines from {@code undefined}. A part that is already defined elsewhere becomes a reference. */
+    private static Element withDefinitions(Element parent, Map<String, Element> undefined, Set<String> moving) {
+        return parent.mapChildren(child -> {
+            Element definition = undefined.remove(child.attribute("id-ref", ""));
+            if (definition == null && moving.contains(child.id()) && IdScope.key(child).isPresent()) {
+                definition = undefined.remove(child.id());
+                if (definition == null) {
+                    return Element.of(child.name(), "id-ref", child.id());
+                }
+            }
+            return withDefinitions(definition == null ? child : definition, undefined, moving);
+        });
     }
 
     private static Set<String> ids(Element parent) {

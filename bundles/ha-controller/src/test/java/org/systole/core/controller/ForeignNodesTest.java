@@ -6,6 +6,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
+import org.systole.cib.Xml;
+import org.systole.cib.change.ForeignNodes;
 import org.systole.core.request.Answer;
 
 class ForeignNodesTest {
@@ -78,5 +81,26 @@ class ForeignNodesTest {
         assertRefused(
                 cluster.replace("<nodes><node id='node2' uname='node2' type='" + type + "'/></nodes>"),
                 "node2 is a voter");
+    }
+
+    @Test
+    void anEarlierVersionThatRefersIntoTheEntryOfARemovedNodeCanBeRestored() {
+        Element earlier = Members.xml("""
+                <configuration><crm_config/><nodes>
+                <node id='1' uname='node1'><instance_attributes id='own'><nvpair id-ref='rack'/></instance_attributes></node>
+                <node id='2' uname='node2'><instance_attributes id-ref='shared'/></node>
+                <node id='3' uname='node3'><instance_attributes id-ref='shared'/></node>
+                <node id='4' uname='node4'>
+                <instance_attributes id='shared'><nvpair id='rack' name='rack' value='r1'/></instance_attributes>
+                <utilization id='size'/></node></nodes><resources/><constraints/>
+                <acls><acl_role id='role'><acl_permission id='gone' kind='write' reference='size'/>
+                <acl_permission id='kept' kind='deny' reference='rack'/></acl_role></acls></configuration>""");
+
+        Element restored = ForeignNodes.withPresentNodes(earlier, cluster.state().configuration());
+
+        assertThat(restored.descendants().map(Element::id))
+                .containsOnlyOnce("shared", "rack", "kept")
+                .doesNotContain("size", "gone");
+        assertThat(cluster.replace(Xml.print(restored))).isInstanceOf(Answer.Done.class);
     }
 }
