@@ -89,8 +89,10 @@ class LastFailureIT {
         awaitStarts(2);
         assertShown("node1", "the monitor cannot log in with");
 
+        List<String> failures = failuresInHistory();
         cluster.require("node1", "systole resource cleanup app");
         awaitNoFailure();
+        assertThat(failuresInHistory()).isNotEmpty().containsAll(failures);
 
         cluster.require("node1", "touch /var/tmp/flaky-app.hang-monitor");
         awaitStarts(3);
@@ -184,5 +186,12 @@ class LastFailureIT {
                             .as(command)
                             .doesNotContain("cannot log in", "timed out", "Timed Out", "_last_failure_0"));
         }
+    }
+
+    private List<String> failuresInHistory() {
+        return cluster.require("node1", "systole history")
+                .lines()
+                .filter(line -> line.contains(" FAILED: "))
+                .toList();
     }
 }

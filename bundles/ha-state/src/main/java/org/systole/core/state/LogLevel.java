@@ -72,6 +72,12 @@ public final class LogLevel {
     /** A start that fails with a hard error bans the node, whatever {@code start-failure-is-fatal} says. */
     public static final int FATAL_HARD_ERRORS = 7;
 
+    /** A node that reboots without having been declared lost makes a planned outage unplanned, as a loss does. */
+    public static final int REBOOT_IS_LOSS = 7;
+
+    /** Failed operations are recorded with the outages. */
+    public static final int FAILURE_HISTORY = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

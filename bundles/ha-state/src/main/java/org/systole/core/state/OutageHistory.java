@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.systole.api.model.ResourceId;
 
 /**
  * The recorded outages of all services. Immutable. The services are spread over pages that successive states share, so
@@ -26,12 +27,15 @@ public final class OutageHistory {
     private static final int PAGES = 128;
 
     public static final OutageHistory NONE =
-            new OutageHistory(Collections.nCopies(PAGES, Collections.emptySortedMap()), Optional.empty());
+            new OutageHistory(Collections.nCopies(PAGES, Collections.emptySortedMap()), Optional.empty(), FailureLog.NONE);
 
     private final List<SortedMap<String, ServiceOutages>> pages;
     private final Optional<OutageContext> context;
+    private final FailureLog failures;
 
-    private OutageHistory(List<SortedMap<String, ServiceOutages>> pages, Optional<OutageContext> context) {
+    private OutageHistory(
+            List<SortedMap<String, ServiceOutages>> pages, Optional<OutageContext> context, FailureLog failures) {
+        this.failures = failures;
         this.pages = pages;
         this.context = context;
     }
@@ -116,14 +120,23 @@ public final class OutageHistory {
         return changed;
     }
 
-    /** For a reader who may see only some services. */
-    public OutageHistory restrictedTo(Predicate<String> visible) {
+    /** The failed operations, whether or not they have caused an outage. */
+    public FailureLog failures() {
+        return failures;
+    }
+
+    public OutageHistory withFailures(FailureLog next) {
+        return next.equals(failures) ? this : new OutageHistory(pages, context, next);
+    }
+
+    /** For a reader who may see only the outages of some services, and the failures of some resources. */
+    public OutageHistory restrictedTo(Predicate<String> visible, Predicate<ResourceId> visibleResource) {
         SortedMap<String, Optional<ServiceOutages>> hidden = new TreeMap<>();
         services().stream()
                 .map(ServiceOutages::service)
                 .filter(visible.negate())
                 .forEach(name -> hidden.put(name, Optional.empty()));
-        return with(hidden, context);
+        return with(hidden, context).withFailures(failures.only(failure -> visibleResource.test(failure.resource())));
     }
 
     public Optional<OutageContext> context() {
@@ -135,7 +148,8 @@ public final class OutageHistory {
         return new OutageHistory(
                 pages,
                 context.map(known ->
-                        new OutageContext(-1, 0, 0, 0, new TreeMap<>(), known.deleted(), ClusterShutdown.NONE)));
+                        new OutageContext(-1, 0, 0, 0, new TreeMap<>(), known.deleted(), ClusterShutdown.NONE)),
+                failures);
     }
 
     /** How many closed records one service keeps. */
@@ -147,14 +161,14 @@ public final class OutageHistory {
     /** Replaces these services, and removes those that are empty. */
     public OutageHistory with(SortedMap<String, Optional<ServiceOutages>> changes, Optional<OutageContext> next) {
         if (changes.isEmpty()) {
-            return next.equals(context) ? this : new OutageHistory(pages, next);
+            return next.equals(context) ? this : new OutageHistory(pages, next, failures);
         }
         SortedMap<Integer, SortedMap<String, ServiceOutages>> copies = new TreeMap<>();
         changes.forEach((name, service) -> copies.computeIfAbsent(pageOf(name), i -> new TreeMap<>(pages.get(i)))
                 .compute(name, (key, old) -> service.orElse(null)));
         List<SortedMap<String, ServiceOutages>> all = new ArrayList<>(pages);
         copies.forEach(all::set);
-        return new OutageHistory(all, next);
+        return new OutageHistory(all, next, failures);
     }
 
     /** No result depends on the page that a service is in. */

@@ -38,7 +38,8 @@ final class Excerpt {
     /** @param readable what the caller may read of the document */
     static Snapshot of(Snapshot whole, Element readable, String caller) {
         Set<String> hidden = resources(whole.cib());
-        hidden.removeAll(resources(readable));
+        Set<String> visible = resources(readable);
+        hidden.removeAll(visible);
         Excerpt excerpt = new Excerpt(hidden);
         Element left = excerpt.withoutTraces(readable);
         boolean sayable = excerpt.state(excerpt.withoutTraces(whole.cib())).equals(excerpt.state(left));
@@ -55,7 +56,10 @@ final class Excerpt {
                 List.of(omitted),
                 sayable ? whole.agents() : new TreeMap<>(),
                 Optional.empty(),
-                whole.outages().restrictedTo(service -> sayable && isFullyReadable(whole, service, hidden)),
+                whole.outages()
+                        .restrictedTo(
+                                service -> sayable && isFullyReadable(whole, service, hidden),
+                                id -> sayable && visible.contains(id.value().replaceFirst(":\\d+$", ""))),
                 List.of());
         String refusal = "permission denied: " + caller
                 + " may read only a part of the cluster's state, so a status report would"

@@ -3,6 +3,8 @@ package org.systole.core.command.monitoring;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.OperationLine;
@@ -10,13 +12,11 @@ import org.systole.cib.report.Show;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.operation.FailedActions;
 import org.systole.core.command.session.Session;
+import org.systole.core.state.FailureLog;
 import org.systole.core.state.OutageRecord;
 import org.systole.core.state.outage.OutageData;
 
-/**
- * What happened lately, as far as the status remembers: the last operations of every resource on every node, and the
- * fencings, newest last.
- */
+/** The last operations of every resource on every node, the recorded failures and the fencings, newest last. */
 public final class Chronicle {
     private static final int SHOWN = 60;
     private static final int OUTAGES_SHOWN = 10;
@@ -29,17 +29,22 @@ public final class Chronicle {
     public static ExitCode print(Session session) {
         ClusterReport report = session.snapshot().report();
         List<Entry> entries = new ArrayList<>();
-        report.nodes()
-                .forEach(n -> n.history()
-                        .forEach(h -> h.operations().stream()
-                                .filter(o -> o.failed() || !o.task().equals("monitor"))
-                                .forEach(o -> entries.add(new Entry(
-                                        o.at(),
-                                        operation(o, h.resource(), n.name()),
-                                        o.task(),
-                                        h.resource(),
-                                        n.name(),
-                                        o.failed())))));
+        Set<Integer> failedCalls = new TreeSet<>();
+        for (ClusterReport.NodeLine node : report.nodes()) {
+            for (ClusterReport.ResourceHistory history : node.history()) {
+                for (OperationLine line : history.operations()) {
+                    if (line.failed()) {
+                        failedCalls.add(line.call());
+                    }
+                    if (line.failed() || !line.task().equals("monitor")) {
+                        entries.add(entry(line, history.resource(), node.name(), line.failed()));
+                    }
+                }
+            }
+        }
+        session.snapshot().outages().failures().all().stream()
+                .filter(failure -> !failedCalls.contains((int) failure.call()))
+                .forEach(failure -> entries.add(entry(failure)));
         report.fencing()
                 .forEach(f -> entries.add(new Entry(
                         f.ended() == 0 ? f.started() : f.ended(),
@@ -91,10 +96,27 @@ public final class Chronicle {
         }
     }
 
-    private static String operation(OperationLine o, String resource, String node) {
-        String outcome = o.pending() ? "in progress" : o.failed() ? "FAILED: " + FailedActions.result(o) : "ok";
-        return o.task() + " of " + resource + " on " + node + " " + outcome
+    private static Entry entry(FailureLog.Failure failure) {
+        OperationLine line = new OperationLine(
+                "",
+                failure.operation(),
+                0,
+                (int) failure.call(),
+                failure.rc(),
+                0,
+                failure.status().code(),
+                failure.reason(),
+                failure.at(),
+                failure.tookMillis(),
+                0);
+        return entry(line, failure.resource().value(), failure.node().value(), true);
+    }
+
+    private static Entry entry(OperationLine o, String resource, String node, boolean failed) {
+        String outcome = o.pending() ? "in progress" : failed ? "FAILED: " + FailedActions.result(o) : "ok";
+        String text = o.task() + " of " + resource + " on " + node + " " + outcome
                 + (o.reason().isEmpty() ? "" : ", " + o.reason())
                 + (o.pending() ? "" : " (" + o.tookMillis() + "ms)");
+        return new Entry(o.at(), text, o.task(), resource, node, failed);
     }
 }

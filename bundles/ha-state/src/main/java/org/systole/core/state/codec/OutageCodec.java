@@ -6,12 +6,16 @@ import static org.systole.core.state.StoredXml.number;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.state.ClusterShutdown;
+import org.systole.core.state.FailureLog;
 import org.systole.core.state.OutageContext;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.state.OutageRecord;
@@ -21,6 +25,7 @@ import org.systole.core.state.ServiceOutages;
 import org.systole.core.state.ServiceOutages.Current;
 import org.systole.core.state.ServiceOutages.Dropped;
 import org.systole.core.state.StoredXml;
+import org.systole.core.state.operation.OperationRecord;
 
 /** Writes an {@link OutageHistory} as its differences from another one: for a snapshot, from the empty history. */
 final class OutageCodec {
@@ -35,6 +40,7 @@ final class OutageCodec {
             children.add(
                     history.service(name).map(OutageCodec::write).orElseGet(() -> StoredXml.of("removed", "id", name)));
         }
+        children.addAll(write(history.failures(), base.failures()));
         if (children.isEmpty() && history.context().equals(base.context())) {
             return Stream.empty();
         }
@@ -49,9 +55,56 @@ final class OutageCodec {
                     SortedMap<String, Optional<ServiceOutages>> changes = new TreeMap<>();
                     root.children("removed").forEach(e -> changes.put(e.id(), Optional.empty()));
                     root.children("service").forEach(e -> changes.put(e.id(), Optional.of(service(e))));
-                    return base.with(changes, root.child("context").map(OutageCodec::context));
+                    return base.with(changes, root.child("context").map(OutageCodec::context))
+                            .withFailures(failures(root, base.failures()));
                 })
                 .orElse(base);
+    }
+
+    private static List<Element> write(FailureLog log, FailureLog base) {
+        if (log.equals(base)) {
+            return List.of();
+        }
+        Set<FailureLog.Failure> now = Set.copyOf(log.all());
+        Set<FailureLog.Failure> was = Set.copyOf(base.all());
+        return Stream.concat(
+                        base.only(failure -> !now.contains(failure)).all().stream()
+                                .map(failure -> StoredXml.of("dropped-failure", "call", failure.call())),
+                        log.only(failure -> !was.contains(failure)).all().stream()
+                                .map(OutageCodec::write))
+                .toList();
+    }
+
+    private static FailureLog failures(Element root, FailureLog base) {
+        Set<Long> dropped =
+                root.children("dropped-failure").map(e -> number(e, "call")).collect(Collectors.toSet());
+        return new FailureLog(Stream.concat(
+                        base.only(failure -> !dropped.contains(failure.call())).all().stream(),
+                        root.children("failure").map(OutageCodec::failure))
+                .toList());
+    }
+
+    private static Element write(FailureLog.Failure failure) {
+        return StoredXml.of("failure", "call", failure.call(), "at", failure.at(), "node", failure.node())
+                .with("resource", failure.resource().value())
+                .with("operation", failure.operation())
+                .with("status", failure.status().name())
+                .with("rc", String.valueOf(failure.rc()))
+                .with("took", String.valueOf(failure.tookMillis()))
+                .with("reason", failure.reason());
+    }
+
+    private static FailureLog.Failure failure(Element e) {
+        return new FailureLog.Failure(
+                number(e, "call"),
+                number(e, "at"),
+                StoredXml.node(e, "node"),
+                new ResourceId(need(e, "resource")),
+                need(e, "operation"),
+                OperationRecord.Ended.valueOf(need(e, "status")),
+                (int) number(e, "rc"),
+                number(e, "took"),
+                need(e, "reason"));
     }
 
     private static Element write(OutageContext context) {

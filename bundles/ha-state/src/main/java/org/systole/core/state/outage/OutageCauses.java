@@ -61,7 +61,7 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
             return outage.withCause(Cause.FENCED, shortened(node.node() + " " + node.why()));
         }
         if (entry instanceof Entry.Lost lost) {
-            return withLoss(outage, lost);
+            return withLoss(outage, lost.node() + " " + lost.why());
         }
         if (entry instanceof Entry.Joined) {
             return outage.withCause(Cause.NODE_LOST, node.node() + " has rebooted");
@@ -74,8 +74,8 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
         return outage.withCause(Cause.FAILURE, shortened(detail));
     }
 
-    static OutageRecord withLoss(OutageRecord outage, Entry.Lost lost) {
-        return outage.withCause(Cause.NODE_LOST, shortened(lost.node() + " " + lost.why()));
+    static OutageRecord withLoss(OutageRecord outage, String loss) {
+        return outage.withCause(Cause.NODE_LOST, shortened(loss));
     }
 
     private static String shortened(String text) {

@@ -1,6 +1,7 @@
 package org.systole.core.state.outage;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -13,9 +14,12 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.model.Position;
+import org.systole.core.state.ClusterShutdown;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryStamp;
+import org.systole.core.state.FailureLog;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OutageContext;
 import org.systole.core.state.OutageHistory;
@@ -69,6 +73,9 @@ public final class OutageRecorder {
             findReconfigured();
         }
         findChangedRecords();
+        if (entry instanceof Entry.Results results && before.level() >= LogLevel.FAILURE_HISTORY) {
+            recordFailures(results.node());
+        }
         if (loss().isPresent()) {
             history.services().stream()
                     .filter(service ->
@@ -82,6 +89,15 @@ public final class OutageRecorder {
             affected.forEach((service, records) -> update(rules, service, records, changes));
         }
         return history.with(changes, Optional.of(context));
+    }
+
+    private void recordFailures(NodeId node) {
+        after.node(node).failures().byResource().entrySet().stream()
+                .filter(last -> last.getValue().call() > before.calls())
+                .map(last -> FailureLog.Failure.of(node, last.getKey(), last.getValue()))
+                .sorted(Comparator.comparingLong(FailureLog.Failure::call))
+                .forEach(failure ->
+                        history = history.withFailures(history.failures().with(failure)));
     }
 
     /** One term has one leader process, so its monotonic clock shows whether the cluster time has jumped. */
@@ -164,11 +180,21 @@ public final class OutageRecorder {
         });
     }
 
-    /** The entry, if it has lost a node that was online and not shutting down. */
-    private Optional<Entry.Lost> loss() {
+    /** What has happened, if the entry shows the loss of a node that was online and not shutting down. */
+    private Optional<String> loss() {
+        if (entry instanceof Entry.Joined joined && before.level() >= LogLevel.REBOOT_IS_LOSS) {
+            NodeRecord was = before.node(joined.node());
+            // The nodes that shut down after the quorum has ended are still recorded as online.
+            boolean rebooted = before.outages().context().orElse(context).shutdown() == ClusterShutdown.NONE
+                    && was.online()
+                    && !was.draining()
+                    && after.node(joined.node()).isLiving(joined.incarnation())
+                    && was.incarnation().filter(joined.incarnation()::sameBoot).isEmpty();
+            return rebooted ? Optional.of(joined.node() + " has rebooted") : Optional.empty();
+        }
         if (entry instanceof Entry.Lost lost && !lost.running()) {
             NodeRecord was = before.node(lost.node());
-            return Optional.of(lost)
+            return Optional.of(lost.node() + " " + lost.why())
                     .filter(any -> was.online()
                             && !was.draining()
                             && !after.node(lost.node()).online());

@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
-import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OutageRecord;
@@ -77,13 +76,13 @@ final class OutageRules {
     }
 
     /** A service that has not begun to start has no record on its next node, which may be the one that is lost. */
-    ServiceOutages afterLoss(ServiceOutages service, Entry.Lost lost) {
+    ServiceOutages afterLoss(ServiceOutages service, String loss) {
         long lostAt = now - causes.stamp().silentMillis();
         return service.openOutage()
                 .filter(outage -> outage.planned() && !outage.phases().containsKey(Phase.STARTING))
                 .filter(outage -> outage.millis(lostAt) <= MAX_RECLASSIFIED_MILLIS)
                 .map(outage -> service.with(
-                        OutageCauses.withLoss(outage, lost).withPhaseOnce(Phase.DETECTED, now),
+                        OutageCauses.withLoss(outage, loss).withPhaseOnce(Phase.DETECTED, now),
                         service.current().orElseThrow().status()))
                 .orElse(service);
     }

@@ -19,6 +19,7 @@ import org.systole.cib.view.Turns;
 import org.systole.core.state.Availability;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.FailureLog;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
@@ -488,5 +489,48 @@ class OutageRecorderTest {
         assertThat(new String(changes, StandardCharsets.UTF_8)).containsOnlyOnce("<service ");
         assertThat(WorkerViewCodec.apply(copy, changes).outages().services())
                 .isEqualTo(story.history().services());
+    }
+
+    @Test
+    void aRebootThatWasNeverDeclaredALossMakesAPlannedOutageUnplanned() {
+        story.stopApp("n1");
+
+        cluster.after(3000).silent(3000).joined("n3", life("n3", 2, 2));
+
+        assertThat(story.outages("app")).containsExactly("unplanned node-lost n1> stopped=200 detected=3200 open");
+        assertThat(story.history().of("app").getFirst().detail()).isEqualTo("n3 has rebooted");
+    }
+
+    @Test
+    void failuresOutlastTheirRecoveryTheirNodeAndASnapshot() {
+        story.monitor("web", "n2", 7).run("stop", "web", "n2", 100);
+        cluster.intent("start", "web", "n2").result("web", "n2", 1);
+        story.run("stop", "web", "n2", 100);
+
+        cluster.joined("n2", life("n2", 2, 2)).restored();
+
+        assertThat(cluster.node("n2").failures().byResource()).isEmpty();
+        assertThat(story.history().failures().all())
+                .map(failure -> failure.operation() + " " + failure.resource() + " " + failure.node() + " " + failure.rc())
+                .containsExactly("monitor web n2 7", "start web n2 1");
+    }
+
+    @Test
+    void aCrashLoopDisplacesOnlyItsOwnFailuresAlsoOnAWorker() {
+        story.monitor("every", "n2", 7);
+        WorkerView sent = new WorkerView(cluster.state(), N1, Optional.empty());
+        ClusterState copy = WorkerViewCodec.apply(ClusterState.empty(), WorkerViewCodec.encode(sent, Optional.empty()));
+
+        for (int crash = 0; crash < FailureLog.MAX_FAILURES + 5; crash++) {
+            story.monitor("web", "n2", 7).run("stop", "web", "n2", 100).run("start", "web", "n2", 100);
+            WorkerView next = new WorkerView(cluster.state(), N1, Optional.of(sent));
+            copy = WorkerViewCodec.apply(copy, WorkerViewCodec.encode(next, Optional.of(sent)));
+            sent = next;
+        }
+
+        FailureLog failures = story.history().failures();
+        assertThat(failures.all()).hasSize(FailureLog.MAX_FAILURES);
+        assertThat(failures.all().getFirst().resource().value()).isEqualTo("every");
+        assertThat(copy.outages().failures()).isEqualTo(failures);
     }
 }
