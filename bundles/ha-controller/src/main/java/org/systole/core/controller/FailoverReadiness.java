@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.view.FenceAgentClass;
@@ -156,7 +158,7 @@ public final class FailoverReadiness {
                             "fencing is disabled, but only a fencing or 'systole fence confirm' releases the resources of a lost worker"));
         }
         String detection =
-                "detected in " + state.node(lost).deadtime().plusMillis(999).toSeconds() + " s, ";
+                "detected in " + deadtime(lost).plusMillis(999).toSeconds() + " s, ";
         if (!state.fencingEnabled() || (state.node(lost).harmless() && layout.isMajority(rest.nodes()::contains))) {
             return new Coverage(Optional.empty(), true, detection + "not fenced");
         }
@@ -173,6 +175,15 @@ public final class FailoverReadiness {
                                 + coverage.method()
                                 + (coverage.verified() ? "" : " (no device check yet)")
                                 + condition);
+    }
+
+    /** A node that has just joined has not published its own yet. */
+    private Duration deadtime(NodeId node) {
+        return Stream.concat(Stream.of(state.node(node)), state.nodes().values().stream())
+                .filter(record -> record.capabilities().pace().isPresent())
+                .findFirst()
+                .orElse(state.node(node))
+                .deadtime();
     }
 
     private Optional<Problem> quorum(Survivors rest) {

@@ -96,8 +96,7 @@ final class NodeLossForecasts {
     private boolean runsResources(String node) {
         if (active == null) {
             active = report.resources().stream()
-                    .filter(item -> !isConnection(item))
-                    .flatMap(item -> item.nodes().stream())
+                    .flatMap(NodeLossForecasts::nodesOf)
                     .collect(Collectors.toCollection(TreeSet::new));
         }
         return active.contains(node);
@@ -183,11 +182,11 @@ final class NodeLossForecasts {
         }
         for (Item item : report.resources()) {
             List<String> ids = item.instances().stream()
-                    .filter(i -> i.active() && !i.disabled() && !i.orphaned())
+                    .filter(i -> i.active() && !i.disabled() && !i.orphaned() && !isConnection(i))
                     .map(Instance::id)
                     .distinct()
                     .toList();
-            if (ids.isEmpty() || isConnection(item)) {
+            if (ids.isEmpty()) {
                 continue;
             }
             boolean promoted = item instanceof Clone clone
@@ -200,7 +199,7 @@ final class NodeLossForecasts {
                 byNode.get(cause).put(item.id(), next);
             }
             boolean independent = nodes.size() > 1 && domains().isEverywhere(item.id());
-            item.nodes().stream()
+            nodesOf(item)
                     .filter(nodes::contains)
                     .forEach(node -> byNode.get(node)
                             .put(
@@ -215,8 +214,16 @@ final class NodeLossForecasts {
     }
 
     /** The resource that declares a worker is only displayed on the coordinator. */
-    private static boolean isConnection(Item item) {
-        return item instanceof Instance instance && instance.agent().equals("ocf:pacemaker:remote");
+    private static boolean isConnection(Instance instance) {
+        return instance.agent().equals("ocf:pacemaker:remote");
+    }
+
+    private static Stream<String> nodesOf(Item item) {
+        return item.instances().stream()
+                .filter(instance -> !isConnection(instance))
+                .flatMap(instance -> instance.places().stream())
+                .map(ClusterReport.Place::node)
+                .distinct();
     }
 
     private Optional<String> blocker(String node, SortedMap<String, List<String>> destinations, Plan plan) {
@@ -226,7 +233,7 @@ final class NodeLossForecasts {
         List<Item> own = report.resources().stream()
                 .filter(item ->
                         destinations.containsKey(item.id()) && !domains().isEverywhere(item.id()))
-                .filter(item -> item.nodes().contains(node))
+                .filter(item -> nodesOf(item).anyMatch(node::equals))
                 .toList();
         if (own.stream().anyMatch(item -> !destinations.get(item.id()).isEmpty())) {
             return Optional.empty();

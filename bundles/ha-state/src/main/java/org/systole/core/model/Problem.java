@@ -1,5 +1,6 @@
 package org.systole.core.model;
 
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -8,6 +9,10 @@ import java.util.List;
  * @param subject the node, resource, device or alert; empty for the cluster
  */
 public record Problem(ProblemCode code, String subject, String cause, String remedy) {
+    /** The order of display on every interface: by group, and within one as the codes are declared. */
+    public static final Comparator<Problem> CAUSES_FIRST =
+            Comparator.comparing((Problem problem) -> problem.code().group()).thenComparing(Problem::code);
+
     public Problem withRemedy(String specific) {
         return new Problem(code, subject, cause, specific);
     }

@@ -7,10 +7,11 @@ import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
 /**
- * The kinds of problem, in the order of display. Their names are stable, and docs/reference/problems.md explains each.
+ * The kinds of problem. Their names are stable, and docs/reference/problems.md explains each.
  */
 public enum ProblemCode {
     NO_QUORUM(true, "Start the nodes that are down, or repair the network."),
+    PEER_AWAITED(true, "Start the other node, or repair the network to it."),
     NODE_UNCLEAN(true, "It may still be running its resources. Start it, or repair the network to it."),
     FENCING_BLOCKED(true, "For the attempts so far, run: systole fence history"),
     NODE_STALLED(true, "Check the CPU load, disk, network and log file of the node."),
@@ -63,6 +64,19 @@ public enum ProblemCode {
     /** Reported by a node of another version, without a code that this version knows. */
     OTHER(false, "Run systole status on that node.");
 
+    /** The groups in which problems are displayed, so that a cause precedes its effects. */
+    public enum Group {
+        /** Critical, and not merely a consequence. */
+        CAUSE,
+        /** A warning that can explain why a service is stopped, or has no target. */
+        POSSIBLE_CAUSE,
+        /** A service is down for a reason that the problem itself does not tell. */
+        OUTAGE,
+        OTHER_WARNING,
+        /** The next failure would not be survived. */
+        FAILOVER
+    }
+
     private final boolean critical;
     private final String remedy;
 
@@ -82,6 +96,22 @@ public enum ProblemCode {
     /** Whether a service is down or its data is at risk. Otherwise only redundancy or monitoring is affected. */
     public boolean critical() {
         return critical;
+    }
+
+    public Group group() {
+        return switch (this) {
+            case MAINTENANCE,
+                    REBOOT_HALTED,
+                    NODE_OFFLINE,
+                    NODE_STOPPING,
+                    LEFT_RUNNING,
+                    NODE_STANDBY,
+                    SECRET_MISSING,
+                    LEFTOVER_CONSTRAINT -> Group.POSSIBLE_CAUSE;
+            case RESOURCE_STOPPED, NO_PRIMARY -> Group.OUTAGE;
+            case FAILOVER_NO_QUORUM, FAILOVER_NO_FENCING, FAILOVER_NO_TARGET, FAILOVER_CHECK_FAILED -> Group.FAILOVER;
+            default -> critical ? Group.CAUSE : Group.OTHER_WARNING;
+        };
     }
 
     public String severity() {

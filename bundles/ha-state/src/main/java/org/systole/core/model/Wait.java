@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.systole.api.model.ResourceId;
 
 /**
  * A reason for which the coordinator postpones starts, a declaration of loss or a fencing. It has a deadline, or else
@@ -12,8 +13,19 @@ import java.util.Optional;
  * @param nodes the nodes that are waited for, or whose loss or fencing is postponed
  * @param deadline the cluster time at which it ends at the latest
  * @param remedy empty only if there is a deadline
+ * @param resources what the nodes may be running without a record, which the Raft log does not show
  */
-public record Wait(Kind kind, List<String> nodes, String reason, Optional<Instant> deadline, String remedy) {
+public record Wait(
+        Kind kind,
+        List<String> nodes,
+        String reason,
+        Optional<Instant> deadline,
+        String remedy,
+        List<ResourceId> resources) {
+
+    public Wait(Kind kind, List<String> nodes, String reason, Optional<Instant> deadline, String remedy) {
+        this(kind, nodes, reason, deadline, remedy, List.of());
+    }
     /** What is postponed. A start includes a promotion and a live migration, and a fencing includes an unfencing. */
     public enum Action {
         START,
@@ -41,9 +53,9 @@ public record Wait(Kind kind, List<String> nodes, String reason, Optional<Instan
         NEW_INCARNATION(Action.LOSS, null),
         WORKER_CONNECTING(Action.LOSS, null),
         MAINTENANCE(Action.LOSS, ProblemCode.NODE_OFFLINE),
-        LAST_VOTER(Action.LOSS, ProblemCode.TWO_NODE),
-        PEER_SHUT_DOWN(Action.LOSS, ProblemCode.TWO_NODE),
-        FENCE_LOOP(Action.LOSS, ProblemCode.TWO_NODE),
+        LAST_VOTER(Action.LOSS, ProblemCode.PEER_AWAITED),
+        PEER_SHUT_DOWN(Action.LOSS, ProblemCode.PEER_AWAITED),
+        FENCE_LOOP(Action.LOSS, ProblemCode.PEER_AWAITED),
         LEFT_RESOURCES(Action.LOSS, null),
         STALLED_MEMBER(Action.LOSS, ProblemCode.NODE_STALLED),
         CIRCUIT_BREAKER(Action.EXPULSION, ProblemCode.FENCING_BLOCKED),
@@ -68,6 +80,13 @@ public record Wait(Kind kind, List<String> nodes, String reason, Optional<Instan
             return action;
         }
 
+        public boolean postponesAllStarts() {
+            return switch (this) {
+                case QUORUM_REPORTS, QUORUM_GRACE, PEER_UNKNOWN, NEW_WORKERS, FEATURE_LEVEL -> true;
+                default -> false;
+            };
+        }
+
         public String key() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -76,6 +95,7 @@ public record Wait(Kind kind, List<String> nodes, String reason, Optional<Instan
     /** Without a remedy of its own, a wait that is a problem has that of the problem's code. */
     public Wait {
         nodes = List.copyOf(nodes);
+        resources = List.copyOf(resources);
         if (remedy.isEmpty() && deadline.isEmpty() && kind.code == null) {
             throw new IllegalArgumentException("a wait needs a deadline or a remedy: " + reason);
         }

@@ -222,7 +222,11 @@ public final class ServiceImpact {
         return !promotable
                 ? List.of()
                 : caused(Action.Operation.PROMOTE)
-                        .map(step -> "This change promotes " + step.resource() + " on " + step.node() + ".")
+                        .map(step -> "This change promotes " + step.resource()
+                                + (forecast(true).unknown().isEmpty()
+                                        ? " on " + step.node() + "."
+                                        : "; on which node is not known yet."))
+                        .distinct()
                         .toList();
     }
 

@@ -51,7 +51,9 @@ public final class PlanForecast implements Session.Forecast {
 
     @Override
     public Forecast after(Snapshot now, Scenario scenario) {
-        return now.live().map(live -> forecaster(live).of(scenario)).orElseGet(() -> ofDocument(now, scenario));
+        return now.live()
+                .map(live -> forecaster(live).of(scenario.withUnregisteredWorkers(now.waits())))
+                .orElseGet(() -> ofDocument(now, scenario));
     }
 
     private Forecast ofDocument(Snapshot now, Scenario scenario) {

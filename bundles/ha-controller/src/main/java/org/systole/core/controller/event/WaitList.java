@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Wait;
 import org.systole.core.model.Wait.Action;
@@ -39,7 +40,9 @@ public final class WaitList {
     private Map.Entry<List<String>, String> folded = Map.entry(List.of(), "");
 
     private record Cause(
-            Kind kind, String reason, Optional<Instant> deadline, String remedy, Predicate<Intent> starts) {}
+            Kind kind, String reason, Optional<Instant> deadline, String remedy,
+            Predicate<Intent> starts,
+            List<ResourceId> resources) {}
 
     public WaitList(Knowledge known) {
         this.known = known;
@@ -57,7 +60,7 @@ public final class WaitList {
     }
 
     public void addUntil(Instant end, Kind kind, Collection<NodeId> nodes, String reason) {
-        add(new Cause(kind, reason, Optional.of(end), "", ALL_STARTS), nodes);
+        add(new Cause(kind, reason, Optional.of(end), "", ALL_STARTS, List.of()), nodes);
     }
 
     /** Adds a wait without a deadline. An empty remedy stands for that of the kind's problem code. */
@@ -67,7 +70,15 @@ public final class WaitList {
 
     /** The same for only some starts. */
     public void add(Kind kind, Collection<NodeId> nodes, String reason, String remedy, Predicate<Intent> starts) {
-        add(new Cause(kind, reason, Optional.empty(), remedy, starts), nodes);
+        add(new Cause(kind, reason, Optional.empty(), remedy, starts, List.of()), nodes);
+    }
+
+    /** Adds a wait for resources that the node may be running without a record. */
+    public void addUnrecorded(NodeId node, List<ResourceId> resources, String reason, String remedy) {
+        Predicate<Intent> starts = intent -> intent.destination().isPresent()
+                && (intent.operation().equals("promote") || known.state.facts().exclusive(intent.resource()))
+                && resources.contains(intent.resource());
+        add(new Cause(Kind.UNRECORDED_RESOURCE, reason, Optional.empty(), remedy, starts, resources), List.of(node));
     }
 
     private void add(Cause cause, Collection<NodeId> nodes) {
@@ -103,6 +114,6 @@ public final class WaitList {
         }
         String remedy = cause.remedy().replace(NODES, names.size() == 1 ? names.get(0) : "NODE");
         String reason = cause.reason().replace(NODES, folded.getValue());
-        return new Wait(cause.kind(), names, reason, cause.deadline(), remedy);
+        return new Wait(cause.kind(), names, reason, cause.deadline(), remedy, cause.resources());
     }
 }

@@ -33,6 +33,7 @@ import org.systole.core.controller.planning.PlanMaker;
 import org.systole.core.controller.planning.PolicyBrain;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Leadership;
+import org.systole.core.model.Outsider;
 import org.systole.core.model.Position;
 import org.systole.core.model.View;
 import org.systole.core.model.Wait;
@@ -156,6 +157,11 @@ final class ForecastRun {
             deliver();
         }
         follow(real);
+        deliver();
+        scenario.incidents(Incident.UnregisteredWorker.class)
+                .filter(worker -> !state.nodes().containsKey(worker.node()))
+                .map(worker -> new Outsider(worker.node(), "", "", worker.resources()))
+                .forEach(outsider -> tellAll(new Event.OutsiderHeard(outsider)));
         deliver();
         warmingUp = false;
         scenario.configuration().ifPresent(configuration -> {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.core.model.Wait;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.KeptSecrets;
@@ -36,6 +37,18 @@ public record Scenario(Optional<Element> configuration, KeptSecrets secrets, Lis
 
     public Scenario losing(NodeId node) {
         return with(new Incident.Loss(node));
+    }
+
+    /** Adds the workers for whose resources the running coordinator waits. */
+    public Scenario withUnregisteredWorkers(List<Wait> waits) {
+        Scenario result = this;
+        for (Wait wait : waits) {
+            if (!wait.resources().isEmpty()) {
+                result = result.with(new Incident.UnregisteredWorker(
+                        new NodeId(wait.nodes().getFirst()), wait.resources()));
+            }
+        }
+        return result;
     }
 
     public <T extends Incident> Stream<T> incidents(Class<T> kind) {

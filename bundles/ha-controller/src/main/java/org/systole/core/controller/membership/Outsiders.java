@@ -13,7 +13,6 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.model.Outsider;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
-import org.systole.core.model.Wait;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
@@ -204,15 +203,8 @@ public final class Outsiders {
 
     private void addWait(WaitList waits, NodeId node, List<ResourceId> resources, String who, String remedy) {
         String names = resources.stream().map(ResourceId::value).collect(Collectors.joining(", "));
-        waits.add(
-                Wait.Kind.UNRECORDED_RESOURCE,
-                List.of(node),
-                who + ", but may be running " + names + ", which cannot start elsewhere",
-                remedy,
-                intent -> intent.destination().isPresent()
-                        && (intent.operation().equals("promote")
-                                || known.state.facts().exclusive(intent.resource()))
-                        && resources.contains(intent.resource()));
+        waits.addUnrecorded(
+                node, resources, who + ", but may be running " + names + ", which cannot start elsewhere", remedy);
     }
 
     public List<Problem> problems() {

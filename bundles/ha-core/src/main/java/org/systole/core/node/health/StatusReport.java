@@ -4,12 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.model.Problem;
@@ -63,7 +63,10 @@ record StatusReport(long appliedIndex, SortedMap<NodeId, Report> nodes) {
                         wait.deadline()
                                 .map(end -> String.valueOf(end.getEpochSecond()))
                                 .orElse(""))
-                .with("remedy", DiagnosticText.sanitize(wait.remedy()));
+                .with("remedy", DiagnosticText.sanitize(wait.remedy()))
+                .withChildren(wait.resources().stream()
+                        .map(resource -> Element.of("resource", "id", resource.value()))
+                        .toList());
     }
 
     private static List<Problem> truncate(NodeId node, List<Problem> problems) {
@@ -71,7 +74,7 @@ record StatusReport(long appliedIndex, SortedMap<NodeId, Report> nodes) {
             return problems;
         }
         List<Problem> sorted =
-                problems.stream().sorted(Comparator.comparing(Problem::code)).toList();
+                problems.stream().sorted(Problem.CAUSES_FIRST).toList();
         List<Problem> kept = new ArrayList<>(sorted.subList(0, MAX_PROBLEMS_PER_NODE - 1));
         kept.add(ProblemCode.STATUS_INCOMPLETE.of(
                 node, (problems.size() - kept.size()) + " more problems; run 'systole status' on " + node));
@@ -110,7 +113,10 @@ record StatusReport(long appliedIndex, SortedMap<NodeId, Report> nodes) {
                         line.attribute("until")
                                 .filter(end -> end.matches("[0-9]{1,15}"))
                                 .map(end -> Instant.ofEpochSecond(Long.parseLong(end))),
-                        line.attribute("remedy", "")));
+                        line.attribute("remedy", ""),
+                        line.children("resource")
+                                .map(resource -> new ResourceId(resource.id()))
+                                .toList()));
     }
 
     private static Problem problem(Element line, String node) {
