@@ -17,6 +17,7 @@ import org.systole.core.fencing.config.FencingRound;
 import org.systole.core.fencing.config.FencingTimes;
 import org.systole.core.fencing.config.FencingTopology.Level;
 import org.systole.core.fencing.config.FencingTopology.Levels;
+import org.systole.core.model.Incarnation;
 import org.systole.core.model.View;
 import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
@@ -123,7 +124,22 @@ public final class FencingAttempts {
             return target + " must be fenced, and no device can do that; waiting for its watchdog to reset it. If it"
                     + " is not reset, switch it off and run: systole fence confirm " + target;
         }
+        if (kind == Kind.OFF && runsAsAnotherMachine(target)) {
+            return target + " has started with other hardware, such as a new network card, or with a new installation,"
+                    + " so it counts as another machine. It joins when the previous one is known to be off, and no"
+                    + " node can fence that now. If it is the same machine and has rebooted, or the previous one has"
+                    + " no power, run: systole fence confirm " + target + " --is-off";
+        }
         return whyNoExecutor(target, levels, kind) + watchdogObstacle(target);
+    }
+
+    private boolean runsAsAnotherMachine(NodeId node) {
+        Incarnation present = view.members().get(node);
+        return present != null
+                && state.node(node)
+                        .incarnation()
+                        .filter(recorded -> !recorded.uuid().equals(present.uuid()))
+                        .isPresent();
     }
 
     /**

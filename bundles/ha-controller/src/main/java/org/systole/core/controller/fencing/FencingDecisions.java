@@ -12,6 +12,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.controller.event.WaitList;
+import org.systole.core.controller.membership.LastVoterWaits;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingRound;
 import org.systole.core.fencing.config.FencingRound.Try;
@@ -326,7 +327,9 @@ public final class FencingDecisions {
                 // The plan does not know why an operator has asked.
                 demand.filter(d -> !d.how().isEmpty() && !d.reason().isEmpty())
                         .map(Demand::reason)
-                        .orElse(fence.reason().isEmpty() ? record.why() : fence.reason()),
+                        .orElse(fence.reason().isEmpty() || LastVoterWaits.followsCleanRestart(record.why())
+                                ? record.why()
+                                : fence.reason()),
                 demand.map(Demand::who).orElse(""),
                 known.at(),
                 how.equals(FencingOrder.ON) ? FencingEffect.UNKNOWN : effect(next));

@@ -20,6 +20,9 @@ public final class LastVoterWaits {
     /** Longer than two slow boots. It ends, because an unreliable power supply causes the same history. */
     private static final Duration PAUSE = Duration.ofMinutes(30);
 
+    /** Ends the reason of a startup fencing that is no sign of a loop. */
+    static final String AFTER_CLEAN_RESTART = ", after a clean restart of its peer";
+
     private LastVoterWaits() {}
 
     public static void add(Knowledge known, NodeRecord peer, long startupEnds, WaitList waits) {
@@ -41,6 +44,11 @@ public final class LastVoterWaits {
                     + node;
             waits.addUntil(startupEnds, Kind.LAST_VOTER, List.of(node), reason);
         }
+    }
+
+    /** Whether a loss or a fencing with this reason follows a clean restart of the last voter. */
+    public static boolean followsCleanRestart(String reason) {
+        return reason.endsWith(AFTER_CLEAN_RESTART);
     }
 
     /** SBD, for example, cannot fence a node that is recorded as down. */
@@ -68,6 +76,7 @@ public final class LastVoterWaits {
                 .filter(attempt -> attempt.target().equals(peer.node())
                         && attempt.incarnation().equals(peer.incarnation())
                         && attempt.cuts()
+                        && !followsCleanRestart(attempt.reason())
                         && attempt.outcome() == Fencing.Outcome.CONFIRMED)
                 .toList();
         return fencings.stream()

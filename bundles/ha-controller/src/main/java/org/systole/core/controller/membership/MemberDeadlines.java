@@ -125,7 +125,10 @@ public final class MemberDeadlines {
             if (wait.lateMillis() == 0 || !isMember(node, wait)) {
                 return;
             }
-            boolean stalled = behind.contains(node) || wait.lateMillis() >= GRACE_MILLIS;
+            // A worker needs deadtime to notice that its voter is lost, and to turn to another.
+            long tolerated = known.state.isWorker(node) ? record.deadtime().toMillis() : 0;
+            boolean stalled = wait.lateMillis() > tolerated
+                    && (behind.contains(node) || wait.lateMillis() >= GRACE_MILLIS);
             if (!stalled && record.isLiving(known.view.members().get(node))) {
                 return;
             }

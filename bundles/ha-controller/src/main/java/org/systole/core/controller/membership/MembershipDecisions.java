@@ -15,6 +15,7 @@ import org.systole.core.model.Wait.Kind;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.StateCause;
 import org.systole.core.state.machine.Return;
 
 /** Compares the recorded members with the view, and proposes that nodes join or are declared lost. */
@@ -86,7 +87,8 @@ public final class MembershipDecisions {
             addWaits(record, since, workerDue);
             if (!waits.postpones(Action.LOSS, record.node())) {
                 String unseen = "was not seen within the startup timeout of "
-                        + known.settings.initdead().toSeconds() + " s";
+                        + known.settings.initdead().toSeconds() + " s"
+                        + (record.cause() == StateCause.PEER_RESTARTED ? LastVoterWaits.AFTER_CLEAN_RESTART : "");
                 declareLost(record, record.online() ? Return.ABSENT : unseen, false);
             }
         }

@@ -26,6 +26,7 @@ public final class OutstandingGrace {
     private final FencingDeviceCache devices = new FencingDeviceCache();
     private final SortedMap<NodeId, Long> endsMillis = new TreeMap<>();
     private ClusterState previous = ClusterState.empty();
+    private boolean hasHadQuorum;
 
     public OutstandingGrace(Knowledge known) {
         this.known = known;
@@ -44,6 +45,10 @@ public final class OutstandingGrace {
                     .forEach(node -> endsMillis.merge(node, known.nowMillis + left.toMillis(), Math::max));
         }
         previous = known.state;
+        hasHadQuorum |= known.quorate();
+        if (!hasHadQuorum && known.state.graceEnds() <= known.state.time()) {
+            endsMillis.clear(); // the replayed log shows that it was over before this process began
+        }
         endsMillis.values().removeIf(end -> known.nowMillis >= end);
     }
 

@@ -11,11 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.api.model.NodeId;
+import org.systole.cib.change.NodesChange;
 import org.systole.core.controller.CoordinatedCluster;
 import org.systole.core.controller.Members;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 
 class MemberDeadlinesTest {
     private static final String RESOURCES = "<nodes/><resources>" + CoordinatedCluster.DEVICE
@@ -154,5 +157,19 @@ class MemberDeadlinesTest {
         cluster.confirmFencings();
         assertThat(cluster.state().node(NODE1).incarnation().orElseThrow().uuid())
                 .isEqualTo("another-uuid");
+    }
+
+    @Test
+    void aWorkerHasItsDeadtimeToTurnToAnotherVoter() {
+        NodeId worker = new NodeId("io1");
+        CoordinatedCluster cluster = cluster();
+        cluster.members.apply(
+                new Entry.ChangeNodes(new NodesChange.AddWorkers(List.of(worker), false), "", "test", 100));
+        cluster.joins(worker)
+                .offers(worker, LogLevel.NEWEST, Capabilities.word(new NodesChange.Pace(1000, 12_000)))
+                .runFor(5);
+
+        assertThat(cluster.behind(worker).runFor(11).problems()).isEmpty();
+        assertThat(cluster.runFor(2).problems()).anyMatch(cause -> cause.startsWith("io1 does not keep up"));
     }
 }

@@ -2,9 +2,13 @@ package org.systole.core.controller.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.core.controller.CoordinatedCluster;
 import org.systole.core.controller.Members;
+import org.systole.core.controller.event.Knowledge;
+import org.systole.core.model.Leadership;
+import org.systole.core.state.ClusterState;
 
 class OutstandingGraceTest {
     private static final String GRACE = "no-quorum-grace=30s";
@@ -65,5 +69,24 @@ class OutstandingGraceTest {
         cluster.runFor(40).clearFencingHistory().restartCoordinator().cutOff(Members.NODE2);
 
         assertThat(starts()).isEqualTo(2);
+    }
+
+    @Test
+    void aChangeThatIsReplayedLongAfterwardsDelaysNothing() {
+        ClusterState first = cluster.state();
+        cluster.replace(CoordinatedCluster.options("stonith-enabled=false"));
+        ClusterState changed = cluster.state();
+        cluster.runFor(40).cutOff(Members.NODE2);
+        Knowledge known = cluster.members.known;
+        ClusterState latest = cluster.state();
+        known.leadership = Leadership.NONE;
+        OutstandingGrace restarted = new OutstandingGrace(known);
+
+        for (ClusterState replayed : List.of(first, changed, latest)) {
+            known.state = replayed;
+            restarted.update();
+        }
+
+        assertThat(cluster.members.waits(restarted::addStartWaits).all()).isEmpty();
     }
 }
