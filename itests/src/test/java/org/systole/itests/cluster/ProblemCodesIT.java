@@ -32,7 +32,7 @@ class ProblemCodesIT {
     private static final String FULL_MAP = MAP + "node3:plug-node3'";
 
     /**
-     * These need a PVFS2 set-up, further machines, a replaced Raft log, an unfinished upgrade, or last only for a
+     * These need a PVFS2 set-up, a pair, further machines, a replaced Raft log, an unfinished upgrade, or last only for a
      * moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent, and
      * {@link PossiblyActiveIT} the crash loop.
      */
@@ -41,6 +41,7 @@ class ProblemCodesIT {
             "duplicate-name",
             "failover-check-failed",
             "other",
+            "peer-awaited",
             "pvfs2-server-missing",
             "resource-crashing",
             "shared-file",

@@ -8,12 +8,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.model.Wait;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
 
 /** Steps of a plan in words. */
 public final class Steps {
+    private static final Set<Action.Operation> STARTS =
+            Set.of(Action.Operation.START, Action.Operation.PROMOTE, Action.Operation.MIGRATE_TO);
+
     private Steps() {}
 
     /** What the step does, such as {@code start web on node1}; empty for a step that does nothing. */
@@ -85,20 +90,31 @@ public final class Steps {
         if (!snapshot.quorate() && snapshot.keepsResources()) {
             return Plan.Step::inFlight;
         }
-        List<Action> notBegun = plan.steps().stream()
-                .filter(step -> step.action() instanceof Action.Fence fence && fence.cuts() && !step.inFlight())
+        boolean fencingBlocked = plan.steps().stream().anyMatch(step -> step.action() instanceof Action.Fence)
+                && snapshot.status().health().all().anyMatch(problem -> problem.code() == ProblemCode.FENCING_BLOCKED);
+        List<Wait> waits = snapshot.waits();
+        boolean startsWait = waits.stream().anyMatch(wait -> wait.kind().postponesAllStarts());
+        Set<Action> postponed = plan.steps().stream()
+                .filter(step -> !step.inFlight())
                 .map(Plan.Step::action)
-                .toList();
-        if (notBegun.isEmpty()
-                || snapshot.status()
-                        .health()
-                        .all()
-                        .noneMatch(problem -> problem.code() == ProblemCode.FENCING_BLOCKED)) {
+                .filter(action -> switch (action) {
+                    case Action.Fence fence -> fence.cuts() && (fencingBlocked || isLossPostponed(fence, waits));
+                    case Action.ResourceAction operation -> startsWait && STARTS.contains(operation.operation());
+                    default -> false;
+                })
+                .collect(Collectors.toSet());
+        if (postponed.isEmpty()) {
             return step -> true;
         }
         BitSet runnable = new BitSet();
-        plan.runnable(notBegun::contains).forEach(step -> runnable.set(step.id()));
+        plan.runnable(postponed::contains).forEach(step -> runnable.set(step.id()));
         return step -> runnable.get(step.id());
+    }
+
+    private static boolean isLossPostponed(Action.Fence fence, List<Wait> waits) {
+        return waits.stream()
+                .anyMatch(wait -> wait.kind().action() == Wait.Action.LOSS
+                        && wait.nodes().contains(fence.node().value()));
     }
 
     private static List<String> inOrder(Plan plan, Predicate<Plan.Step> isShown, Function<Plan.Step, String> text) {

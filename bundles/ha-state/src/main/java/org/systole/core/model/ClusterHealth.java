@@ -1,7 +1,6 @@
 package org.systole.core.model;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -12,14 +11,14 @@ import org.systole.api.cluster.ClusterProblem;
 /**
  * The verdict that every interface shows.
  *
- * @param problems most severe first
+ * @param problems in the order of {@link Problem#CAUSES_FIRST}
  * @param acknowledged further problems, which an operator has declared intended
  */
 public record ClusterHealth(List<Problem> problems, List<Problem> acknowledged) {
     public static ClusterHealth of(Collection<Problem> all, Predicate<Problem> isAcknowledged) {
         Map<Boolean, List<Problem>> parts = all.stream()
                 .distinct()
-                .sorted(Comparator.comparing(Problem::code))
+                .sorted(Problem.CAUSES_FIRST)
                 .collect(Collectors.partitioningBy(isAcknowledged));
         return new ClusterHealth(List.copyOf(parts.get(false)), List.copyOf(parts.get(true)));
     }

@@ -55,8 +55,7 @@ function begin({ sentence, object }) {
 }
 
 function problems() {
-  const all = part("problems") ?? [];
-  const found = [...all.filter((p) => p.critical), ...all.filter((p) => !p.critical)];
+  const found = part("problems") ?? [];
   const shown = allProblems ? found : found.slice(0, PROBLEMS);
   const cards = shown.map((p) => el("article", { class: p.critical ? "critical" : "" },
     el("h2", {}, begin(p)),

@@ -39,7 +39,7 @@ public final class Machine {
     Optional<Pace> pace = Optional.empty();
 
     /** Counts the machines that have had this name. */
-    int hardware;
+    public int hardware;
 
     /** The highest counter of an incarnation that the node's directory knows. */
     long counter;

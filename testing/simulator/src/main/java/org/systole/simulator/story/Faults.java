@@ -106,6 +106,10 @@ public final class Faults {
                 }
             });
         });
+        add("replace-card NODE", (cluster, given) -> {
+            cluster.reset(given.node(), "fault");
+            cluster.machine(given.node()).hardware++;
+        });
         add("reset-diskless NODE CLOCK-SECONDS", (cluster, given) -> {
             cluster.reset(given.node(), "fault");
             cluster.machine(given.node()).emptyDirectory();

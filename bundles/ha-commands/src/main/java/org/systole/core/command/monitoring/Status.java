@@ -32,6 +32,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.model.ClusterHealth;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.report.DrillConstraint;
 import org.systole.core.status.StatusModel.Forecast;
@@ -182,7 +183,14 @@ public final class Status {
 
     private String text() {
         StringBuilder text = new StringBuilder(verdict()).append('\n');
-        problemLines(health.problems()).forEach(line -> text.append("  ! " + line + "\n"));
+        Map<Boolean, List<Problem>> byIsCause = health.problems().stream()
+                .collect(Collectors.partitioningBy(
+                        problem -> problem.code().group().compareTo(ProblemCode.Group.OUTAGE) < 0));
+        problemLines(byIsCause.get(true)).forEach(line -> text.append("  ! " + line + "\n"));
+        waitLines(snapshot)
+                .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
+                .forEach(line -> text.append("WAIT   " + line + "\n"));
+        problemLines(byIsCause.get(false)).forEach(line -> text.append("  ! " + line + "\n"));
         problemLines(health.acknowledged()).forEach(line -> text.append("  acknowledged: " + line + "\n"));
         text.append(table()).append("NODES  ").append(nodes()).append('\n');
         // In a large cluster each node may have a fence device of its own.
@@ -199,9 +207,6 @@ public final class Status {
         doing().stream()
                 .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
                 .forEach(l -> text.append("DOING  ").append(l).append('\n'));
-        waitLines(snapshot)
-                .limit(folded ? MAX_FOLDED_LINES : Long.MAX_VALUE)
-                .forEach(line -> text.append("WAIT   " + line + "\n"));
         DrillConstraint.in(snapshot.cib().childOrEmpty("configuration"))
                 .ifPresent(drill -> text.append("NOTE   a drill of " + drill.service() + " is in progress on "
                         + drill.owner() + "; to end it, run: systole resource clear " + drill.service() + "\n"));
