@@ -32,8 +32,8 @@ class ProblemCodesIT {
     private static final String FULL_MAP = MAP + "node3:plug-node3'";
 
     /**
-     * These need a PVFS2 set-up, a pair, further machines, a replaced Raft log, an unfinished upgrade, or last only for a
-     * moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent, and
+     * These need a PVFS2 set-up, a pair, further machines, a replaced Raft log, an unfinished upgrade, or last
+     * only for a moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent, and
      * {@link PossiblyActiveIT} the crash loop.
      */
     private static final List<String> NOT_PROVOKED = List.of(

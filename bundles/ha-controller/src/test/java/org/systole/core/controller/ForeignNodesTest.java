@@ -87,7 +87,8 @@ class ForeignNodesTest {
     void anEarlierVersionThatRefersIntoTheEntryOfARemovedNodeCanBeRestored() {
         Element earlier = Members.xml("""
                 <configuration><crm_config/><nodes>
-                <node id='1' uname='node1'><instance_attributes id='own'><nvpair id-ref='rack'/></instance_attributes></node>
+                <node id='1' uname='node1'>
+                <instance_attributes id='own'><nvpair id-ref='rack'/></instance_attributes></node>
                 <node id='2' uname='node2'><instance_attributes id-ref='shared'/></node>
                 <node id='3' uname='node3'><instance_attributes id-ref='shared'/></node>
                 <node id='4' uname='node4'>

@@ -26,8 +26,8 @@ public final class OutageHistory {
     static final int MIN_PER_SERVICE = 2;
     private static final int PAGES = 128;
 
-    public static final OutageHistory NONE =
-            new OutageHistory(Collections.nCopies(PAGES, Collections.emptySortedMap()), Optional.empty(), FailureLog.NONE);
+    public static final OutageHistory NONE = new OutageHistory(
+            Collections.nCopies(PAGES, Collections.emptySortedMap()), Optional.empty(), FailureLog.NONE);
 
     private final List<SortedMap<String, ServiceOutages>> pages;
     private final Optional<OutageContext> context;

@@ -511,7 +511,8 @@ class OutageRecorderTest {
 
         assertThat(cluster.node("n2").failures().byResource()).isEmpty();
         assertThat(story.history().failures().all())
-                .map(failure -> failure.operation() + " " + failure.resource() + " " + failure.node() + " " + failure.rc())
+                .map(failure ->
+                        failure.operation() + " " + failure.resource() + " " + failure.node() + " " + failure.rc())
                 .containsExactly("monitor web n2 7", "start web n2 1");
     }
 
