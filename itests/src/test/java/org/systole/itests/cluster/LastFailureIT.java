@@ -179,10 +179,11 @@ class LastFailureIT {
 
     private void awaitNoFailure() {
         for (String command : DISPLAYS) {
-            // The record of the outage stays.
+            if (command.equals("systole history")) {
+                continue; // it keeps every failure
+            }
             await().atMost(TestCluster.LIMIT)
-                    .untilAsserted(() -> assertThat(
-                                    cluster.run("node1", command).text().replaceFirst("(?s)\\nOutages:.*", ""))
+                    .untilAsserted(() -> assertThat(cluster.run("node1", command).text())
                             .as(command)
                             .doesNotContain("cannot log in", "timed out", "Timed Out", "_last_failure_0"));
         }
