@@ -32,8 +32,8 @@ class ProblemCodesIT {
     private static final String FULL_MAP = MAP + "node3:plug-node3'";
 
     /**
-     * These need a PVFS2 set-up, further machines, a replaced Raft log, an unfinished upgrade, or last only for a
-     * moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent,
+     * These need a PVFS2 set-up, a pair, further machines, a replaced Raft log, an unfinished upgrade, or last
+     * only for a moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent,
      * {@link PossiblyActiveIT} the crash loop, and {@link RebootIT} the unreachable service, with a second network.
      * {@link FailoverEvidenceIT} has the failed disk and the unfenced mount.
      */
@@ -44,6 +44,7 @@ class ProblemCodesIT {
             "failover-check-failed",
             "failover-unchecked",
             "other",
+            "peer-awaited",
             "pvfs2-server-missing",
             "resource-crashing",
             "resource-unreachable",

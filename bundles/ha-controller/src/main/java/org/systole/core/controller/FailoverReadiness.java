@@ -1,5 +1,6 @@
 package org.systole.core.controller;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.view.FenceAgentClass;
@@ -180,7 +182,7 @@ public final class FailoverReadiness {
                             "fencing is disabled, but only a fencing or 'systole fence confirm' releases the resources of a lost worker"));
         }
         String detection =
-                "detected in " + state.node(lost).deadtime().plusMillis(999).toSeconds() + " s, ";
+                "detected in " + deadtime(lost).plusMillis(999).toSeconds() + " s, ";
         if (!state.fencingEnabled() || (state.node(lost).harmless() && layout.isMajority(rest.nodes()::contains))) {
             return new Coverage(Optional.empty(), true, detection + "not fenced");
         }
@@ -210,6 +212,15 @@ public final class FailoverReadiness {
                 : ProblemCode.FAILOVER_NO_QUORUM.of(
                         "", "one more failure would end the quorum, because " + nodes + " cannot write to disk");
         return problem.withRemedy("Repair the disk of " + nodes + ".");
+    }
+
+    /** A node that has just joined has not published its own yet. */
+    private Duration deadtime(NodeId node) {
+        return Stream.concat(Stream.of(state.node(node)), state.nodes().values().stream())
+                .filter(record -> record.capabilities().pace().isPresent())
+                .findFirst()
+                .orElse(state.node(node))
+                .deadtime();
     }
 
     private Optional<Problem> quorum(Survivors rest) {
