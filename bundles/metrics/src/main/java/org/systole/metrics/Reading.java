@@ -33,8 +33,7 @@ record Reading(
     record Copy(Instance instance, String group, String copyOf) {
         /** Whether it does its work on that node; what an unclean node does, nobody knows. */
         boolean runsOn(String node) {
-            return instance.places().stream()
-                    .anyMatch(p -> p.node().equals(node) && p.serves());
+            return instance.places().stream().anyMatch(p -> p.node().equals(node) && p.serves());
         }
 
         String primitive() {

@@ -45,7 +45,8 @@ class FailoverEvidenceIT {
             try (frozen) {
                 await().atMost(ABOUT_A_MINUTE)
                         .pollInterval(Duration.ofSeconds(2))
-                        .untilAsserted(() -> assertThat(cluster.run("node2", "systole status").text())
+                        .untilAsserted(() -> assertThat(
+                                        cluster.run("node2", "systole status").text())
                                 .contains("disk-failed:node1", "has not finished"));
             }
             expect(cluster, "HEALTHY");

@@ -183,9 +183,10 @@ class LastFailureIT {
                 continue; // it keeps every failure
             }
             await().atMost(TestCluster.LIMIT)
-                    .untilAsserted(() -> assertThat(cluster.run("node1", command).text())
-                            .as(command)
-                            .doesNotContain("cannot log in", "timed out", "Timed Out", "_last_failure_0"));
+                    .untilAsserted(
+                            () -> assertThat(cluster.run("node1", command).text())
+                                    .as(command)
+                                    .doesNotContain("cannot log in", "timed out", "Timed Out", "_last_failure_0"));
         }
     }
 

@@ -153,9 +153,11 @@ class SoundSetupsIT {
                         resource create data Filesystem device=/dev/disk/by-label/label1 directory=/san/1
                         constraint order data then site
                         constraint colocation data with site"""),
-                new Setup("a service that a rule pins to a node", VIP
-                        + "constraint location site rule score=500 '#uname' eq node1\n"
-                        + "constraint location site rule score=-INFINITY defined retired"),
+                new Setup(
+                        "a service that a rule pins to a node",
+                        VIP
+                                + "constraint location site rule score=500 '#uname' eq node1\n"
+                                + "constraint location site rule score=-INFINITY defined retired"),
                 new Setup("a service that follows a link monitor", VIP + """
                         resource create link ethmonitor interface=eth0
                         clone create link
@@ -164,8 +166,7 @@ class SoundSetupsIT {
                         property set symmetric-cluster=false
                         constraint location site prefers node1=200 node2=0
                         constraint location service prefers node1=0
-                        constraint location power prefers node1=0 node2=0""")
-                        .onNodes("", "systole property set symmetric-cluster=true"));
+                        constraint location power prefers node1=0 node2=0""").onNodes("", "systole property set symmetric-cluster=true"));
     }
 
     @BeforeAll

@@ -27,9 +27,10 @@ record DiskCheck(Call call, Source source) {
     Result check(MountTable table) throws InterruptedException {
         DiskTree disks = new DiskTree(call.machine().sys());
         String disk = disks.disk(source.device());
-        Optional<String> unreachable = lostPaths().or(() -> disks.multipath(disk)
-                .filter(disks::hasNoWorkingPath)
-                .map(multipath -> "has no working path (" + multipath + ")"));
+        Optional<String> unreachable = lostPaths()
+                .or(() -> disks.multipath(disk)
+                        .filter(disks::hasNoWorkingPath)
+                        .map(multipath -> "has no working path (" + multipath + ")"));
         if (unreachable.isPresent()) {
             return failed(unreachable.get());
         }
@@ -43,7 +44,8 @@ record DiskCheck(Call call, Source source) {
             }
         }
         Duration limit = call.endBy().within(READ_LIMIT).left();
-        Optional<Optional<String>> read = call.steps().take("read", () -> call.accesses().run(limit, this::read));
+        Optional<Optional<String>> read =
+                call.steps().take("read", () -> call.accesses().run(limit, this::read));
         return read.isEmpty()
                 ? failed("does not respond to a read within " + limit.toMillis() + " ms")
                 : read.get().map(this::unreadable).orElseGet(call.steps()::ok);

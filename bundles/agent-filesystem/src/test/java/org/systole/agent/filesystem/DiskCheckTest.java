@@ -106,8 +106,7 @@ class DiskCheckTest {
         try {
             array.hold("sh", "-c", "echo ready; exec dd if=/dev/zero of=" + device + " bs=4096 count=1 oflag=direct");
             AgentCalls impatient = calls.within(Duration.ofSeconds(1));
-            await().atMost(LoopDisk.LONG)
-                    .until(() -> check(impatient).reason().contains("does not respond to a read"));
+            await().atMost(LoopDisk.LONG).until(() -> check(impatient).reason().contains("does not respond to a read"));
 
             for (int i = 0; i < 3; i++) {
                 Result result = check(impatient);
@@ -149,7 +148,8 @@ class DiskCheckTest {
 
         Result result = check(calls);
 
-        assertThat(SkippedValidation.is(result.status().code(), result.reason())).isTrue();
+        assertThat(SkippedValidation.is(result.status().code(), result.reason()))
+                .isTrue();
         assertThat(result.reason()).contains(reason);
     }
 
@@ -184,6 +184,7 @@ class DiskCheckTest {
         Result result =
                 new DiskCheck(call, new Source(Source.Kind.BLOCK, device, "", "")).unreadable("Invalid exchange");
 
-        assertThat(SkippedValidation.is(result.status().code(), result.reason())).isTrue();
+        assertThat(SkippedValidation.is(result.status().code(), result.reason()))
+                .isTrue();
     }
 }

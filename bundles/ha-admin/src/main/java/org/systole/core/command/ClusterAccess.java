@@ -329,7 +329,9 @@ public interface ClusterAccess {
 
         /** What the members have reported. {@link #status} has all problems. */
         public List<Problem> problems() {
-            return source.input().reported().stream().sorted(Problem.CAUSES_FIRST).toList();
+            return source.input().reported().stream()
+                    .sorted(Problem.CAUSES_FIRST)
+                    .toList();
         }
 
         /** What the coordinator postpones, and why. */

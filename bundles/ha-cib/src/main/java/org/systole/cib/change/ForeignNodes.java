@@ -55,14 +55,13 @@ public final class ForeignNodes {
         formerWorkers.removeAll(WorkerDeclarations.connections(present));
         entries.stream().filter(ForeignNodes::isRemote).map(ForeignNodes::name).forEach(formerWorkers::remove);
         Element pruned = WorkerDeclarations.withoutConnections(earlier, formerWorkers);
-        Element rest = pruned
-                .mapChildren(section -> section.name().equals("nodes")
-                        ? section.mapChildren(node -> entries.stream()
-                                .filter(entry -> name(entry).equals(name(node)))
-                                .findFirst()
-                                .map(entry -> withIdentityOf(entry, node))
-                                .orElse(null))
-                        : section);
+        Element rest = pruned.mapChildren(section -> section.name().equals("nodes")
+                ? section.mapChildren(node -> entries.stream()
+                        .filter(entry -> name(entry).equals(name(node)))
+                        .findFirst()
+                        .map(entry -> withIdentityOf(entry, node))
+                        .orElse(null))
+                : section);
         return NodeEntryReferences.resolved(pruned, rest);
     }
 

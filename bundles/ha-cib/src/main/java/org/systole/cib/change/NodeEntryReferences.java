@@ -59,7 +59,9 @@ public final class NodeEntryReferences {
     private static Element withDefinitions(Element parent, Map<String, Element> undefined, Set<String> moving) {
         return parent.mapChildren(child -> {
             Element definition = undefined.remove(child.attribute("id-ref", ""));
-            if (definition == null && moving.contains(child.id()) && IdScope.key(child).isPresent()) {
+            if (definition == null
+                    && moving.contains(child.id())
+                    && IdScope.key(child).isPresent()) {
                 definition = undefined.remove(child.id());
                 if (definition == null) {
                     return Element.of(child.name(), "id-ref", child.id());

@@ -261,8 +261,8 @@ final class RebootClaims {
         List<Problem> problems = new ArrayList<>();
         for (Map<NodeId, Refusal> all : List.of(refusals, uncontrolled)) {
             all.entrySet()
-                    .removeIf(entry ->
-                            now - entry.getValue().nanos() >= REPORTED_FOR.toNanos() || !state.isWorker(entry.getKey()));
+                    .removeIf(entry -> now - entry.getValue().nanos() >= REPORTED_FOR.toNanos()
+                            || !state.isWorker(entry.getKey()));
         }
         uncontrolled.forEach((node, refusal) -> problems.add(ProblemCode.DUPLICATE_NAME
                 .of(node, uncontrolledCause("the machine at " + refusal.address(), node))

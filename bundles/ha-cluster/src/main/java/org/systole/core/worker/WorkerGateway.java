@@ -1,6 +1,5 @@
 package org.systole.core.worker;
 
-import org.systole.core.state.DuplicateMachines;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -32,6 +31,7 @@ import org.systole.core.model.Problem;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;

@@ -181,8 +181,7 @@ public final class FailoverReadiness {
                             "",
                             "fencing is disabled, but only a fencing or 'systole fence confirm' releases the resources of a lost worker"));
         }
-        String detection =
-                "detected in " + deadtime(lost).plusMillis(999).toSeconds() + " s, ";
+        String detection = "detected in " + deadtime(lost).plusMillis(999).toSeconds() + " s, ";
         if (!state.fencingEnabled() || (state.node(lost).harmless() && layout.isMajority(rest.nodes()::contains))) {
             return new Coverage(Optional.empty(), true, detection + "not fenced");
         }

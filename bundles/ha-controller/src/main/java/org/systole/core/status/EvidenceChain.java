@@ -27,8 +27,11 @@ import org.systole.core.state.secret.MissingSecrets;
 
 /** The conditions of a service's failover, on its own node and on each target, with what is known of each. */
 public final class EvidenceChain {
-    /** A member reports its problems every two seconds, and notices a lost carrier or a failed write within five. */
+    /** A member notices a lost carrier within five seconds, and its reports take a moment. */
     private static final Duration REPORTED = Duration.ofSeconds(10);
+
+    /** It tests its disk every 15 s, and allows 20 s for that. */
+    private static final Duration WRITTEN = Duration.ofSeconds(40);
 
     private final FailoverReadiness readiness;
     private final ClusterState state;
@@ -128,7 +131,8 @@ public final class EvidenceChain {
                 .filter(report -> report.ok()
                         && report.nodes().contains(node)
                         && !report.node().equals(node))
-                .filter(report -> state.fencingEnabled() && state.node(report.node()).online())
+                .filter(report ->
+                        state.fencingEnabled() && state.node(report.node()).online())
                 .map(DeviceReport::at)
                 .min(Comparator.naturalOrder())
                 .map(at -> Duration.ofSeconds(Math.max(1, readiness.time() - at)));
@@ -166,7 +170,7 @@ public final class EvidenceChain {
 
     private void addTarget(Place place, List<Primitive> primitives) {
         String name = place.node.node().value();
-        Optional<Problem> stalled = problem(Set.of(ProblemCode.NODE_STALLED), name);
+        Optional<Problem> stalled = problem(Set.of(ProblemCode.NODE_STALLED, ProblemCode.DISK_FAILED), name);
         Optional<Problem> silent = problems.stream()
                 .filter(problem -> problem.code() == ProblemCode.STATUS_INCOMPLETE)
                 .findFirst();
@@ -175,7 +179,7 @@ public final class EvidenceChain {
         } else if (silent.isPresent()) {
             place.add("node", Verdict.UNKNOWN, silent.get().cause());
         } else {
-            place.add("node", Verdict.CONFIRMED, "it responds, and can write", REPORTED);
+            place.add("node", Verdict.CONFIRMED, "it responds, and can write", WRITTEN);
         }
         addCarrier(place, primitives);
         addSoftware(place, primitives);
@@ -184,12 +188,14 @@ public final class EvidenceChain {
 
     private Optional<Problem> problem(Set<ProblemCode> codes, String subject) {
         return problems.stream()
-                .filter(problem -> codes.contains(problem.code()) && problem.subject().equals(subject))
+                .filter(problem ->
+                        codes.contains(problem.code()) && problem.subject().equals(subject))
                 .findFirst();
     }
 
     private void addCarrier(Place place, List<Primitive> primitives) {
-        for (Primitive address : primitives.stream().filter(LostCarriers::isAddress).toList()) {
+        for (Primitive address :
+                primitives.stream().filter(LostCarriers::isAddress).toList()) {
             String device = LostCarriers.of(place.node).get(address.id());
             if (device != null) {
                 place.add("network", Verdict.FAILED, "device " + device + " of " + address.id() + " has no carrier");
@@ -234,7 +240,10 @@ public final class EvidenceChain {
         } else if (finding.filter(TargetChecks.Finding::failed).isPresent()) {
             place.add("check", Verdict.FAILED, id + " fails" + finding.get().detail());
         } else if (finding.isPresent()) {
-            place.add("check", Verdict.UNKNOWN, id + " cannot be checked" + finding.get().detail());
+            place.add(
+                    "check",
+                    Verdict.UNKNOWN,
+                    id + " cannot be checked" + finding.get().detail());
         } else if (checks.unchecked().contains(node)) {
             place.add("check", Verdict.UNKNOWN, "the probe or check of " + id + " may be outstanding");
         } else {

@@ -1,7 +1,5 @@
 package org.systole.core.status;
 
-import org.systole.cib.view.resource.Primitive;
-import org.systole.api.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +8,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.systole.api.model.NodeId;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.core.model.SharedFileReport;
 import org.systole.core.state.ClusterState;
 

@@ -1,15 +1,12 @@
 package org.systole.core.status;
 
-import org.systole.core.state.report.TargetChecks;
-import org.systole.core.model.NodeRanges;
-import org.systole.api.model.ResourceId;
-import java.util.Set;
 import static org.systole.core.controller.forecast.Forecast.NODE_CHOICE;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -18,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Item;
@@ -31,11 +29,13 @@ import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.controller.fencing.FencingReadiness.Coverage;
 import org.systole.core.controller.forecast.AgentElections;
 import org.systole.core.model.ClusterHealth;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
 import org.systole.core.model.Wait;
 import org.systole.core.state.OutageHistory;
+import org.systole.core.state.report.TargetChecks;
 import org.systole.core.state.report.TargetChecks.Finding;
 import org.systole.core.state.secret.MissingSecrets;
 
@@ -99,7 +99,7 @@ public final class StatusModel {
      * @param method how the failure is detected and the node is fenced, and how long that takes
      * @param destinations the affected resources with their nodes afterwards, or none
      * @param failedChecks those of the affected resources on their destinations, where they would still be tried
-     * @param fileRisk why a shared file on a destination would keep an affected resource from working, or why a file
+     * @param fileRisk why a file or a disk on a destination would keep an affected resource from working, or why a file
      *     system could be mounted twice
      * @param unknown why the forecast cannot tell the outcome
      * @param down the services that should run, and are stopped before the loss already
@@ -309,7 +309,8 @@ public final class StatusModel {
 
     private List<Problem> withUnfencedMounts() {
         return limited(
-                onlineNodes().stream().flatMap(node -> unfencedMounts(node, ifLost(node).destinations())),
+                onlineNodes().stream()
+                        .flatMap(node -> unfencedMounts(node, ifLost(node).destinations())),
                 MAX_FAILED_CHECKS,
                 "further file systems that could be mounted twice: ");
     }
@@ -416,7 +417,7 @@ public final class StatusModel {
                 destinations,
                 lost,
                 failedChecks(destinations),
-                fileRisk(node, destinations),
+                fileRisk(node, destinations).or(() -> targetWithFailedDisk(destinations)),
                 byIsChoice.get(false).stream().findFirst().or(() -> uncheckedTargets(destinations)),
                 health.problems().stream()
                         .filter(problem -> DOWN.contains(problem.code()))
@@ -424,6 +425,15 @@ public final class StatusModel {
                         .filter(subject -> !subject.isEmpty())
                         .distinct()
                         .toList());
+    }
+
+    /** It is no worse a choice for the scheduler, because it cannot write that to the Raft log. */
+    private Optional<String> targetWithFailedDisk(SortedMap<String, List<String>> destinations) {
+        return live.flatMap(readiness -> destinations.values().stream()
+                        .flatMap(List::stream)
+                        .filter(node -> readiness.cannotWrite(new NodeId(node)))
+                        .findFirst())
+                .map(node -> "the target " + node + " cannot write to its disk");
     }
 
     private Optional<String> uncheckedTargets(SortedMap<String, List<String>> destinations) {

@@ -48,6 +48,9 @@ final class UnfencedMounts {
                         && FileSystemTypes.isForOneMachine(
                                 parameters.getOrDefault("fstype", "").strip(),
                                 parameters.getOrDefault("device", "").strip(),
-                                List.of(parameters.getOrDefault("options", "").strip().split(",", -1))));
+                                List.of(parameters
+                                        .getOrDefault("options", "")
+                                        .strip()
+                                        .split(",", -1))));
     }
 }

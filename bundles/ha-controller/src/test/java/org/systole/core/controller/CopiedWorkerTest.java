@@ -1,21 +1,21 @@
 package org.systole.core.controller;
 
-import org.systole.core.controller.forecast.Scenario;
-import org.systole.core.controller.forecast.Forecaster;
-import org.systole.core.controller.forecast.Forecast;
-import org.systole.core.state.DuplicateMachines;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.controller.CoordinatedCluster.options;
 import static org.systole.core.controller.Members.NODE1;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange;
+import org.systole.core.controller.forecast.Forecast;
+import org.systole.core.controller.forecast.Forecaster;
+import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.model.Incarnation;
 import org.systole.core.state.Capabilities;
+import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 
@@ -80,8 +80,10 @@ class CopiedWorkerTest {
         cluster.confirmFencings().runFor(120);
 
         assertThat(cluster.state().node(WORKER).online()).isFalse();
-        assertThat(DuplicateMachines.isUncontrolled(cluster.state(), WORKER, boot(2))).isTrue();
-        assertThat(DuplicateMachines.isUncontrolled(cluster.state(), WORKER, boot(3))).isFalse();
+        assertThat(DuplicateMachines.isUncontrolled(cluster.state(), WORKER, boot(2)))
+                .isTrue();
+        assertThat(DuplicateMachines.isUncontrolled(cluster.state(), WORKER, boot(3)))
+                .isFalse();
         assertThat(cluster.problems()).isEmpty();
     }
 
@@ -97,7 +99,8 @@ class CopiedWorkerTest {
         cluster.off.removeIf(_ -> !staysOff);
 
         assertThat(cluster.runFor(10).state().node(WORKER).isLiving(boot(3))).isEqualTo(!staysOff);
-        assertThat(DuplicateMachines.isUncontrolled(cluster.state(), WORKER, boot(3))).isEqualTo(staysOff);
+        assertThat(DuplicateMachines.isUncontrolled(cluster.state(), WORKER, boot(3)))
+                .isEqualTo(staysOff);
     }
 
     @Test

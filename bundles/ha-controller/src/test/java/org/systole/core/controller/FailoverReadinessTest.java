@@ -90,7 +90,10 @@ class FailoverReadinessTest {
     }
 
     private void readAsOff(String device, NodeId executor, long at, NodeId... off) {
-        String digest = FencingDevices.of(cluster.known.state).device(device).orElseThrow().digest();
+        String digest = FencingDevices.of(cluster.known.state)
+                .device(device)
+                .orElseThrow()
+                .digest();
         DeviceReport report = new DeviceReport(
                 device, executor, digest, true, new TreeSet<>(Members.NODES), "", at, new TreeSet<>(List.of(off)));
         cluster.apply(new Entry.DevicesProved(executor, Members.life(executor), List.of(report), at));

@@ -97,7 +97,8 @@ class ForeignNodesTest {
                 <acls><acl_role id='role'><acl_permission id='gone' kind='write' reference='size'/>
                 <acl_permission id='kept' kind='deny' reference='rack'/></acl_role></acls></configuration>""");
 
-        Element restored = ForeignNodes.withPresentNodes(earlier, cluster.state().configuration());
+        Element restored =
+                ForeignNodes.withPresentNodes(earlier, cluster.state().configuration());
 
         assertThat(restored.descendants().map(Element::id))
                 .containsOnlyOnce("shared", "rack", "kept")

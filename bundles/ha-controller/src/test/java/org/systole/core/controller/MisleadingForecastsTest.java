@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.change.NodesChange;
 import org.systole.core.controller.forecast.Forecaster;
 import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.controller.membership.Outsiders;
@@ -13,7 +14,6 @@ import org.systole.core.model.Outsider;
 import org.systole.core.model.Wait;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.LogLevel;
-import org.systole.cib.change.NodesChange;
 
 /** Forecasts agree with the cluster where the resource records alone would mislead them. */
 class MisleadingForecastsTest {

@@ -90,7 +90,8 @@ public record DeviceProof(boolean ok, SortedSet<NodeId> nodes, String said, Sort
     private static SortedSet<NodeId> off(Device device, SortedSet<NodeId> read, Outcome outcome) {
         TreeSet<NodeId> off = new TreeSet<>(read);
         off.removeIf(node -> device.plugsOf(node).isEmpty()
-                || !device.plugsOf(node).stream().allMatch(plug -> outcome.observed().get(plug) == PowerState.OFF));
+                || !device.plugsOf(node).stream()
+                        .allMatch(plug -> outcome.observed().get(plug) == PowerState.OFF));
         return off;
     }
 

@@ -45,8 +45,8 @@ public final class DiskWriteCheck implements NodeServices.Service {
     private final Path var;
     private final NodeTimer timer;
     private final Write write;
-    private final ScheduledExecutorService thread = new PeriodicExecutor(
-            DaemonThreads.factory("systole-disk-write"), new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledExecutorService thread =
+            new PeriodicExecutor(DaemonThreads.factory("systole-disk-write"), new ThreadPoolExecutor.DiscardPolicy());
     private volatile Optional<String> failure = Optional.empty();
     private volatile OptionalLong succeededAt = OptionalLong.empty();
     private CompletableFuture<Optional<String>> latest = CompletableFuture.completedFuture(Optional.empty());
@@ -147,7 +147,8 @@ public final class DiskWriteCheck implements NodeServices.Service {
             Files.delete(file);
         } catch (IOException e) {
             if (!DiskSpace.reportsNoSpace(e.getMessage())
-                    || DiskSpaceCheck.COPY_ON_WRITE.contains(Files.getFileStore(directory).type())) {
+                    || DiskSpaceCheck.COPY_ON_WRITE.contains(
+                            Files.getFileStore(directory).type())) {
                 throw e;
             }
             Files.deleteIfExists(file);

@@ -1,7 +1,5 @@
 package org.systole.core.node;
 
-import org.systole.core.state.report.LostCarriers;
-import org.systole.core.state.report.AllowedNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +20,8 @@ import org.systole.cib.view.resource.OnFail;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.report.AllowedNodes;
+import org.systole.core.state.report.LostCarriers;
 import org.systole.policy.state.FailCounts;
 
 /**
@@ -97,10 +97,12 @@ final class LinkFailover {
             if (!node.online()) {
                 lastOffline.put(node.node(), view.time());
             }
-            LostCarriers.deadLinks(node).forEach(resource -> lastDead.put(new NodeLink(node.node(), resource), view.time()));
+            LostCarriers.deadLinks(node)
+                    .forEach(resource -> lastDead.put(new NodeLink(node.node(), resource), view.time()));
         }
         // Once this node's report is in the Raft log, the other nodes have had their chance to report as well.
-        SortedSet<ResourceId> reported = view.quorate() ? LostCarriers.deadLinks(view.nodes().get(self)) : new TreeSet<>();
+        SortedSet<ResourceId> reported =
+                view.quorate() ? LostCarriers.deadLinks(view.nodes().get(self)) : new TreeSet<>();
         reported.retainAll(view.dead());
         reportedSince.keySet().retainAll(reported);
         reported.forEach(resource -> reportedSince.putIfAbsent(resource, view.time()));

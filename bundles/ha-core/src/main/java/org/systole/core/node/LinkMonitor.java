@@ -1,6 +1,5 @@
 package org.systole.core.node;
 
-import org.systole.core.state.report.AllowedNodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -33,6 +32,7 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.report.AllowedNodes;
 import org.systole.core.state.report.LostCarriers;
 
 /** Polls the links of this node's address resources, publishes the dead ones, and acts on {@link LinkFailover}. */

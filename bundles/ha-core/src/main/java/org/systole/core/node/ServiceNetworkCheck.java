@@ -1,6 +1,5 @@
 package org.systole.core.node;
 
-import org.systole.core.state.report.LostCarriers;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
@@ -25,6 +24,7 @@ import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
 import org.systole.api.process.Deadline;
 import org.systole.api.process.Ticker;
+import org.systole.core.state.report.LostCarriers;
 
 /**
  * Finds out whether this node could serve clients at the configured addresses. The cluster's own network says nothing

@@ -50,7 +50,8 @@ class DeviceProofTest {
         FencingDevices.Device device = device(Map.of("node1", List.of("1"), "node2", List.of("2", "3")));
         Outcome states = read(Map.of("1", PowerState.OFF, "2", PowerState.ON, "3", PowerState.OFF));
 
-        DeviceProof proof = DeviceProof.of(device, CLUSTER, true, kind -> Optional.of(states)).orElseThrow();
+        DeviceProof proof = DeviceProof.of(device, CLUSTER, true, kind -> Optional.of(states))
+                .orElseThrow();
 
         assertThat(proof.off()).containsExactly(CLUSTER.get(0));
         assertThat(proof.ok()).isTrue();

@@ -1,6 +1,5 @@
 package org.systole.core.node;
 
-import org.systole.core.state.report.AllowedNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -30,6 +29,7 @@ import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.report.AllowedNodes;
 
 /** The address runs on n1, which is the node that decides. */
 class LinkFailoverTest {

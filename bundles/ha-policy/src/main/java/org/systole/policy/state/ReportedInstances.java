@@ -134,7 +134,9 @@ public final class ReportedInstances {
                 failed,
                 contact,
                 showPending && state.monitoring() ? "Monitoring" : "",
-                surroundings.unreachable().reason(instance.id().value(), state.node().value()));
+                surroundings
+                        .unreachable()
+                        .reason(instance.id().value(), state.node().value()));
     }
 
     private static String pendingRole(HistoryEntry pending, String otherwise) {

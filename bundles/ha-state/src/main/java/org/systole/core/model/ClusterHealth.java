@@ -16,10 +16,8 @@ import org.systole.api.cluster.ClusterProblem;
  */
 public record ClusterHealth(List<Problem> problems, List<Problem> acknowledged) {
     public static ClusterHealth of(Collection<Problem> all, Predicate<Problem> isAcknowledged) {
-        Map<Boolean, List<Problem>> parts = all.stream()
-                .distinct()
-                .sorted(Problem.CAUSES_FIRST)
-                .collect(Collectors.partitioningBy(isAcknowledged));
+        Map<Boolean, List<Problem>> parts =
+                all.stream().distinct().sorted(Problem.CAUSES_FIRST).collect(Collectors.partitioningBy(isAcknowledged));
         return new ClusterHealth(List.copyOf(parts.get(false)), List.copyOf(parts.get(true)));
     }
 

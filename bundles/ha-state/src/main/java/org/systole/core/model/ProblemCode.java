@@ -116,7 +116,11 @@ public enum ProblemCode {
                     SECRET_MISSING,
                     LEFTOVER_CONSTRAINT -> Group.POSSIBLE_CAUSE;
             case RESOURCE_STOPPED, NO_PRIMARY -> Group.OUTAGE;
-            case FAILOVER_NO_QUORUM, FAILOVER_NO_FENCING, FAILOVER_NO_TARGET, FAILOVER_CHECK_FAILED -> Group.FAILOVER;
+            case FAILOVER_NO_QUORUM,
+                    FAILOVER_NO_FENCING,
+                    FAILOVER_NO_TARGET,
+                    FAILOVER_CHECK_FAILED,
+                    FAILOVER_UNCHECKED -> Group.FAILOVER;
             default -> critical ? Group.CAUSE : Group.OTHER_WARNING;
         };
     }

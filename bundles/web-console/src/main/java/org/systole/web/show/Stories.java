@@ -1,12 +1,12 @@
 package org.systole.web.show;
 
-import org.systole.core.console.Insight.Evidence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.systole.core.console.Insight.Constraint;
+import org.systole.core.console.Insight.Evidence;
 import org.systole.core.console.Insight.Operation;
 import org.systole.core.console.Insight.Story;
 import org.systole.management.event.Event;
@@ -42,7 +42,8 @@ public final class Stories {
     }
 
     private static Map<String, Object> evidence(Evidence e) {
-        return Json.object("node", e.node(), "link", e.link(), "verdict", e.verdict(), "text", e.text(), "age", e.age());
+        return Json.object(
+                "node", e.node(), "link", e.link(), "verdict", e.verdict(), "text", e.text(), "age", e.age());
     }
 
     private static Map<String, Object> constraint(Constraint c) {

@@ -161,10 +161,12 @@ public final class EvidenceCheck implements Check {
                 .findings().stream()
                         .filter(finding -> finding.failed() && facts.isMember(finding.node()))
                         .filter(finding -> !isDamaged(cluster.machine(finding.node())))
-                        .filter(finding ->
-                                facts.configured().resource(finding.resource().value()).stream()
-                                        .allMatch(resource -> SecretCheck.rejection(cluster.log.committed(), resource)
-                                                .isEmpty()))
+                        .filter(finding -> facts
+                                .configured()
+                                .resource(finding.resource().value())
+                                .stream()
+                                .allMatch(resource -> SecretCheck.rejection(cluster.log.committed(), resource)
+                                        .isEmpty()))
                         .findFirst()
                         .map(finding -> new Violation("false-alarm/check", finding + ", although that node is sound"));
     }

@@ -129,7 +129,9 @@ public final class ProcedureCheck implements Check, CommandRecords.Listener {
     private boolean isInconclusiveTimeout(String resource, Machine target) {
         return target.timedOutChecks.contains(resource)
                 && (mayLackAPrerequisite(resource)
-                        || facts.configured().option("acknowledged-problems", "").contains("failover-check")
+                        || facts.configured()
+                                .option("acknowledged-problems", "")
+                                .contains("failover-check")
                         || facts.cluster.machines().stream()
                                 .anyMatch(other -> !other.equals(target) && other.faults.checksHang));
     }

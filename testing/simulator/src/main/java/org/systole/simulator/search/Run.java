@@ -1,6 +1,5 @@
 package org.systole.simulator.search;
 
-import org.systole.simulator.check.EvidenceCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import org.systole.simulator.check.Check;
 import org.systole.simulator.check.CrashLoopCheck;
 import org.systole.simulator.check.DisturbanceCheck;
 import org.systole.simulator.check.EditCheck;
+import org.systole.simulator.check.EvidenceCheck;
 import org.systole.simulator.check.ExclusionCheck;
 import org.systole.simulator.check.Facts;
 import org.systole.simulator.check.FenceResultCheck;

@@ -1,6 +1,5 @@
 package org.systole.core.command.monitoring;
 
-import org.systole.core.console.Insight.Evidence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,6 +25,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Insight.Cause;
 import org.systole.core.console.Insight.Constraint;
+import org.systole.core.console.Insight.Evidence;
 import org.systole.core.console.Insight.Operation;
 import org.systole.core.console.Insight.Overview;
 import org.systole.core.console.Insight.Presence;

@@ -19,8 +19,8 @@ import org.systole.policy.Plan;
 /** Since when a resource is where it is, and why there. */
 final class Whereabouts {
     private static final long INFINITY = 1_000_000;
-    private static final Set<String> EXCLUDING_RULES =
-            Set.of("STANDBY", "NODE-OFFLINE", "NODE-HEALTH", "UTILIZATION", "AGENT-MISSING", "FAIL-COUNT", "TARGET-CHECK");
+    private static final Set<String> EXCLUDING_RULES = Set.of(
+            "STANDBY", "NODE-OFFLINE", "NODE-HEALTH", "UTILIZATION", "AGENT-MISSING", "FAIL-COUNT", "TARGET-CHECK");
 
     private final ClusterReport report;
 

@@ -1,6 +1,5 @@
 package org.systole.core.command.monitoring;
 
-import org.systole.core.status.EvidenceChain.Link;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,6 +25,7 @@ import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Problem;
+import org.systole.core.status.EvidenceChain.Link;
 import org.systole.policy.Plan;
 
 /** Says why a resource is where it is, and why it is not elsewhere: the reasons of the plan, by node. */

@@ -1,7 +1,5 @@
 package org.systole.core.command.procedure;
 
-import org.systole.core.model.ProblemCode;
-import org.systole.core.model.Problem;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,6 +14,8 @@ import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
+import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.state.report.TargetChecks;

@@ -200,7 +200,9 @@ class RebootStepTest {
         reachTheCommand();
         cluster.withoutCarrier("node2", "web");
 
-        assertThat(step("reboot")).startsWith("waiting node1 returns to service").contains("resource-unreachable:web");
+        assertThat(step("reboot"))
+                .startsWith("waiting node1 returns to service")
+                .contains("resource-unreachable:web");
         assertThat(phase()).isEmpty();
     }
 

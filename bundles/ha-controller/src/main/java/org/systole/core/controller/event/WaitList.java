@@ -40,7 +40,10 @@ public final class WaitList {
     private Map.Entry<List<String>, String> folded = Map.entry(List.of(), "");
 
     private record Cause(
-            Kind kind, String reason, Optional<Instant> deadline, String remedy,
+            Kind kind,
+            String reason,
+            Optional<Instant> deadline,
+            String remedy,
             Predicate<Intent> starts,
             List<ResourceId> resources) {}
 

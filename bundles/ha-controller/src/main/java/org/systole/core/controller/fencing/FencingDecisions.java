@@ -327,9 +327,10 @@ public final class FencingDecisions {
                 // The plan does not know why an operator has asked.
                 demand.filter(d -> !d.how().isEmpty() && !d.reason().isEmpty())
                         .map(Demand::reason)
-                        .orElse(fence.reason().isEmpty() || LastVoterWaits.followsCleanRestart(record.why())
-                                ? record.why()
-                                : fence.reason()),
+                        .orElse(
+                                fence.reason().isEmpty() || LastVoterWaits.followsCleanRestart(record.why())
+                                        ? record.why()
+                                        : fence.reason()),
                 demand.map(Demand::who).orElse(""),
                 known.at(),
                 how.equals(FencingOrder.ON) ? FencingEffect.UNKNOWN : effect(next));

@@ -67,7 +67,8 @@ public final class FencingReadiness {
         FencingDevices devices = methods.devices();
         devices.all().forEach(device -> checks.putIfAbsent(device.id(), reports.on(device.id(), device.digest())));
         state.nodes().keySet().forEach(node -> levels.put(node, methods.levels(node)));
-        this.anyReadAsOff = reports.all().stream().anyMatch(report -> !report.readAsOff().isEmpty());
+        this.anyReadAsOff =
+                reports.all().stream().anyMatch(report -> !report.readAsOff().isEmpty());
         this.sharedOutlets = SharedOutlets.find(devices, state.nodes().keySet());
     }
 
@@ -142,9 +143,8 @@ public final class FencingReadiness {
         // Such a level would confirm at once, so no later one would be tried.
         Optional<String> misread = readAsOff(working.get().level(), target);
         if (misread.isPresent()) {
-            return Coverage.none(ProblemCode.FAILOVER_NO_FENCING
-                    .of(target, misread.get())
-                    .withRemedy(CORRECT_OUTLET));
+            return Coverage.none(
+                    ProblemCode.FAILOVER_NO_FENCING.of(target, misread.get()).withRemedy(CORRECT_OUTLET));
         }
         return new Coverage(
                 Optional.empty(),
@@ -160,13 +160,15 @@ public final class FencingReadiness {
         if (!state.node(target).online() || !anyReadAsOff) {
             return Optional.empty();
         }
-        List<Device> power = level.devices().stream().filter(methods::mayCutPower).toList();
+        List<Device> power =
+                level.devices().stream().filter(methods::mayCutPower).toList();
         boolean off = !power.isEmpty()
-                && power.stream().allMatch(device -> checks.getOrDefault(device.id(), List.of()).stream()
-                        .filter(report -> state.node(report.node()).online() && passed(report, target))
-                        .max(Comparator.comparingLong(DeviceReport::at))
-                        .filter(report -> report.readAsOff().contains(target))
-                        .isPresent());
+                && power.stream()
+                        .allMatch(device -> checks.getOrDefault(device.id(), List.of()).stream()
+                                .filter(report -> state.node(report.node()).online() && passed(report, target))
+                                .max(Comparator.comparingLong(DeviceReport::at))
+                                .filter(report -> report.readAsOff().contains(target))
+                                .isPresent());
         return off
                 ? Optional.of(target + " is running, but its outlet reads as off at "
                         + power.stream().map(Device::id).collect(Collectors.joining(" and "))
@@ -200,9 +202,10 @@ public final class FencingReadiness {
                 .filter(node -> methods.layout().operatesDevices(node, target))
                 .toList();
         return !executors.isEmpty()
-                && executors.stream().allMatch(node -> check(device, node)
-                        .filter(report -> !passed(report, target))
-                        .isPresent());
+                && executors.stream()
+                        .allMatch(node -> check(device, node)
+                                .filter(report -> !passed(report, target))
+                                .isPresent());
     }
 
     private static String withoutAttempt(NodeId target, Levels levels) {

@@ -139,8 +139,13 @@ public final class Proofs {
             Predicate<DeviceReport> differs =
                     other -> other.ok() != report.ok() || !other.readAsOff().equals(report.readAsOff());
             if (!report.node().equals(known.self())
-                    && before.of(report.device(), report.digest(), report.node()).filter(differs).isPresent()
-                    && devices.device(report.device()).flatMap(this::last).filter(differs).isPresent()) {
+                    && before.of(report.device(), report.digest(), report.node())
+                            .filter(differs)
+                            .isPresent()
+                    && devices.device(report.device())
+                            .flatMap(this::last)
+                            .filter(differs)
+                            .isPresent()) {
                 changedAt.putIfAbsent(report.device(), known.nowMillis + turn() * TURN_MILLIS);
             }
         }
@@ -222,7 +227,8 @@ public final class Proofs {
                 || last.get().at() < asked && known.at() >= asked + wait
                 || failedBeforeUnfencing(last.get())
                 || isDueAfterChange(device.id())
-                || (age >= CHANGED_MILLIS / 1000 && !last.get().readAsOff().stream().allMatch(this::isRunning));
+                || (age >= CHANGED_MILLIS / 1000
+                        && !last.get().readAsOff().stream().allMatch(this::isRunning));
     }
 
     private boolean isRunning(NodeId node) {
@@ -328,7 +334,8 @@ public final class Proofs {
     /** Returns whether that is news. */
     private boolean callFailed(String id, String reason) {
         followConfiguration();
-        boolean news = !known.isWorker() && devices.device(id).filter(device -> !hasFailed(device)).isPresent();
+        boolean news = !known.isWorker()
+                && devices.device(id).filter(device -> !hasFailed(device)).isPresent();
         if (news) {
             String said = DiagnosticText.sanitize(reason);
             found.put(

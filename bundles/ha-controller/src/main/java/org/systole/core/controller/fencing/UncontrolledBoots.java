@@ -1,17 +1,17 @@
 package org.systole.core.controller.fencing;
 
-import org.systole.core.state.LogLevel;
-import org.systole.core.state.Entry;
-import org.systole.core.state.DuplicateMachines;
-import org.systole.core.controller.event.Event;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
+import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.controller.fencing.PowerReadings.Reading;
 import org.systole.core.fencing.config.FencingDevices;
 import org.systole.core.model.Incarnation;
+import org.systole.core.state.DuplicateMachines;
+import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.LogLevel;
 
 /**
  * Finds the new boots of workers that their power switches do not control: those that run while they read as off, or

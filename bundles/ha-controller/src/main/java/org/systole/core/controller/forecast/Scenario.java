@@ -44,8 +44,8 @@ public record Scenario(Optional<Element> configuration, KeptSecrets secrets, Lis
         Scenario result = this;
         for (Wait wait : waits) {
             if (!wait.resources().isEmpty()) {
-                result = result.with(new Incident.UnregisteredWorker(
-                        new NodeId(wait.nodes().getFirst()), wait.resources()));
+                result = result.with(
+                        new Incident.UnregisteredWorker(new NodeId(wait.nodes().getFirst()), wait.resources()));
             }
         }
         return result;

@@ -127,8 +127,8 @@ public final class MemberDeadlines {
             }
             // A worker needs deadtime to notice that its voter is lost, and to turn to another.
             long tolerated = known.state.isWorker(node) ? record.deadtime().toMillis() : 0;
-            boolean stalled = wait.lateMillis() > tolerated
-                    && (behind.contains(node) || wait.lateMillis() >= GRACE_MILLIS);
+            boolean stalled =
+                    wait.lateMillis() > tolerated && (behind.contains(node) || wait.lateMillis() >= GRACE_MILLIS);
             if (!stalled && record.isLiving(known.view.members().get(node))) {
                 return;
             }

@@ -160,7 +160,8 @@ class ProofsTest {
                 "tester",
                 100);
         Fencing attempt = Fencing.pending(new IntentId(1, 7), order);
-        cluster.known.state = cluster.known.state.withFencing(cluster.known.state.fencing().begun(attempt));
+        cluster.known.state =
+                cluster.known.state.withFencing(cluster.known.state.fencing().begun(attempt));
 
         proofs.attemptEnded(new Event.FencingEnded(attempt, Fencing.Outcome.FAILED, said));
         at(12_000);

@@ -1,6 +1,5 @@
 package org.systole.core.node.file;
 
-import org.systole.core.state.report.AllowedNodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,6 +25,7 @@ import org.systole.cib.view.rule.RuleContext;
 import org.systole.core.registry.CallResult;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.report.AllowedNodes;
 
 /** Asks this node's agents which shared files the resources in its scope read. */
 final class SharedFileDeclarations {

@@ -73,8 +73,7 @@ record StatusReport(long appliedIndex, SortedMap<NodeId, Report> nodes) {
         if (problems.size() <= MAX_PROBLEMS_PER_NODE) {
             return problems;
         }
-        List<Problem> sorted =
-                problems.stream().sorted(Problem.CAUSES_FIRST).toList();
+        List<Problem> sorted = problems.stream().sorted(Problem.CAUSES_FIRST).toList();
         List<Problem> kept = new ArrayList<>(sorted.subList(0, MAX_PROBLEMS_PER_NODE - 1));
         kept.add(ProblemCode.STATUS_INCOMPLETE.of(
                 node, (problems.size() - kept.size()) + " more problems; run 'systole status' on " + node));

@@ -206,7 +206,8 @@ public record NodeSnapshot(
                 plan,
                 plugins,
                 keepsResources,
-                new LazyStatus(input, fencing).with(LostCarriers.among(state.nodes().values())));
+                new LazyStatus(input, fencing)
+                        .with(LostCarriers.among(state.nodes().values())));
     }
 
     /** The log still names the previous coordinator right after an election, and while there is no quorum. */

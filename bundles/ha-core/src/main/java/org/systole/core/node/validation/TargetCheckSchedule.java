@@ -1,14 +1,13 @@
 package org.systole.core.node.validation;
 
-import java.util.TreeSet;
-import java.util.Set;
-import org.systole.core.state.report.AllowedNodes;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
@@ -21,6 +20,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.report.AllowedNodes;
 import org.systole.core.state.report.TargetCheckRequest;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.core.state.report.TargetReport;
@@ -301,7 +301,8 @@ final class TargetCheckSchedule {
         for (Check check : checks.values()) {
             boolean outstanding = !check.isReference() && (check.isFirst() || !check.probed);
             complete &= !outstanding || now.compareTo(check.reportedFrom) < 0;
-            Duration age = now.minus(check.verified.filter(_ -> check.result.isEmpty()).orElse(now));
+            Duration age =
+                    now.minus(check.verified.filter(_ -> check.result.isEmpty()).orElse(now));
             while (age.compareTo(Duration.ofMinutes(maxAgeMinutes)) > 0) {
                 maxAgeMinutes *= 2;
             }

@@ -1,6 +1,5 @@
 package org.systole.core.node.validation;
 
-import org.systole.core.state.report.AllowedNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +30,7 @@ import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.operation.Known;
+import org.systole.core.state.report.AllowedNodes;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.core.state.report.TargetReport;
 import org.systole.support.SkippedValidation;

@@ -1,6 +1,5 @@
 package org.systole.core.node.validation;
 
-import org.systole.core.state.report.LostCarriers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.systole.core.node.validation.CheckedCluster.AGENT;
 import static org.systole.core.node.validation.CheckedCluster.N1;
@@ -33,6 +32,7 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.snapshot.SnapshotCache;
 import org.systole.core.state.Entry;
+import org.systole.core.state.report.LostCarriers;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.core.status.SharedFileProblems;
 import org.systole.core.status.StatusModel;
@@ -90,7 +90,9 @@ class TargetCheckerTest {
         long entries = cluster.index;
         cluster.advance(600);
 
-        assertThat(cluster.takeCalls()).filteredOn(call -> call.startsWith("n2")).hasSizeBetween(110, 125);
+        assertThat(cluster.takeCalls())
+                .filteredOn(call -> call.startsWith("n2"))
+                .hasSizeBetween(110, 125);
         assertThat(new TargetChecks(cluster.state).maxAge(N2)).isEqualTo(Duration.ofMinutes(8));
         assertThat(cluster.index).isEqualTo(entries);
     }

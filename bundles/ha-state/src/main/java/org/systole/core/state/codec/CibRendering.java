@@ -1,7 +1,5 @@
 package org.systole.core.state.codec;
 
-import org.systole.core.state.report.TargetChecks;
-import java.util.stream.Collectors;
 import static org.systole.core.state.StoredXml.of;
 
 import java.time.Instant;
@@ -16,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
@@ -34,6 +33,7 @@ import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.IntentId;
 import org.systole.core.state.operation.OperationRecord;
 import org.systole.core.state.operation.ResourceRecord;
+import org.systole.core.state.report.TargetChecks;
 import org.systole.core.state.secret.MissingSecrets;
 
 /**

@@ -66,7 +66,8 @@ record OutageCauses(ClusterState state, Entry entry, EntryStamp stamp, OutageCon
         if (change.to() == InstanceActivity.NO_CARRIER) {
             String reason = LostCarriers.reason(node, change.resource()).orElseThrow();
             return outage.withCause(
-                    Cause.FAILURE, shortened(UnreachableAddresses.sentence(change.resource().value(), reason)));
+                    Cause.FAILURE,
+                    shortened(UnreachableAddresses.sentence(change.resource().value(), reason)));
         }
         if (entry instanceof Entry.FenceRequest || (entry instanceof Entry.Lost lost && lost.running())) {
             return outage.withCause(Cause.FENCED, shortened(node.node() + " " + node.why()));

@@ -1,7 +1,5 @@
 package org.systole.core.state.report;
 
-import org.systole.cib.view.rule.EvaluationTime;
-import org.systole.core.state.ClusterState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +16,11 @@ import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
 import org.systole.cib.view.resource.TargetRole;
+import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.cib.view.rule.RuleContext;
 import org.systole.cib.view.rule.Rules;
 import org.systole.cib.view.rule.Score;
+import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.support.Booleans;
 

@@ -1,10 +1,5 @@
 package org.systole.core.state.report;
 
-import org.systole.support.Booleans;
-import org.systole.cib.view.resource.Primitive;
-import java.util.stream.Stream;
-import java.util.TreeSet;
-import java.util.SortedSet;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,11 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.report.UnreachableAddresses;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.core.state.NodeRecord;
+import org.systole.support.Booleans;
 
 /**
  * The address resources whose network device has no carrier on a node, so that clients cannot reach them there. A

@@ -1,7 +1,5 @@
 package org.systole.core.state.report;
 
-import org.systole.cib.view.resource.Primitive;
-import org.systole.api.agent.AgentTemplate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +9,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.systole.api.agent.AgentTemplate;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
@@ -166,12 +166,18 @@ public final class TargetChecks {
 
     /** The result of the agent's validation on a node that takes part, unless it has passed. */
     public Optional<Finding> validation(NodeId node, ResourceId primitive) {
-        return Optional.ofNullable(reports.get(node).results().get(primitive)).flatMap(result -> switch (result.status()) {
-            case REFERENCE_PASSED, REFERENCE_NOT_PASSED -> Optional.empty();
-            case UNCONFIRMED ->
-                finding(node, primitive, false, result.reason() + " (not known to pass on a node that runs it)");
-            case FAILED, INCONCLUSIVE -> finding(node, primitive, result.status() == Status.FAILED, result.reason());
-        });
+        return Optional.ofNullable(reports.get(node).results().get(primitive))
+                .flatMap(result -> switch (result.status()) {
+                    case REFERENCE_PASSED, REFERENCE_NOT_PASSED -> Optional.empty();
+                    case UNCONFIRMED ->
+                        finding(
+                                node,
+                                primitive,
+                                false,
+                                result.reason() + " (not known to pass on a node that runs it)");
+                    case FAILED, INCONCLUSIVE ->
+                        finding(node, primitive, result.status() == Status.FAILED, result.reason());
+                });
     }
 
     private Optional<Finding> finding(NodeId node, ResourceId primitive, boolean failed, String reason) {

@@ -1,6 +1,5 @@
 package org.systole.core.node.plugin.view;
 
-import org.systole.core.state.report.AllowedNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +21,7 @@ import org.systole.core.model.NodeRanges;
 import org.systole.core.plugin.PluginFile;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.report.AllowedNodes;
 
 /** Which resources and alerts of one configuration use which agents, drivers and notifiers. */
 final class ServiceUsers {

@@ -1,6 +1,5 @@
 package org.systole.core.node.plugin.view;
 
-import org.systole.core.state.report.AllowedNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -25,6 +24,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.machine.Applier;
+import org.systole.core.state.report.AllowedNodes;
 
 /** Also covers {@link VersionDifferences}, {@link ServiceUsers} and {@link AllowedNodes}. */
 class PluginViewsTest {
