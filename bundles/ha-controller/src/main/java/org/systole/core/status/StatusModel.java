@@ -123,7 +123,7 @@ public final class StatusModel {
         }
 
         private Forecast withFileRisk(String risk) {
-            return new Forecast(obstacle, method, destinations, lostServices, failedChecks, Optional.of(risk), unknown);
+            return new Forecast(obstacle, method, destinations, lostServices, failedChecks, Optional.of(risk), unknown, down);
         }
 
         public String summary() {

@@ -184,10 +184,11 @@ public final class WorkerCheck implements Check {
                 && cluster.devices.canCutPower(worker);
     }
 
-    /** A command could confirm that the worker is off, or change its devices. */
+    /** A command could confirm that the worker is off, or change its devices. One that is switching is not read. */
     private boolean hasOnlyFaults() {
         return !confirmedByHand
                 && !cluster.devices.hasFault()
+                && facts.episode().seen(Observation.Kind.FENCE_COMMAND).findAny().isEmpty()
                 && facts.episode().steps.stream().allMatch(step -> step.startsWith("copy|wait|power-cut|isolate|kill"));
     }
 
