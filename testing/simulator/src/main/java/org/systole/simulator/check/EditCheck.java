@@ -52,6 +52,7 @@ public final class EditCheck implements Check {
         }
         if (result.code() == ExitCode.USAGE
                 && !step.text().contains("--reason --dry-run")
+                && !result.errors().contains("is a node and a resource") // another command has just created it
                 && !result.errors().contains("cannot be empty")) {
             facts.cluster.report("usage-error", "'" + step.text() + "' has printed: " + result.errors());
         }
