@@ -88,6 +88,14 @@ class WaitingCommandsTest {
     }
 
     @Test
+    void aMoveWarnsOfAFailedCheckOnItsTarget() {
+        String dryRun = MOVE + " --dry-run";
+
+        assertThat(result(dryRun, "idle: remove-interpreter node3 web", "idle: wait 60", idle(dryRun)))
+                .contains("Warning: web fails its check on node3", "start web on node3");
+    }
+
+    @Test
     void aMoveToANodeWithoutTheAgentIsRefused() {
         assertThat(result(MOVE, "idle: undeploy node3", idle(MOVE)))
                 .contains("exit 107 of", "node3 lacks the agent ocf:sim:Service");

@@ -96,6 +96,7 @@ public final class PlannedMove {
                             + " with --promoted, run: systole resource ban " + top.id() + " NODE");
         }
         requirePlanned();
+        warnOfFailedChecks();
         List<Failure> earlier = failuresThere();
         // The rule's id names this node and a time, and a preview's token depends on neither.
         temporary.child("rule").ifPresent(rule -> session.effect().substitute(rule.id(), "move"));
@@ -170,6 +171,17 @@ public final class PlannedMove {
         if (isStored()) {
             session.delete("rsc_location", constraint);
         }
+    }
+
+    /** A move that names its node overrides the scheduler's doubt. */
+    private void warnOfFailedChecks() throws Refusal {
+        List<String> members = members();
+        session.snapshot().live().stream()
+                .flatMap(live -> live.targetChecks().findings().stream())
+                .filter(finding -> finding.failed() && finding.node().value().equals(node))
+                .filter(finding -> members.contains(finding.resource().value()))
+                .forEach(finding -> session.warn(
+                        "Warning: " + finding.resource() + " fails its check on " + node + finding.detail()));
     }
 
     /** Otherwise the command would wait without a word for a start that the scheduler does not plan. */
