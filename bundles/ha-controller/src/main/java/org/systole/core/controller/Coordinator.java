@@ -185,6 +185,7 @@ public final class Coordinator {
             all.addAll(ProblemCode.FENCING_BLOCKED.each("", fencing.problems()));
             all.addAll(ProblemCode.NODE_OFFLINE.each("", fabricFenced.problems()));
             all.addAll(ProblemCode.NODE_OFFLINE.each("", membership.problems()));
+            all.addAll(ProblemCode.NODE_OFFLINE.each("", observed.uncontrolled().problems()));
             workers.problem().ifPresent(all::add);
             all.addAll(DuplicateMachines.problems(known.state));
             all.addAll(shutdowns.problems());

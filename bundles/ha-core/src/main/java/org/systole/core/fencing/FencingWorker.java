@@ -1,5 +1,6 @@
 package org.systole.core.fencing;
 
+import org.systole.core.controller.event.Event;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -198,13 +199,15 @@ public final class FencingWorker implements AutoCloseable {
 
     /** Reports once, on a thread of the worker, which of the nodes a device shows as off. Switches nothing. */
     public void readPower(
-            Supplier<Optional<Device>> device, Collection<NodeId> nodes, Consumer<SortedSet<NodeId>> then) {
+            String id, Supplier<Optional<Device>> device, Collection<NodeId> nodes, Consumer<Event.PowerRead> then) {
         execute(() -> {
-            SortedSet<NodeId> off = new TreeSet<>();
+            Event.PowerRead result = new Event.PowerRead(id, new TreeSet<>(), new TreeSet<>(nodes));
             try {
-                device.get().ifPresent(found -> off.addAll(PowerStatus.offNodes(calls, found, nodes)));
+                result = device.get()
+                        .map(found -> PowerStatus.read(calls, found, nodes))
+                        .orElse(result);
             } finally {
-                then.accept(off);
+                then.accept(result);
             }
         });
     }

@@ -1,5 +1,9 @@
 package org.systole.core.fencing;
 
+import org.systole.core.controller.event.Event;
+import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.Optional;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -19,25 +23,37 @@ final class PowerStatus {
     private PowerStatus() {}
 
     /** Asks about one node after the other, so that a fencing with the same device waits for one call at most. */
-    static List<NodeId> offNodes(DeviceAccess calls, Device device, Collection<NodeId> nodes) {
+    static Event.PowerRead read(DeviceAccess calls, Device device, Collection<NodeId> nodes) {
         boolean readable = !calls.hasMailboxes(device.type())
                 && calls.metadata(device.type())
                         .filter(metadata -> !metadata.traits().contains(FencingDriver.Trait.CANNOT_BE_READ))
                         .isPresent();
-        return nodes.stream()
-                .filter(node -> readable && (device.anyNode() || device.names(node)) && isOff(calls, device, node))
-                .toList();
+        SortedSet<NodeId> off = new TreeSet<>();
+        SortedSet<NodeId> unread = new TreeSet<>();
+        for (NodeId node : nodes) {
+            if (readable && (device.anyNode() || device.names(node))) {
+                Optional<Outcome> outcome = status(calls, device, node);
+                if (outcome.isEmpty()) {
+                    unread.add(node);
+                } else if (isOff(outcome.get(), device.plugsOf(node))) {
+                    off.add(node);
+                }
+            }
+        }
+        return new Event.PowerRead(device.id(), off, unread);
     }
 
-    private static boolean isOff(DeviceAccess calls, Device device, NodeId node) {
-        List<String> plugs = device.plugsOf(node);
+    private static Optional<Outcome> status(DeviceAccess calls, Device device, NodeId node) {
         Duration timeout = device.options().timeout(Kind.STATUS).orElse(TIMEOUT);
         return calls.look(new DeviceAccess.Call(
-                        device, Kind.STATUS, plugs, timeout, FencingWorker.about(device, node), false))
-                .filter(outcome -> outcome instanceof Outcome.Confirmed confirmed && confirmed.verified())
-                .filter(outcome ->
-                        outcome.observed().size() >= Set.copyOf(plugs).size())
-                .filter(outcome -> FencingWorker.judge(outcome, PowerState.OFF) == Fencing.Outcome.CONFIRMED)
-                .isPresent();
+                        device, Kind.STATUS, device.plugsOf(node), timeout, FencingWorker.about(device, node), false))
+                .filter(Outcome.Confirmed.class::isInstance);
+    }
+
+    private static boolean isOff(Outcome outcome, List<String> plugs) {
+        return outcome instanceof Outcome.Confirmed confirmed
+                && confirmed.verified()
+                && outcome.observed().size() >= Set.copyOf(plugs).size()
+                && FencingWorker.judge(outcome, PowerState.OFF) == Fencing.Outcome.CONFIRMED;
     }
 }

@@ -157,9 +157,10 @@ public final class FencingEffects {
 
     public void readPower(Effect.ReadPower effect) {
         worker.readPower(
+                effect.device(),
                 () -> devices(List.of(effect.device())).device(effect.device()),
                 effect.nodes(),
-                off -> tell.accept(new Event.PowerRead(effect.device(), off)));
+                tell::accept);
     }
 
     private FencingDevices devices(List<String> ids) {

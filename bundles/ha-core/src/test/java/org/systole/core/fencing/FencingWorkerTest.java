@@ -110,7 +110,7 @@ class FencingWorkerTest {
 
     private Set<NodeId> readAsOff() {
         CompletableFuture<Set<NodeId>> off = new CompletableFuture<>();
-        worker.readPower(() -> Optional.of(PDU), List.of(new NodeId("node2"), new NodeId("node9")), off::complete);
+        worker.readPower(PDU.id(), () -> Optional.of(PDU), List.of(new NodeId("node2"), new NodeId("node9")), read -> off.complete(read.off()));
         return off.join();
     }
 

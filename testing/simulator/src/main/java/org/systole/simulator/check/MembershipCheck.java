@@ -64,6 +64,13 @@ public final class MembershipCheck implements Check {
                         .anyMatch(device -> !device.agent().endsWith(FenceDevices.POWER));
     }
 
+    /** A worker that was switched off joins only when its device can be read. */
+    private boolean needsReading(NodeId node) {
+        return facts.cluster.isWorker(node)
+                && facts.cluster.log.committed().node(node).fenced()
+                && !facts.cluster.devices.canCutPower(node);
+    }
+
     /** A worker that has left resources running, and is not fenced for them, rejoins only in the same boot. */
     private boolean hasUnprovenReboot(NodeId node) {
         NodeRecord record = facts.cluster.log.committed().node(node);
@@ -120,7 +127,7 @@ public final class MembershipCheck implements Check {
             return Optional.empty();
         }
         return majority().stream()
-                .filter(node -> !facts.isMember(node) && !needsConfirmation(node) && !hasUnprovenReboot(node))
+                .filter(node -> !facts.isMember(node) && !needsConfirmation(node) && !needsReading(node) && !hasUnprovenReboot(node))
                 .findFirst()
                 .map(node -> new Violation("no-member", node + " reaches a majority, but is no working member"))
                 .or(() -> facts.unclean().stream()

@@ -1,5 +1,6 @@
 package org.systole.simulator.check;
 
+import org.systole.core.state.Fencing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -143,7 +144,7 @@ public final class WorkerCheck implements Check {
         if (watched.outlivedFencing && !confirmedByHand) {
             cluster.report("copy-outlived-fencing", "a copy of " + copy.name + " has joined after a power fencing");
         }
-        if (watched.beganWhileOff && isSwitchedOff(copy.name) && hasOnlyFaults()) {
+        if (watched.beganWhileOff && isOff(copy.name) && (isLeftOff(state, copy.name) || hasOnlyFaults())) {
             cluster.report("copy-joined-while-off", "a copy has joined, although " + copy.name + " is switched off");
         }
         if (isProtected(copy.name)) {
@@ -179,9 +180,22 @@ public final class WorkerCheck implements Check {
 
     /** Whether a device that works has switched the worker off. */
     private boolean isSwitchedOff(NodeId worker) {
-        return facts.configured().hasFencing()
-                && !cluster.devices.suppliesPower(cluster.machine(worker))
-                && cluster.devices.canCutPower(worker);
+        return isOff(worker) && cluster.devices.canCutPower(worker);
+    }
+
+    private boolean isOff(NodeId worker) {
+        return facts.configured().hasFencing() && !cluster.devices.suppliesPower(cluster.machine(worker));
+    }
+
+    /** Then even a device that fails must not let the copy in. */
+    private boolean isLeftOff(ClusterState state, NodeId worker) {
+        return !confirmedByHand
+                && facts.episode().configurations.size() == 1
+                && state.fencingHistory().stream()
+                        .filter(attempt -> attempt.target().equals(worker))
+                        .reduce((_, later) -> later)
+                        .filter(last -> last.how().equals("off") && last.outcome() == Fencing.Outcome.CONFIRMED)
+                        .isPresent();
     }
 
     /** A command could confirm that the worker is off, or change its devices. One that is switching is not read. */

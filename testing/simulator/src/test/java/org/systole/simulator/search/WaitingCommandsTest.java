@@ -88,6 +88,27 @@ class WaitingCommandsTest {
     }
 
     @Test
+    void aCancelledMoveRestoresTheBanFromItsTarget() {
+        String ban = idle("systole resource ban web node3");
+
+        assertThat(result(MOVE, ban, "idle: fail node3 web start 1", idle(MOVE)))
+                .contains("move was cancelled", "added rsc_location cli-ban-web-on-node3");
+    }
+
+    @Test
+    void aServiceWhoseStartsKeepFailingLeavesItsNode() {
+        String why = "systole why web";
+
+        assertThat(result(
+                        why,
+                        "configure property set start-failure-is-fatal=false",
+                        "idle: fail node2 web start 20",
+                        "idle: crash node2 web 1",
+                        idle(why)))
+                .containsPattern("web is running on node[13]");
+    }
+
+    @Test
     void aMoveWarnsOfAFailedCheckOnItsTarget() {
         String dryRun = MOVE + " --dry-run";
 

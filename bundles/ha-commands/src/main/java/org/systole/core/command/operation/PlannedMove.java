@@ -47,6 +47,9 @@ public final class PlannedMove {
     /** The constraint that an earlier move has kept, which returns if this one is cancelled. */
     private final Optional<Element> replaced;
 
+    /** The operator's ban from the target, which the move deletes, and which returns too. */
+    private final Optional<Element> lifted;
+
     private Optional<Failure> failedThere = Optional.empty();
     private Optional<Map.Entry<Element, Plan>> planned = Optional.empty();
     private boolean cancelsWhenLate;
@@ -58,6 +61,7 @@ public final class PlannedMove {
         this.constraint = ResourceMoves.preferenceId(id);
         this.replaced = stored().filter(earlier -> MoveConstraint.parse(earlier).isEmpty())
                 .findFirst();
+        this.lifted = location(ResourceMoves.banId(id, node)).findFirst();
         NodeId self = session.snapshot().self();
         this.patience = session.waitLimit(PATIENCE);
         long deadline = session.clock().instant().plus(patience).plus(MARGIN).getEpochSecond();
@@ -140,14 +144,21 @@ public final class PlannedMove {
     }
 
     private Stream<Element> stored() {
+        return location(constraint);
+    }
+
+    private Stream<Element> location(String name) {
         return session.cib()
                 .childOrEmpty("configuration")
                 .childOrEmpty("constraints")
                 .children("rsc_location")
-                .filter(found -> found.id().equals(constraint));
+                .filter(found -> found.id().equals(name));
     }
 
     private void cancel() throws Refusal {
+        if (lifted.isPresent() && isStored()) {
+            ResourceMoves.putForMove(session, "", List.of(lifted.get()));
+        }
         Optional<Element> earlier =
                 replaced.filter(found -> !found.attribute("node", "").equals(node));
         if (earlier.isPresent() && isStored()) {

@@ -91,8 +91,16 @@ public sealed interface Event {
     /** This node has lost or regained access to a part of a fence device, such as an SBD disk. */
     record DeviceChanged(String device) implements Event {}
 
-    /** The result of {@link Effect.ReadPower}. A node whose state could not be read is not among those that are off. */
-    record PowerRead(String device, SortedSet<NodeId> off) implements Event {}
+    /**
+     * The result of {@link Effect.ReadPower}.
+     *
+     * @param unread the nodes for which the device was busy or has failed, although it can report their state
+     */
+    record PowerRead(String device, SortedSet<NodeId> off, SortedSet<NodeId> unread) implements Event {
+        public PowerRead(String device, SortedSet<NodeId> off) {
+            this(device, off, Collections.emptySortedSet());
+        }
+    }
 
     /** The agents and drivers this node offers now. */
     record AgentsChanged(SortedSet<String> offered) implements Event {}

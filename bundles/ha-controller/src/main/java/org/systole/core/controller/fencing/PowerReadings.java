@@ -31,6 +31,7 @@ public final class PowerReadings {
     static final class Reading {
         private final Predicate<Device> counts;
         private final Set<String> answered = new TreeSet<>();
+        private final Set<String> readAt = new TreeSet<>();
         private final Set<String> offAt = new TreeSet<>();
         private List<List<String>> levels = List.of();
 
@@ -51,6 +52,11 @@ public final class PowerReadings {
 
         boolean wasOffWithoutFencing() {
             return isOff() && !attempted;
+        }
+
+        /** Whether some level has been read, or there is none that could be. */
+        boolean isConclusive() {
+            return isAnswered() && (levels.isEmpty() || levels.stream().anyMatch(readAt::containsAll));
         }
 
         /** Whether it has been requested, and all calls have ended, if only with a failure. */
@@ -139,6 +145,9 @@ public final class PowerReadings {
         }
         asked.forEach((worker, reading) -> {
             reading.answered.add(device);
+            if (!result.unread().contains(worker)) {
+                reading.readAt.add(device);
+            }
             reading.attempted |= !reading.isOff() && wasAttempted(worker);
             if (result.off().contains(worker)) {
                 reading.offAt.add(device);

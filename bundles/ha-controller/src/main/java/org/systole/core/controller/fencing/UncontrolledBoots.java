@@ -1,5 +1,7 @@
 package org.systole.core.controller.fencing;
 
+import org.systole.core.state.FencingOrder;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
@@ -19,8 +21,11 @@ import org.systole.core.state.LogLevel;
  * would be confirmed while it runs, so the Raft log gets an entry that keeps it out.
  */
 public final class UncontrolledBoots {
-    /** A worker whose devices have not responded by then joins without a reading. */
-    private static final long READING_MILLIS = 5000;
+    /** The usual timeout of a reading. A worker that is not known to have been off then joins without one. */
+    private static final long READING_MILLIS = 20_000;
+
+    /** The same if a device has failed its last check. */
+    private static final long BRIEF_READING_MILLIS = 2000;
 
     /** A device may lag, so "off" counts only if it is read again after this time. */
     private static final long REPEAT_MILLIS = 10_000;
@@ -36,11 +41,16 @@ public final class UncontrolledBoots {
         Reading reading = new Reading(UncontrolledBoots.this::isPowerSwitch);
         long readFrom = known.nowMillis;
         boolean wasOff;
+
+        /** Whether the worker was last known to be off, so that only a reading lets it join. */
+        boolean needsReading;
+
         boolean uncontrolled;
         boolean recorded;
 
-        Candidate(String boot) {
+        Candidate(NodeId node, String boot) {
             this.boot = boot;
+            this.needsReading = isLeftOff(node);
         }
     }
 
@@ -54,7 +64,7 @@ public final class UncontrolledBoots {
         candidates.entrySet().removeIf(candidate -> isObsolete(candidate.getKey(), candidate.getValue()));
         known.view.members().forEach((node, incarnation) -> {
             if (isNewBoot(node, incarnation.boot())) {
-                candidates.computeIfAbsent(node, _ -> new Candidate(incarnation.boot()));
+                candidates.computeIfAbsent(node, _ -> new Candidate(node, incarnation.boot()));
             }
         });
         SortedMap<NodeId, Reading> due = new TreeMap<>();
@@ -62,7 +72,7 @@ public final class UncontrolledBoots {
             judge(node, candidate);
             if (candidate.uncontrolled) {
                 record(node, candidate);
-            } else if (!candidate.reading.isAnswered()
+            } else if (!candidate.reading.isConclusive()
                     && known.nowMillis >= candidate.readFrom
                     && known.view.members().containsKey(node)) {
                 due.put(node, candidate.reading);
@@ -92,11 +102,23 @@ public final class UncontrolledBoots {
     private void judge(NodeId node, Candidate candidate) {
         if (candidate.reading.isOff() && !candidate.wasOff) {
             candidate.wasOff = true;
+            candidate.needsReading = true;
             candidate.reading = new Reading(this::isPowerSwitch);
             candidate.readFrom = known.nowMillis + REPEAT_MILLIS;
         }
         candidate.uncontrolled =
                 candidate.uncontrolled || candidate.reading.isOff() || wasSwitchedOff(node, candidate.sinceIndex);
+    }
+
+    /** Whether the cluster has switched the worker off, and not on again. */
+    private boolean isLeftOff(NodeId node) {
+        return known.state.node(node).fenced()
+                && known.state.fencingHistory().stream()
+                        .filter(attempt -> attempt.target().equals(node))
+                        .filter(attempt -> attempt.outcome() == Fencing.Outcome.CONFIRMED)
+                        .reduce((_, later) -> later)
+                        .filter(last -> last.how().equals(FencingOrder.OFF))
+                        .isPresent();
     }
 
     private boolean wasSwitchedOff(NodeId node, long afterIndex) {
@@ -130,7 +152,28 @@ public final class UncontrolledBoots {
     public boolean refuses(NodeId node) {
         Candidate candidate = candidates.get(node);
         return candidate != null
-                && (candidate.uncontrolled
-                        || (!candidate.reading.isAnswered() && known.nowMillis < candidate.readFrom + READING_MILLIS));
+                && (candidate.uncontrolled || (!candidate.reading.isConclusive() && mustAwait(node, candidate)));
+    }
+
+    private boolean mustAwait(NodeId node, Candidate candidate) {
+        boolean failing = candidate.reading.isAnswered()
+                || known.state.fencing().reports().all().stream()
+                        .filter(report -> !report.ok() && report.node().equals(known.self()))
+                        .flatMap(report -> known.fencingDevices().device(report.device()).stream())
+                        .anyMatch(device -> device.anyNode() || device.names(node));
+        return candidate.needsReading
+                || known.nowMillis < candidate.readFrom + (failing ? BRIEF_READING_MILLIS : READING_MILLIS);
+    }
+
+    public List<String> problems() {
+        return candidates.entrySet().stream()
+                .filter(entry -> known.view.members().containsKey(entry.getKey()))
+                .filter(entry -> !entry.getValue().uncontrolled
+                        && entry.getValue().reading.isAnswered()
+                        && entry.getValue().needsReading
+                        && refuses(entry.getKey()))
+                .map(entry -> entry.getKey() + " was switched off, and joins only when its fence device reports it as"
+                        + " on, because a copy of it may have started. Repair the device: systole fencing check")
+                .toList();
     }
 }

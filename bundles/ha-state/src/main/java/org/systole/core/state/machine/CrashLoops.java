@@ -14,7 +14,7 @@ import org.systole.core.state.NodeRecord;
 import org.systole.policy.state.FailCounts;
 
 /**
- * Counts the failures of a running resource that follow each other closely, in a transient attribute of the node. A
+ * Counts the failures of a resource that follow each other closely, in a transient attribute of the node. A
  * fail count cannot tell a crash loop from a few failures in a year.
  */
 public final class CrashLoops {
@@ -23,11 +23,11 @@ public final class CrashLoops {
 
     private CrashLoops() {}
 
-    /** The node after a monitor has found a running resource failed, and before that failure is counted. */
-    static NodeRecord afterFailure(NodeRecord node, Entry.Result monitor, long at) {
-        String name = FailCounts.inARowAttribute(monitor.resource());
+    /** The node after a monitor, or a start that may be repeated, has failed, and before that failure is counted. */
+    static NodeRecord afterFailure(NodeRecord node, Entry.Result result, long at) {
+        String name = FailCounts.inARowAttribute(result.resource());
         if (!hasFailedWithin(
-                node, monitor.resource(), Math.max(STABLE_SECONDS, 3 * monitor.intervalMillis() / 1000), at)) {
+                node, result.resource(), Math.max(STABLE_SECONDS, 3 * result.intervalMillis() / 1000), at)) {
             return node.withAttribute(name, Optional.empty());
         }
         int before = Math.max(1, Score.of(node.attributes().getOrDefault(name, "1"), 1));

@@ -390,6 +390,9 @@ public class History {
         boolean fatal = result.operation().equals("stop")
                 || (result.operation().equals("start")
                         && (state.isEnabled("start-failure-is-fatal", true) || isHardError(result)));
+        if (!fatal && result.operation().equals("start") && state.level() >= LogLevel.CRASH_LOOPS) {
+            node = CrashLoops.afterFailure(node, result, at);
+        }
         String before = node.attributes().getOrDefault("fail-count-" + suffix, "0");
         String now = fatal || before.equals("INFINITY") ? "INFINITY" : incremented(before);
         node = node.withAttribute("fail-count-" + suffix, Optional.of(now))
