@@ -1,7 +1,6 @@
 package org.systole.api.agent;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.systole.api.agent.ResourceAgent.Operation;
 import org.systole.api.agent.ResourceAgent.Parameter;
@@ -36,26 +35,14 @@ record WrongParameters(List<Parameter> parameters, Request request) {
                                 + " or use one of: " + String.join(", ", known)));
     }
 
-    /** At the end of a value they are what an editor left there, which agents take off. */
+    /** At the end of a value they are what an editor left there, which agents take off. Any value may be a secret. */
     private Optional<Result> unprintable() {
         return request.parameters().entrySet().stream()
                 .filter(parameter -> parameter.getValue().strip().chars().anyMatch(Character::isISOControl))
                 .map(parameter -> new Result(
                         Status.INVALID_PARAMETER,
-                        parameter.getKey() + shown(parameter) + " of " + request.resource()
+                        parameter.getKey() + " of " + request.resource()
                                 + " contains a line break or another control character; write it on one line"))
                 .min((one, other) -> one.reason().compareTo(other.reason()));
-    }
-
-    private String shown(Map.Entry<String, String> parameter) {
-        boolean secret =
-                parameters.stream().anyMatch(p -> p.secret() && p.name().equals(parameter.getKey()));
-        return secret ? "" : "=" + visible(parameter.getValue());
-    }
-
-    private static String visible(String value) {
-        return value.chars()
-                .mapToObj(c -> c == '\n' ? "\\n" : Character.isISOControl(c) ? "?" : Character.toString(c))
-                .reduce("", String::concat);
     }
 }

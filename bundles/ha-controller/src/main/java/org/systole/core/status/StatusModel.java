@@ -47,7 +47,11 @@ public final class StatusModel {
     private static final int MAX_FAILED_CHECKS = 5;
     private static final int MAX_INTERACTIVE_PLANS = 32;
     private static final Set<ProblemCode> DOWN =
-            Set.of(ProblemCode.RESOURCE_STOPPED, ProblemCode.RESOURCE_BANNED, ProblemCode.NO_PRIMARY);
+            Set.of(
+                    ProblemCode.RESOURCE_UNREACHABLE,
+                    ProblemCode.RESOURCE_STOPPED,
+                    ProblemCode.RESOURCE_BANNED,
+                    ProblemCode.NO_PRIMARY);
 
     private final Input input;
     private final ClusterReport report;

@@ -59,7 +59,7 @@ final class Assigner {
         this.choice =
                 new BestNode(health, table, causes, capacity, snapshot.origin().prefersSpareNode());
         Locations locations = new Locations(snapshot, health);
-        this.doubted = new DoubtedNodes(health, links, locations, causes);
+        this.doubted = new DoubtedNodes(instances, health, links, locations, capacity, causes);
         Preferences preferences = new Preferences(snapshot, instances, health, locations, causes, corrections);
         this.colocations = new Colocations(health, links, preferences, table, causes, underWay);
         this.promotion = new Promotion(snapshot, health, locations, table, links, causes, pins);

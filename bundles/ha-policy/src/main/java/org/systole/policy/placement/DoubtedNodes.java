@@ -1,5 +1,11 @@
 package org.systole.policy.placement;
 
+import org.systole.policy.state.ResourceState;
+import org.systole.policy.state.Instances;
+import org.systole.api.model.NodeId;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.TreeSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,18 +23,29 @@ import org.systole.policy.state.NodeStatuses;
 
 /**
  * Ranks a node last for a resource that is known not to work there, or whose mandatory dependents are. That never
- * excludes the last node, a node on which any of them is active, or the target of an operator's move.
+ * excludes the last node, a node on which any of them is active, or the target of an operator's move. Nor does it send
+ * the resource to a node from which it could displace another.
  */
 final class DoubtedNodes {
     private static final String MOVE_PREFIX = "cli-prefer-";
 
+    private final Instances instances;
+    private final Capacity capacity;
     private final NodeStatuses health;
     private final ResolvedColocations links;
     private final Locations locations;
     private final Causes causes;
     private final List<Map.Entry<NodeStatus, SortedSet<String>>> doubts = new ArrayList<>();
 
-    DoubtedNodes(NodeStatuses health, ResolvedColocations links, Locations locations, Causes causes) {
+    DoubtedNodes(
+            Instances instances,
+            NodeStatuses health,
+            ResolvedColocations links,
+            Locations locations,
+            Capacity capacity,
+            Causes causes) {
+        this.instances = instances;
+        this.capacity = capacity;
         this.health = health;
         this.links = links;
         this.locations = locations;
@@ -64,7 +81,20 @@ final class DoubtedNodes {
                 cause.ifPresent(name -> avoided.add(Map.entry(node, name)));
             }
         }
-        if (avoided.size() < candidates) {
+        if (avoided.isEmpty()) {
+            return;
+        }
+        List<NodeStatus> others = health.nodes().stream()
+                .filter(node -> node.canRun() && scores[node.index()] >= 0)
+                .filter(node -> avoided.stream().noneMatch(entry -> entry.getKey().index() == node.index()))
+                .toList();
+        List<NodeStatus> occupied = occupied(bound, others);
+        int best = avoided.stream()
+                .mapToInt(entry -> scores[entry.getKey().index()])
+                .max()
+                .orElseThrow();
+        if (occupied.size() < others.size()) {
+            occupied.stream().filter(node -> scores[node.index()] <= best).forEach(node -> scores[node.index()] = -1);
             for (Map.Entry<NodeStatus, ResourceId> entry : avoided) {
                 NodeStatus node = entry.getKey();
                 scores[node.index()] = -1;
@@ -77,6 +107,26 @@ final class DoubtedNodes {
                                 + " fails its check or has no carrier there");
             }
         }
+    }
+
+    /** Those of the nodes on which the instances could displace one that runs there and is placed later. */
+    private List<NodeStatus> occupied(Set<Instance> bound, List<NodeStatus> nodes) {
+        Stream<Instance> avoiding = bound.stream()
+                .flatMap(one -> links.to(one.id()).stream())
+                .filter(link -> link.score() < 0)
+                .map(ResolvedColocation::dependent);
+        Stream<Instance> competing = capacity.counts()
+                ? instances.all().filter(other -> !other.primitive().utilization().isEmpty())
+                : Stream.empty();
+        Set<NodeId> theirs = Stream.concat(avoiding, competing)
+                .filter(other -> !bound.contains(other))
+                .flatMap(other -> other.active().stream())
+                .map(ResourceState::node)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return nodes.stream()
+                .filter(node -> theirs.contains(node.id()))
+                .filter(node -> bound.stream().noneMatch(one -> isOnOrSentTo(one, node)))
+                .toList();
     }
 
     /** The instance, and all that must run with it. */

@@ -1,5 +1,6 @@
 package org.systole.core.node.validation;
 
+import java.util.function.Supplier;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class TargetCheckSchedule {
     /** The interval grows with the number of checks, so that the node makes one call in this time. */
     private static final Duration PER_CHECK = Duration.ofSeconds(5);
 
-    /** Also the interval of a check that proves nothing. */
+    /** Also the interval on the node that runs the resource. */
     private static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
 
     /** A new or changed resource that is checked within this time costs no entry in the Raft log. */
@@ -92,6 +93,7 @@ final class TargetCheckSchedule {
         private boolean knownToPass;
         private Optional<Result> result = Optional.empty();
         private boolean probed;
+        private Optional<ResourceId> passedWithout = Optional.empty();
 
         /** When it was last checked, or last ran here. Empty until then, and after a change. */
         private Optional<Duration> verified = Optional.empty();
@@ -103,8 +105,15 @@ final class TargetCheckSchedule {
             return verified.isEmpty();
         }
 
-        boolean hasPassedBefore() {
-            return knownToPass;
+        /** Whether it has passed here although this dependency was inactive. */
+        boolean hasPassedWithout(ResourceId dependency) {
+            return passedWithout.equals(Optional.of(dependency));
+        }
+
+        void passed(Supplier<Optional<ResourceId>> inactiveDependency) {
+            if (!knownToPass || result.isPresent()) {
+                passedWithout = inactiveDependency.get();
+            }
         }
 
         Primitive primitive() {
@@ -219,6 +228,7 @@ final class TargetCheckSchedule {
             check.cause = check.isRequested() ? Cause.REQUEST : Cause.CHANGE;
             check.due = now;
             check.knownToPass = false;
+            check.passedWithout = Optional.empty();
             check.verified = Optional.empty();
             check.reportedFrom = now.plus(UNREPORTED);
         }
@@ -268,11 +278,11 @@ final class TargetCheckSchedule {
     /** The end of a failure is noticed soon, however many checks pass. */
     private Duration interval(Check check) {
         boolean failed = check.has(Status.FAILED);
-        if (check.result.isPresent() && !failed) {
+        if (check.isReference()) {
             return LONGEST_INTERVAL;
         }
         long count = checks.values().stream()
-                .filter(other -> other.has(Status.FAILED) || (!failed && other.result.isEmpty()))
+                .filter(other -> other.has(Status.FAILED) || !failed)
                 .count();
         return Duration.ofSeconds(
                 Math.clamp(count * PER_CHECK.toSeconds(), INTERVAL.toSeconds(), LONGEST_INTERVAL.toSeconds()));

@@ -1,5 +1,6 @@
 package org.systole.core.node.validation;
 
+import org.systole.core.state.report.LostCarriers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -198,7 +199,7 @@ public final class TargetChecker implements NodeServices.Service {
         if (!call.isCompletedExceptionally()) {
             complete(check, call.join(), before);
         } else if (!call.isCancelled()) {
-            fail(check, ResourceAgent.Status.GENERIC_ERROR, noResponse(check), check.hasPassedBefore(), before);
+            fail(check, ResourceAgent.Status.GENERIC_ERROR, noResponse(check), true, before);
         }
         if (!more) {
             timer.after(pause, this::poll);
@@ -225,10 +226,12 @@ public final class TargetChecker implements NodeServices.Service {
                 ? "validate-all exited with " + status.code()
                 : call.result().reason();
         if (call.end() != OperationRunner.End.DONE) {
-            fail(check, ResourceAgent.Status.GENERIC_ERROR, noResponse(check), check.hasPassedBefore(), before);
+            fail(check, ResourceAgent.Status.GENERIC_ERROR, noResponse(check), true, before);
         } else if (SkippedValidation.is(status.code(), reason)) {
             record(check, Outcome.EXPLAINED, reason);
         } else if (ParameterCheck.accepts(status.code())) {
+            check.passed(() ->
+                    missingDependencies(before).explanation(check.primitive(), ResourceAgent.Status.GENERIC_ERROR, ""));
             record(check, Outcome.PASSED, "");
         } else {
             fail(check, status, reason, false, before);
@@ -239,18 +242,24 @@ public final class TargetChecker implements NodeServices.Service {
         return "no response from agent " + check.primitive().agent();
     }
 
-    /** Unless the failure is conclusive, a resource that is not active here may explain it. */
-    private void fail(
-            Check check, ResourceAgent.Status status, String reason, boolean conclusive, NodeSnapshot before) {
-        Optional<ResourceId> missing = conclusive
-                ? Optional.empty()
-                : missingDependencies(before).explanation(check.primitive(), status, reason);
+    /**
+     * A resource that is not active here may explain a failure. If the check has passed without it, it explains no
+     * hang, and an address explains nothing. A file system still does: a local file may now include one from it.
+     */
+    private void fail(Check check, ResourceAgent.Status status, String reason, boolean hangs, NodeSnapshot before) {
+        Optional<ResourceId> missing = missingDependencies(before)
+                .explanation(check.primitive(), status, reason)
+                .filter(id -> !check.hasPassedWithout(id) || !(hangs || isAddress(before, id)));
         if (missing.isPresent()) {
             record(check, Outcome.EXPLAINED, "it may need " + missing.get() + ", which is not active there; " + reason);
         } else {
             followed = List.of(); // the state may already confirm it
             record(check, Outcome.FAILED, reason);
         }
+    }
+
+    private static boolean isAddress(NodeSnapshot snapshot, ResourceId id) {
+        return snapshot.state().view().primitive(id).filter(LostCarriers::isAddress).isPresent();
     }
 
     private void record(Check check, Outcome outcome, String reason) {

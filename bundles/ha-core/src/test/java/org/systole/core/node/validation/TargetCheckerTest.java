@@ -267,6 +267,23 @@ class TargetCheckerTest {
     }
 
     @Test
+    void anInactiveAddressExcusesOnlyACheckThatHasNeverPassedWithoutIt() {
+        String address = primitive("ip", "ocf:heartbeat:IPaddr2", "ip", "10.0.0.9");
+        webOnN1(resources("<group id='shop'>" + address + WEB + "</group>"));
+        cluster.runs("ip", N1);
+        cluster.behaviors.put("n3 web", request -> Result.failed("invalid"));
+        cluster.advance(10);
+        cluster.behaviors.put("n2 web", request -> Result.failed("invalid"));
+        cluster.takeCalls();
+        cluster.advance(50);
+
+        assertThat(cluster.takeCalls()).contains("n3 web");
+        assertThat(cluster.findings())
+                .contains("failed n2 web: invalid")
+                .anyMatch(line -> line.startsWith("inconclusive n3 web: it may need ip"));
+    }
+
+    @Test
     void aSkippedValidationDoesNotPass() {
         webOnN1(resources(WEB));
         cluster.behaviors.put("n2 web", request -> new Result(Status.UNIMPLEMENTED, "unchecked: no view"));
