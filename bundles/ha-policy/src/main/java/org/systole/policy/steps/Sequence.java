@@ -135,7 +135,9 @@ public final class Sequence {
                     && relation.thenAct().up()) {
                 awaitDeparture(work, relation.then(), then.of(relation.thenAct()));
             }
-            if (snapshot.origin().stopsDependentsFirst() && relation.renewsWith(work)) {
+            if (snapshot.origin().stopsDependentsFirst()
+                    && relation.renewsWith(work)
+                    && first.of(relation.firstAct().opposite()).stream().allMatch(draft::underWay)) {
                 stopBeforeRenewal(then.of(relation.thenAct().opposite()), first.of(relation.firstAct()));
             }
             Moving.order(draft, relation, first, then, counts);
@@ -174,8 +176,8 @@ public final class Sequence {
     }
 
     /**
-     * A prerequisite that was fenced, or that a probe has found stopped, has no stop left to order its dependents by.
-     * Once it has started again, no plan would know that their restart is still due.
+     * A prerequisite that was fenced, that a probe has found stopped, or that is already stopping, has no stop left to
+     * order its dependents by. Once it has started again, no plan would know that their restart is still due.
      */
     private void stopBeforeRenewal(List<Integer> stops, List<Integer> starts) {
         stops.stream()

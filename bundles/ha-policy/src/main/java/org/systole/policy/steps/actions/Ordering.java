@@ -47,18 +47,21 @@ public record Ordering(
         return inGroup ? first.get(0).toString() : object;
     }
 
-    /** Whether the second must start again with this one of the first, which has no act to undo. */
+    /** Whether the second must start again with this one of the first. */
     public boolean renewsWith(ResourceActions work) {
-        if (!mandatory() || !symmetrical || !firstAct.up() || !thenAct.up() || !work.renews(firstAct)) {
+        if (!isDependency() || !work.renews(firstAct)) {
             return false;
         }
         boolean near = work.assignment.assigned()
                 && then.places.stream()
                         .anyMatch(
                                 place -> place.index() == work.assignment.node().index());
-        return !work.wants(firstAct.opposite())
-                && !then.migrates()
-                && (renewal == Renewal.ALWAYS || (renewal == Renewal.NEARBY && near));
+        return !then.migrates() && (renewal == Renewal.ALWAYS || (renewal == Renewal.NEARBY && near));
+    }
+
+    /** Whether the second needs the first for as long as it runs. */
+    public boolean isDependency() {
+        return mandatory() && symmetrical && firstAct.up() && thenAct.up();
     }
 
     public boolean mandatory() {
