@@ -33,6 +33,9 @@ import org.systole.support.Booleans;
 
 /** {@link SnapshotInput}, read: the configuration resolved and the status of each node taken apart. Immutable. */
 public final class ClusterSnapshot {
+    /** The attribute of {@code <status>} for {@link #isNew}. */
+    public static final String NEW_RESOURCES = "new-resources";
+
     private final SnapshotInput input;
     private final Configuration configuration;
     private final List<NodeReport> reports;
@@ -45,6 +48,7 @@ public final class ClusterSnapshot {
     private final SortedSet<NodeId> witnesses = new TreeSet<>();
     private final List<String> withoutSecret;
     private final RemovedResources removed;
+    private final SortedSet<String> added;
     private final SortedMap<NodeId, SortedSet<String>> missing = new TreeMap<>();
     private final SortedMap<ResourceId, SortedMap<NodeId, RestartPhase>> restarts = new TreeMap<>();
 
@@ -52,6 +56,8 @@ public final class ClusterSnapshot {
         this.input = input;
         this.origin = Origin.of(input.cib());
         this.removed = RemovedResources.read(input.cib().childOrEmpty("status"));
+        this.added = new TreeSet<>(List.of(
+                input.cib().childOrEmpty("status").attribute(NEW_RESOURCES, "").split(" ", -1)));
         this.withoutSecret = input.cib()
                 .childOrEmpty("status")
                 .attribute("missing-secrets")
@@ -306,6 +312,11 @@ public final class ClusterSnapshot {
     /** The deleted resources that may still be active. */
     public RemovedResources removed() {
         return removed;
+    }
+
+    /** Whether the cluster has neither started nor adopted it. Known only while {@link #removed} is not empty. */
+    public boolean isNew(ResourceId primitive) {
+        return added.contains(primitive.value());
     }
 
     /** Whether some node is known to lack an agent. */

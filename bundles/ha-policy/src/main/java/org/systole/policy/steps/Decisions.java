@@ -105,7 +105,7 @@ public final class Decisions {
         Orderings relations = Orderings.of(snapshot, instances, works);
         MandatoryDependents followers = MandatoryDependents.of(snapshot, instances, works);
         OrderingUpdates.run(List.copyOf(works.values()), relations.all(), followers);
-        OrphanOrder orphans = new OrphanOrder(snapshot.removed(), works.values());
+        OrphanOrder orphans = new OrphanOrder(snapshot, works.values());
         if (orphans.requireStops(health.quorate())) {
             OrderingUpdates.run(List.copyOf(works.values()), relations.all(), followers);
         }

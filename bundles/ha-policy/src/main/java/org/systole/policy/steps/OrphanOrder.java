@@ -2,6 +2,7 @@ package org.systole.policy.steps;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,14 +10,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.systole.cib.view.RemovedResources;
+import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.Prerequisites;
 import org.systole.policy.steps.actions.Act;
 import org.systole.policy.steps.actions.BlockReason;
 import org.systole.policy.steps.actions.Event;
+import org.systole.policy.steps.actions.Ordering;
 import org.systole.policy.steps.actions.ResourceActions;
 
 /**
@@ -24,6 +28,7 @@ import org.systole.policy.steps.actions.ResourceActions;
  * it. Only the status of a Systole cluster records them.
  */
 final class OrphanOrder {
+    private final ClusterSnapshot snapshot;
     private final List<Orphan> orphans = new ArrayList<>();
 
     private record Orphan(
@@ -32,7 +37,9 @@ final class OrphanOrder {
             List<ResourceActions> promotedDependents,
             List<ResourceActions> prerequisites) {}
 
-    OrphanOrder(RemovedResources removed, Collection<ResourceActions> works) {
+    OrphanOrder(ClusterSnapshot snapshot, Collection<ResourceActions> works) {
+        this.snapshot = snapshot;
+        RemovedResources removed = snapshot.removed();
         if (removed.byId().isEmpty()) {
             return;
         }
@@ -124,10 +131,15 @@ final class OrphanOrder {
     /**
      * Lets an orphan stop before the probes of a resource that may be its new name, which would otherwise take the old
      * instance for its own. A node may also hold such a probe until the stop, so the stop must not wait for it. It
-     * waits only for the probes of its former dependents on its node, as in {@link DependentProbes}.
+     * and the stops before it wait only for the probes of their dependents on their node, as in
+     * {@link DependentProbes}.
      */
     void stopBeforeProbes(
-            Draft draft, Map<ResourceActions, Steps> byWork, Probes probes, DependentProbes dependentProbes) {
+            Draft draft,
+            Map<ResourceActions, Steps> byWork,
+            Probes probes,
+            DependentProbes dependentProbes,
+            List<Ordering> orders) {
         List<Orphan> stopping = orphans.stream()
                 .filter(orphan -> orphan.work().unstoppable.none())
                 .toList();
@@ -144,11 +156,17 @@ final class OrphanOrder {
                 .flatMap(orphan -> down(byWork.get(orphan.work())).stream())
                 .toList();
         Prerequisites.closure(stops, draft::awaited).forEach(step -> draft.dropOptional(step, awaited::contains));
+        Function<ResourceActions, List<ResourceActions>> followers = followers(orders);
         for (Orphan orphan : stopping) {
             List<Integer> own = down(byWork.get(orphan.work()));
-            List<Instance> dependents =
-                    orphan.dependents().stream().map(work -> work.instance).toList();
+            Set<ResourceActions> chain = Prerequisites.closure(orphan.dependents(), followers);
+            List<Instance> dependents = chain.stream().map(work -> work.instance).toList();
             dependents.forEach(dependent -> dependentProbes.await(dependent, own));
+            for (ResourceActions first : chain) {
+                List<Integer> down = down(byWork.get(first));
+                Prerequisites.closure(followers.apply(first), followers)
+                        .forEach(then -> dependentProbes.await(then.instance, down));
+            }
             inactive.stream()
                     .filter(instance -> !dependents.contains(instance))
                     .filter(instance -> instance.primitive()
@@ -158,6 +176,18 @@ final class OrphanOrder {
                     .filter(probe -> !draft.underWay(probe))
                     .forEach(probe -> own.forEach(stop -> draft.orderOptional(stop, probe)));
         }
+    }
+
+    /** What needs each instance. A new resource is left out, because it may be an orphan's new name. */
+    private Function<ResourceActions, List<ResourceActions>> followers(List<Ordering> orders) {
+        Map<ResourceActions, List<ResourceActions>> byFirst = new LinkedHashMap<>();
+        for (Ordering order : orders) {
+            if (order.isDependency() && !snapshot.isNew(order.then().instance.primitive().id())) {
+                order.first().forEach(first -> byFirst.computeIfAbsent(first, _ -> new ArrayList<>())
+                        .add(order.then()));
+            }
+        }
+        return first -> byFirst.getOrDefault(first, List.of());
     }
 
     private static List<Integer> down(Steps steps) {

@@ -35,6 +35,7 @@ import org.systole.core.state.operation.OperationRecord;
 import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.core.state.secret.MissingSecrets;
+import org.systole.policy.ClusterSnapshot;
 
 /**
  * The state as the CIB that {@code cibadmin -Q} prints: configuration and status in Pacemaker's form, so that its own
@@ -131,6 +132,12 @@ public final class CibRendering {
                     StoredXml.names(state.roll().workers()));
         }
         status = state.removed().writeTo(MissingSecrets.withAdopted(state, withMissingSecrets(status)));
+        if (!state.removed().byId().isEmpty() && !state.newResources().failures().isEmpty()) {
+            List<String> ids = state.newResources().failures().keySet().stream()
+                    .map(ResourceId::value)
+                    .toList();
+            status = status.with(ClusterSnapshot.NEW_RESOURCES, String.join(" ", ids));
+        }
         return cib.withChildren(List.of(state.configuration(), status));
     }
 
