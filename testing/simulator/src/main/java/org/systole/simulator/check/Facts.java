@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.core.model.Wait;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
 import org.systole.core.state.secret.MissingSecrets;
@@ -118,8 +119,24 @@ public final class Facts {
                 || Resource.isTrue(configured().attributes(node).getOrDefault(attribute, ""));
     }
 
-    /** With {@code stonith-action=off}, the circuit breaker holds the fencing of a member that the quorum needs. */
+    /** Whether the circuit breaker holds the fencing of this member, and waiting would not lead to a sound cluster. */
     boolean awaitsFencing(NodeId node) {
+        return isHeldForQuorum(node) || isHeldInFenceLoop(node);
+    }
+
+    /** A start that fails with {@code on-fail=fence} can do so on the next node too, and trip the breaker again. */
+    private boolean isHeldInFenceLoop(NodeId node) {
+        return cluster.processes().stream()
+                        .flatMap(process -> process.controller().waits().stream())
+                        .anyMatch(wait -> wait.kind() == Wait.Kind.CIRCUIT_BREAKER
+                                && wait.nodes().contains(node.value()))
+                && configured().primitives().stream()
+                        .flatMap(primitive -> failures.answeredWith(primitive, "fence"))
+                        .anyMatch(failure -> failure.node().equals(node) && failure.detail().equals("start"));
+    }
+
+    /** With {@code stonith-action=off}, the circuit breaker holds the fencing of a member that the quorum needs. */
+    private boolean isHeldForQuorum(NodeId node) {
         return configured().option("stonith-action", "").equals("off")
                 && configured().hasFencing()
                 && isMember(node)
