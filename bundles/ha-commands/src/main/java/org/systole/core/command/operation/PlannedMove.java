@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -16,6 +17,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Failure;
+import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.PendingActions;
 import org.systole.core.command.session.PendingWork;
@@ -271,7 +273,7 @@ public final class PlannedMove {
             return;
         }
         Plan plan = currentPlan();
-        boolean blocked = !places(plan).contains(node) || pending.stall().isPresent();
+        boolean blocked = !places(plan).equals(Set.of(node)) || pending.stall().isPresent();
         Optional<String> unfit = whyUnfit(plan);
         if (hasFailed && blocked) {
             throw cancelled(ExitCode.ERROR, describe(failedThere.orElseThrow()));
@@ -301,16 +303,27 @@ public final class PlannedMove {
         return planned.get().getValue();
     }
 
-    /** Everything of the resource that is active is there, something is, and nothing is left to do for it. */
+    /** Each enabled member runs there, and nothing runs elsewhere. A clone's other instances stay stopped. */
     private boolean there() throws Refusal {
-        boolean everythingThere = ResourceMoves.instances(session, id).stream()
-                .allMatch(i -> i.disabled()
-                        || i.places().size() == 1
-                                && i.places().get(0).node().equals(node)
-                                && i.role().matches("Started|Promoted|Unpromoted")
-                                && !i.places().get(0).unclean()
-                                && !i.failed());
+        List<Instance> enabled = ResourceMoves.instances(session, id).stream()
+                .filter(i -> !i.disabled())
+                .toList();
+        List<String> arrived = enabled.stream()
+                .filter(this::hasArrived)
+                .map(i -> ResourceTree.primitiveId(i.id()))
+                .toList();
+        boolean everythingThere = enabled.stream()
+                .allMatch(i ->
+                        hasArrived(i) || (i.places().isEmpty() && arrived.contains(ResourceTree.primitiveId(i.id()))));
         return everythingThere && ResourceMoves.runningOn(session, id).equals(List.of(node));
+    }
+
+    private boolean hasArrived(Instance instance) {
+        return instance.places().size() == 1
+                && instance.places().getFirst().node().equals(node)
+                && instance.role().matches("Started|Promoted|Unpromoted")
+                && !instance.places().getFirst().unclean()
+                && !instance.failed();
     }
 
     /** What the resource would do without the constraint; empty if it would stay. */
