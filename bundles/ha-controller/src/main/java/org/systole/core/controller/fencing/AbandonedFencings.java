@@ -55,7 +55,7 @@ final class AbandonedFencings {
                 deadlines.put(attempt.target(), deadline);
             }
             addWait(attempt, deadline, waits);
-            if (hasLeftWhileUnclean(attempt)) {
+            if (hasLeftWithoutLoss(attempt)) {
                 end(attempt, InterruptedUnfencings.executorGone(attempt.executor()));
             } else if (known.nowMillis > deadline.overdueAtMillis()) {
                 deadlines.put(attempt.target(), deadline.asMissed());
@@ -84,9 +84,9 @@ final class AbandonedFencings {
         }
     }
 
-    /** Declaring a member lost ends its attempts, but an unclean executor is not declared lost again. */
-    private boolean hasLeftWhileUnclean(Fencing attempt) {
-        return !known.state.node(attempt.executor()).online()
+    /** Declaring a member lost ends its attempts, but that happens neither to an unclean one nor in maintenance. */
+    private boolean hasLeftWithoutLoss(Fencing attempt) {
+        return (!known.state.node(attempt.executor()).online() || known.inMaintenance())
                 && !attempt.executorLife().equals(known.view.members().get(attempt.executor()));
     }
 
