@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.rule.Score;
+import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.state.Instance;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
@@ -34,12 +35,14 @@ final class Assignments {
     /** Services by node and, in it, by the resource of the top level they belong to. */
     private final List<Map<ResourceId, Integer>> load = new ArrayList<>();
 
+    private final ClusterSnapshot snapshot;
     private final NodeStatuses health;
     private final Capacity capacity;
     /** Whether anybody asks what burdens a node: only while one is out of service. */
     private final boolean burdens;
 
-    Assignments(NodeStatuses health, List<Instance> all, Capacity capacity) {
+    Assignments(ClusterSnapshot snapshot, NodeStatuses health, List<Instance> all, Capacity capacity) {
+        this.snapshot = snapshot;
         this.capacity = capacity;
         this.health = health;
         this.assigned = new int[health.nodes().size()];
@@ -48,10 +51,16 @@ final class Assignments {
         all.forEach(i -> expect(i, 1));
     }
 
-    /** While nothing is decided for it, an instance burdens the nodes on which it runs. */
+    /** While nothing is decided for it, an instance burdens the nodes on which it runs, or is about to start again. */
     private void expect(Instance instance, int count) {
-        for (ResourceState state : burdens ? instance.active() : List.<ResourceState>of()) {
+        if (!burdens) {
+            return;
+        }
+        for (ResourceState state : instance.active()) {
             burden(instance, health.node(state.node()), count);
+        }
+        if (instance.active().isEmpty()) {
+            snapshot.returning(instance.id()).ifPresent(node -> burden(instance, health.node(node), count));
         }
     }
 

@@ -90,7 +90,7 @@ public final class Placement {
         Pins pins = new Pins(snapshot, whole, health);
         Capacity capacity = new Capacity(snapshot, instances, health, pins);
         Assigner.Corrections corrections = new Assigner.Corrections(pins, bans);
-        Assignments table = new Assignments(health, all, capacity);
+        Assignments table = new Assignments(snapshot, health, all, capacity);
         ResolvedColocations links = ResolvedColocations.of(snapshot, instances);
         Assigner begin = new Assigner(snapshot, instances, health, links, table, causes, corrections);
         // A running cluster reaches none, and plans what would connect it as any other resource.
