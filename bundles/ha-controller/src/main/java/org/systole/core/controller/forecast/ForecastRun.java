@@ -328,7 +328,9 @@ final class ForecastRun {
 
     private void execute(NodeId node, Effect effect) {
         switch (effect) {
-            case Effect.Submit submit when warmingUp -> postponed.add(Map.entry(node, submit));
+            // A leader that this forecast has elected takes no request before its barrier.
+            case Effect.Submit submit
+            when warmingUp && !(submit.entry() instanceof Entry.Barrier) -> postponed.add(Map.entry(node, submit));
             case Effect.Submit submit
             when leader.isPresent() -> tell(node, new Event.Submitted(submit.ticket(), commit(submit.entry())));
             case Effect.Operate operate -> operations.add(Map.entry(node, operate));
