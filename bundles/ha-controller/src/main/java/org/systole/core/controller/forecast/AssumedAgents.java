@@ -27,6 +27,8 @@ import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.Known;
 import org.systole.core.state.operation.OperationRecord;
 import org.systole.core.state.operation.ResourceRecord;
+import org.systole.policy.Action;
+import org.systole.policy.Plan;
 import org.systole.policy.simulate.OperationSpec;
 
 /**
@@ -57,10 +59,13 @@ final class AssumedAgents {
     /** The resources that have started or been promoted after several agents have raced to write an attribute. */
     private final SortedSet<ResourceId> raced = new TreeSet<>();
 
-    /** The writers whose stop has withdrawn an attribute other than a score, as node and resource. */
+    /** The writers whose stop has withdrawn an attribute, as node and resource. */
     private final Set<List<Object>> withdrawing = new LinkedHashSet<>();
 
-    /** Whether another resource has stopped since the first of those. */
+    /** The stops and demotions of the last plan before the first of those, as node and resource. */
+    private Set<List<Object>> dueAnyway = Set.of();
+
+    /** Whether a later plan has another one. It need not be executed here, where a restart takes no time. */
     private boolean stoppedMeanwhile;
 
     /** The writers that have started again on the same node. */
@@ -130,14 +135,24 @@ final class AssumedAgents {
         List<Object> key = List.of(intent.node(), intent.resource());
         if (intent.operation().equals("start") && withdrawing.contains(key)) {
             restarted.add(intent.resource());
-        } else if (ENDING.contains(intent.operation())) {
-            Set<String> names =
-                    AttributeWriters.of(node, primitive(intent.resource())).keySet();
-            if (names.stream().allMatch(AttributeWriters::isScore)) {
-                stoppedMeanwhile |= !withdrawing.isEmpty();
-            } else {
-                withdrawing.add(key);
+        } else if (intent.operation().equals("stop")
+                && !AttributeWriters.of(node, primitive(intent.resource())).isEmpty()) {
+            withdrawing.add(key);
+        }
+    }
+
+    void planned(Plan plan) {
+        Set<List<Object>> ending = new LinkedHashSet<>();
+        for (Plan.Step step : plan.steps()) {
+            if (step.action() instanceof Action.ResourceAction action
+                    && ENDING.contains(action.operation().key())) {
+                ending.add(List.of(action.node(), action.resource()));
             }
+        }
+        if (withdrawing.isEmpty()) {
+            dueAnyway = ending;
+        } else {
+            stoppedMeanwhile |= !dueAnyway.containsAll(ending);
         }
     }
 

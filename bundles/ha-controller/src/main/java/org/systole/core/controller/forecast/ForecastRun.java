@@ -482,6 +482,7 @@ final class ForecastRun {
             }
             plan = Optional.of(planner.make(request));
             steps.planned(plan.get());
+            agents.planned(plan.get());
         }
         tell(next.getKey(), new Event.Planned(request, plan, ""));
         return true;

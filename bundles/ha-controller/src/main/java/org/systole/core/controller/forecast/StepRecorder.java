@@ -34,9 +34,17 @@ final class StepRecorder {
 
     private int beforeLatest;
 
+    /** The instances for which some plan has found no room. */
+    private final Set<ResourceId> withoutRoom = new TreeSet<>();
+
     void planned(Plan plan) {
         latest = plan;
         beforeLatest = executed.size();
+        plan.reasons().stream()
+                .filter(reason -> reason.rule().equals("UTILIZATION"))
+                .map(Plan.Reason::resource)
+                .filter(id -> plan.placement().getOrDefault(id, new TreeSet<>()).isEmpty())
+                .forEach(withoutRoom::add);
         for (Plan.Step step : plan.steps()) {
             switch (step.action()) {
                 case Action.ResourceAction action
@@ -61,7 +69,7 @@ final class StepRecorder {
                         && action.operation() == Action.Operation.START);
     }
 
-    /** Whether a resource has stopped and found no room, while others have moved. */
+    /** Whether a resource has stopped and found no room, at least for a time, while others have moved. */
     boolean hasDisplaced() {
         List<Action.ResourceAction> actions = executed.stream()
                 .flatMap(step ->
@@ -75,12 +83,7 @@ final class StepRecorder {
                 .filter(action -> action.operation() == Action.Operation.START
                         || action.operation() == Action.Operation.MIGRATE_FROM)
                 .anyMatch(action -> stopped.contains(action.instance()));
-        return moved
-                && latest.reasons().stream()
-                        .filter(reason -> reason.rule().equals("UTILIZATION") && stopped.contains(reason.resource()))
-                        .anyMatch(reason -> latest.placement()
-                                .getOrDefault(reason.resource(), new TreeSet<>())
-                                .isEmpty());
+        return moved && stopped.stream().anyMatch(withoutRoom::contains);
     }
 
     /** An operation that was in progress at the beginning is in no plan. */
