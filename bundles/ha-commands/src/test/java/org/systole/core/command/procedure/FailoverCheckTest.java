@@ -105,6 +105,7 @@ class FailoverCheckTest {
                 <primitive id="db" class="lsb" type="db"/></resources><constraints>
                 <rsc_location id="home" rsc="shop" node="node1" score="20"/>
                 <rsc_location id="next" rsc="shop" node="node2" score="10"/>
+                <rsc_location id="not-third" rsc="shop" node="node3" score="-INFINITY"/>
                 <rsc_location id="db-home" rsc="db" node="node3" score="20"/></constraints>
                 </configuration><status>%s</status></cib>
                 """.formatted(status(COORDINATOR, "web") + status(TARGET, "") + status(THIRD, "db")));
