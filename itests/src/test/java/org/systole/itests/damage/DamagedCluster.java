@@ -44,6 +44,9 @@ final class DamagedCluster implements Closeable {
     static final String INSTALL_PLUG_IN =
             "install -D -m 644 /var/tmp/flag.jar %1$s/deploy/.new; mv %1$s/deploy/.new %2$s".formatted(BASE, PLUG_IN);
 
+    private static final String DECLARE_PASSWORD =
+            "sed -i 's|<parameters>|&<parameter name=\"password\"/>|' /usr/sbin/fence_relay";
+
     private static final Map<String, Integer> PORTS = Map.of("service", 3334, "api", 8001, "mail", 8002, "web", 8003);
 
     private static final Map<String, String> FURTHER_SERVICES = Map.of(
@@ -64,7 +67,8 @@ final class DamagedCluster implements Closeable {
                 .withSmallDisks()
                 .withSecondChoice(STANDBY)
                 .withSettings("deadtime 6")
-                .deviceParameter("password", PASSWORD);
+                .deviceParameter("password", PASSWORD)
+                .prepare((bed, node) -> atEachBoot(bed, node, DECLARE_PASSWORD));
         boolean isPair = layout.equals(Layout.PAIR);
         if (isPair) {
             Path plugIn = new PlugInBuilder(scratch).flag();
@@ -94,14 +98,15 @@ final class DamagedCluster implements Closeable {
         return "install /var/tmp/daemon-agent.sh " + AGENTS + type;
     }
 
+    private static void atEachBoot(Bed bed, String node, String... commands) throws IOException {
+        Files.write(bed.inside(node, "/var/tmp/install-agents.sh"), List.of(commands), StandardOpenOption.APPEND);
+    }
+
     private static void installSoftware(Bed bed, String node, Path plugIn) throws IOException {
         NodeClocks.setOffset(bed, node, 0);
         Files.copy(plugIn, bed.inside(node, "/var/tmp/flag.jar"));
-        // This script runs at each boot. The mount is that of NodeClocks.disableSharedMemory.
-        Files.write(
-                bed.inside(node, "/var/tmp/install-agents.sh"),
-                List.of(installAgent("Api"), installAgent("Mail"), "mount -n -t tmpfs -o ro none /dev/shm"),
-                StandardOpenOption.APPEND);
+        // The mount is that of NodeClocks.disableSharedMemory.
+        atEachBoot(bed, node, installAgent("Api"), installAgent("Mail"), "mount -n -t tmpfs -o ro none /dev/shm");
         String script = String.join(
                 "\n", "mkdir -p /var/lib/nginx /var/log/nginx", INSTALL_WEB_PROGRAM, INSTALL_WEB_FILE, INSTALL_PLUG_IN);
         Programs.Ended ended = bed.exec(node, "sh", "-ec", script);
