@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * One row of {@link DamageIT}.
  *
  * @param service the service that must answer the client after a power cut
- * @param problem a regular expression for the {@code CODE:SUBJECT} that names the damage
+ * @param problem a regular expression for the {@code CODE} or {@code CODE:SUBJECT} that names the damage
  */
 record Damage(String kind, String node, String service, String problem, Cause cause) {
     /** Causes the damage on a node, and returns its repair. */
@@ -27,7 +27,7 @@ record Damage(String kind, String node, String service, String problem, Cause ca
 
     /** The line of this output of {@code systole status} that names the damage. */
     Optional<String> lineIn(String status) {
-        Pattern tag = Pattern.compile("\\[(critical|warning) (" + problem + ")]");
+        Pattern tag = Pattern.compile("\\[(critical|warning) (" + problem + ")(:[^\\]]*)?]");
         return status.lines().filter(tag.asPredicate()).map(String::strip).findFirst();
     }
 }

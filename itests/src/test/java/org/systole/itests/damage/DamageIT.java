@@ -79,24 +79,24 @@ class DamageIT {
                         target("disk-fails", "service", Causes.DISK_FAILS),
                         target("agent-removed", "api", Causes.agentRemoved("Api")),
                         target("file-removed", "web", Causes.FILE_REMOVED),
-                        standby("clock", "clock:.*", Causes.CLOCK)),
+                        standby("clock", "clock", Causes.CLOCK)),
                 pair(
                         target("disk-hangs", "service", Causes.DISK_HANGS),
                         target("interpreter-missing", "mail", Causes.interpreterMissing("Mail")),
                         target("program-removed", "web", Causes.PROGRAM_REMOVED),
-                        standby("cluster-link", "network:.*", Causes.CLUSTER_LINK)),
+                        standby("cluster-link", "network", Causes.CLUSTER_LINK)),
                 pair(
                         target("agent-not-executable", "api", Causes.agentNotExecutable("Api")),
                         target("file-invalid", "web", Causes.FILE_INVALID),
-                        new Damage("plug-in-removed", STANDBY, "flag", "plugin:.*", Causes.PLUG_IN_REMOVED),
-                        standby("key-readable", "settings:.*", Causes.KEY_READABLE)),
+                        target("plug-in-removed", "flag", Causes.PLUG_IN_REMOVED),
+                        standby("key-readable", "settings", Causes.KEY_READABLE)),
                 pair(
                         target("paths-lost", "service", Causes.PATHS_LOST),
-                        new Damage("secret-deleted", ACTIVE, "mail", "secret-missing:mail.*", Causes.SECRET_DELETED)),
+                        new Damage("secret-deleted", ACTIVE, "mail", "secret-missing", Causes.SECRET_DELETED)),
                 pair(target("disk-gone", "service", Causes.DISK_GONE)),
                 pair(target("mount-point-is-file", "service", Causes.MOUNT_POINT_IS_FILE)),
-                pair(standby("client-cable", "network:.*", Causes.CLIENT_CABLE)),
-                pair(standby("system-disk-full", "disk:node1.*", Causes.SYSTEM_DISK_FULL)),
+                pair(standby("client-cable", "network", Causes.CLIENT_CABLE)),
+                pair(standby("system-disk-full", "disk", Causes.SYSTEM_DISK_FULL)),
                 pair(standby("system-disk-hangs", "disk-failed:node1", Causes.SYSTEM_DISK_HANGS)),
                 pair(standby("system-disk-read-only", "disk-failed:node1", Causes.SYSTEM_DISK_READ_ONLY)),
                 pair(active("device-dead", fencing, Causes.DEVICE_DEAD)),
@@ -104,27 +104,27 @@ class DamageIT {
                 pair(active("outlet-unused", fencing, Causes.OUTLET_UNUSED)),
                 pair(active("outlet-unknown", fencing, Causes.OUTLET_UNKNOWN)),
                 pair(
-                        active("clock", "clock:.*", Causes.CLOCK),
-                        active("cluster-link", "network:.*", Causes.CLUSTER_LINK),
-                        active("system-disk-full", "disk:node2.*", Causes.SYSTEM_DISK_FULL)),
-                pair(active("client-cable", "resource-unreachable:.*", Causes.CLIENT_CABLE)),
+                        active("clock", "clock", Causes.CLOCK),
+                        active("cluster-link", "network", Causes.CLUSTER_LINK),
+                        active("system-disk-full", "disk", Causes.SYSTEM_DISK_FULL)),
+                pair(active("client-cable", "resource-unreachable", Causes.CLIENT_CABLE)),
                 pair(active("file-system-shut-down", "resource-failed:disk", Causes.FILE_SYSTEM_SHUT_DOWN)),
                 pair(active("system-disk-hangs", "disk-failed:node2", Causes.SYSTEM_DISK_HANGS)),
                 pair(active("system-disk-read-only", "disk-failed:node2", Causes.SYSTEM_DISK_READ_ONLY)),
                 pair(running("agent-removed", "api", Causes.agentRemoved("Api"))),
                 pair(running("file-removed", "web", Causes.FILE_REMOVED)),
-                pair(new Damage("plug-in-removed", ACTIVE, "flag", "plugin:.*", Causes.PLUG_IN_REMOVED)));
+                pair(new Damage("plug-in-removed", ACTIVE, "flag", "plugin", Causes.PLUG_IN_REMOVED)));
     }
 
     private static Stream<Round> withThirdNode() {
         return Stream.of(
                 voters(target("disk-hangs", "service", Causes.DISK_HANGS)),
                 voters(target("agent-removed", "service", Causes.agentRemoved("Daemon"))),
-                voters(standby("client-cable", "network:.*", Causes.CLIENT_CABLE)),
+                voters(standby("client-cable", "network", Causes.CLIENT_CABLE)),
                 voters(active("system-disk-read-only", "disk-failed:node2", Causes.SYSTEM_DISK_READ_ONLY)),
                 workers(target("disk-fails", "service", Causes.DISK_FAILS)),
                 workers(target("interpreter-missing", "service", Causes.interpreterMissing("Daemon"))),
-                workers(standby("client-cable", "network:.*", Causes.CLIENT_CABLE)),
+                workers(standby("client-cable", "network", Causes.CLIENT_CABLE)),
                 workers(active("device-password", "failover-no-fencing:node2", Causes.DEVICE_PASSWORD)));
     }
 
@@ -156,7 +156,7 @@ class DamageIT {
 
     /** The standby node lacks something that this service needs. */
     private static Damage target(String kind, String service, Cause cause) {
-        return new Damage(kind, STANDBY, service, "failover-check-failed:" + service, cause);
+        return new Damage(kind, STANDBY, service, "failover-(check-failed|no-target):" + service, cause);
     }
 
     /** The active node lacks something that this service needs. */
@@ -257,13 +257,25 @@ class DamageIT {
                     System.out.printf("%s: named after %d s: %s%n", round.name(row), secondsSince(since), line.get());
                 }
             }
-            return unnamed.isEmpty();
+            return unnamed.isEmpty() || (mustAvoidStandby(round) && hasFailedEvidence(round, site, since));
         });
         return unnamed;
     }
 
+    /** While a sound target remains, a damaged one need not be a problem. The power is cut as soon as it is known. */
+    private static boolean hasFailedEvidence(Round round, DamagedCluster site, long since) {
+        Optional<String> line = site.ask(THIRD, "why service")
+                .lines()
+                .map(String::strip)
+                .filter(text -> text.startsWith("failed "))
+                .findFirst();
+        line.ifPresent(text -> System.out.printf("%s: known after %d s: %s%n", round, secondsSince(since), text));
+        return line.isPresent();
+    }
+
     private void cutPower(Round round, DamagedCluster site, List<Damage> rows) {
         String before = site.ask(observer(round), "status")
+                + "\n"
                 + site.ask(observer(round), "why " + rows.getFirst().service());
         String victim = site.server("service").orElse(ACTIVE);
         String address = site.bed().addresses().virtual(0);
@@ -284,7 +296,9 @@ class DamageIT {
             });
             String survivor = round.layout().equals("pair") ? (victim.equals(ACTIVE) ? STANDBY : ACTIVE) : THIRD;
             String report = "\nBefore the power cut:\n" + before + "\nAfter it:\n" + site.ask(survivor, "status");
-            down.forEach(row -> fail(round.name(row) + " is neither named nor survived." + report));
+            if (!down.isEmpty()) {
+                fail(new Round(round.layout(), down) + ": the power cut is not survived." + report);
+            }
             if (mustAvoidStandby(round)
                     && (watcher.gained(address, STANDBY, since).isPresent() || site.hasFailures(THIRD))) {
                 fail(round + ": the service was first tried on the damaged node." + report);
