@@ -62,7 +62,10 @@ final class Causes {
         return () -> NodeClocks.setOffset(site.bed(), node, 0);
     };
 
-    static final Cause PROGRAM_REMOVED = script("rm " + DamagedCluster.WEB_PROGRAM, DamagedCluster.INSTALL_WEB_PROGRAM);
+    /** Each node has an overlay of its own on this directory, which a reboot discards. */
+    static final Cause PROGRAM_REMOVED = script(
+            "mountpoint /usr/sbin; mv /usr/sbin/nginx /run", "[ -e /usr/sbin/nginx ] || mv /run/nginx /usr/sbin");
+
     static final Cause FILE_REMOVED = script("rm " + WEB_FILE, DamagedCluster.INSTALL_WEB_FILE);
     static final Cause FILE_INVALID = script("echo 'nonsense;' >> " + WEB_FILE, DamagedCluster.INSTALL_WEB_FILE);
     static final Cause PLUG_IN_REMOVED = script("rm " + DamagedCluster.PLUG_IN, DamagedCluster.INSTALL_PLUG_IN);

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.itests.damage.Damage.Cause;
 import org.systole.itests.damage.Damage.Repair;
 import org.systole.itests.fixture.Layout;
+import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.watch.Watcher;
 
 /**
@@ -221,6 +222,7 @@ class DamageIT {
                 for (Damage row : named) {
                     unrepaired.remove(row).run();
                 }
+                awaitCleared(round, site, named);
                 cutPower(round, site, unnamed);
             }
         } finally {
@@ -271,6 +273,18 @@ class DamageIT {
                 .findFirst();
         line.ifPresent(text -> System.out.printf("%s: known after %d s: %s%n", round, secondsSince(since), text));
         return line.isPresent();
+    }
+
+    /** Leaves only the unnamed damage to decide about the power cut. */
+    private static void awaitCleared(Round round, DamagedCluster site, List<Damage> repaired) {
+        if (repaired.isEmpty()) {
+            return;
+        }
+        site.cluster.run(observer(round), "systole failover check");
+        await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            String status = site.ask(observer(round), "status");
+            assertThat(repaired).allSatisfy(row -> assertThat(row.lineIn(status)).isEmpty());
+        });
     }
 
     private void cutPower(Round round, DamagedCluster site, List<Damage> rows) {

@@ -33,12 +33,10 @@ final class DamagedCluster implements Closeable {
     static final String PASSWORD = "first-password";
     static final String BASE = "/var/lib/systole";
     static final String AGENTS = "/usr/lib/ocf/resource.d/test/";
-    static final String WEB_PROGRAM = "/var/opt/nginx";
     static final String WEB_FILE = "/etc/web.conf";
     static final String PLUG_IN = BASE + "/deploy/flag.jar";
     static final String SET_SECRET = "echo hidden-value | systole secret set mail passwd";
 
-    static final String INSTALL_WEB_PROGRAM = "install -D /usr/sbin/nginx " + WEB_PROGRAM;
     static final String INSTALL_WEB_FILE = "echo 'pid /run/web.pid; error_log /dev/null; events {} http {"
             + " access_log off; server { listen 8003; return 200 $hostname; } }' > " + WEB_FILE;
     static final String INSTALL_PLUG_IN =
@@ -53,7 +51,7 @@ final class DamagedCluster implements Closeable {
             "api", "ocf:test:Api port=8001",
             "mail", "ocf:test:Mail port=8002",
             "flag", "ocf:demo:Flag",
-            "web", "nginx status10url=http://localhost/status httpd=" + WEB_PROGRAM + " configfile=" + WEB_FILE);
+            "web", "nginx status10url=http://localhost/status configfile=" + WEB_FILE);
 
     final TestCluster cluster;
 
@@ -94,8 +92,10 @@ final class DamagedCluster implements Closeable {
         }
     }
 
+    /** A copy of the daemon's agent that also accepts a secret. */
     static String installAgent(String type) {
-        return "install /var/tmp/daemon-agent.sh " + AGENTS + type;
+        return "sed 's|<parameters>|&<parameter name=\"passwd\"/>|' /var/tmp/daemon-agent.sh > /run/agent;"
+                + " install /run/agent " + AGENTS + type;
     }
 
     private static void atEachBoot(Bed bed, String node, String... commands) throws IOException {
@@ -107,8 +107,7 @@ final class DamagedCluster implements Closeable {
         Files.copy(plugIn, bed.inside(node, "/var/tmp/flag.jar"));
         // The mount is that of NodeClocks.disableSharedMemory.
         atEachBoot(bed, node, installAgent("Api"), installAgent("Mail"), "mount -n -t tmpfs -o ro none /dev/shm");
-        String script = String.join(
-                "\n", "mkdir -p /var/lib/nginx /var/log/nginx", INSTALL_WEB_PROGRAM, INSTALL_WEB_FILE, INSTALL_PLUG_IN);
+        String script = String.join("\n", "mkdir -p /var/lib/nginx /var/log/nginx", INSTALL_WEB_FILE, INSTALL_PLUG_IN);
         Programs.Ended ended = bed.exec(node, "sh", "-ec", script);
         assertThat(ended.exit()).as(ended.text()).isZero();
     }
