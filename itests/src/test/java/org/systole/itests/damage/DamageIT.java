@@ -39,6 +39,8 @@ import org.systole.testbed.watch.Watcher;
  * For each damage to a HEALTHY cluster, either the status names it within a minute, or the client is served again after
  * a power cut of the active node. With a third node, the service must also go there without trying the damaged one.
  *
+ * <p>A hanging shared disk is applied only to the standby node, because all nodes share the kernel's mount of it.
+ *
  * <p>{@code -Ddamage.rows=REGEX} selects rows by their full names, such as {@code pair-standby-clock}.
  */
 @Tag("cluster")
