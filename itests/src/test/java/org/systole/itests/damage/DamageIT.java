@@ -285,7 +285,8 @@ class DamageIT {
         site.cluster.run(observer(round), "systole failover check");
         await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
             String status = site.ask(observer(round), "status");
-            assertThat(repaired).allSatisfy(row -> assertThat(row.lineIn(status)).isEmpty());
+            assertThat(repaired)
+                    .allSatisfy(row -> assertThat(row.lineIn(status)).isEmpty());
         });
     }
 

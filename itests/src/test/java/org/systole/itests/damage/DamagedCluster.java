@@ -155,7 +155,8 @@ final class DamagedCluster implements Closeable {
                 .atMost(TestCluster.LIMIT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofSeconds(1))
-                .until(() -> cluster.stack().isRunning(node) && ask(node, "status").contains(node));
+                .until(() ->
+                        cluster.stack().isRunning(node) && ask(node, "status").contains(node));
     }
 
     /** Does what an operator does after a repair, and returns the service to {@link #ACTIVE}. */

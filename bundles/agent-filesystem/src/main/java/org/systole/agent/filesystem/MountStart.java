@@ -73,7 +73,7 @@ final class MountStart {
         if (directory) {
             return Optional.empty();
         }
-        String remedy = "another file has that name: move it away, or correct directory";
+        String remedy = MountPoint.OTHER_FILE;
         if (!isSo(() -> Files.exists(Path.of(point), LinkOption.NOFOLLOW_LINKS))) {
             Optional<String> failure = call.steps()
                     .take(
@@ -85,11 +85,7 @@ final class MountStart {
             }
             remedy = "it cannot be created (" + failure.get() + "): create it, or correct directory";
         }
-        return Optional.of(call.steps()
-                .end(
-                        Status.NOT_INSTALLED,
-                        "directory=" + settings.directory() + " of " + settings.resource()
-                                + " is not a directory on this node; " + remedy));
+        return Optional.of(MountPoint.notADirectory(call, remedy));
     }
 
     private static Optional<String> create(String point) {

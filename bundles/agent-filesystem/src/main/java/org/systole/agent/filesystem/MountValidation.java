@@ -52,6 +52,9 @@ final class MountValidation {
         if (ofHost && point.isRefused()) {
             return call.steps().refused(point);
         }
+        if (ofHost && table.at(point.value()).isEmpty() && MountPoint.isOtherFile(call, point.value())) {
+            return MountPoint.notADirectory(call, MountPoint.OTHER_FILE);
+        }
         Checked<Source> source = call.finder().find(call.settings(), table);
         Optional<String> conflict =
                 point.isRefused() ? Optional.empty() : new MountConflicts(call).find(source, point.value(), table);

@@ -77,6 +77,13 @@ class DiskCheckTest {
     }
 
     @Test
+    void aMountPointThatIsAFileFailsTheCheck() throws Exception {
+        Files.writeString(dir.resolve("san"), "");
+
+        assertThat(check(calls).reason()).contains("is not a directory on this node");
+    }
+
+    @Test
     void aDiskThatFailsIsFoundAlthoughItsBlockIsCached() throws Exception {
         try (InputStream cached = Files.newInputStream(Path.of(device))) {
             assertThat(cached.readAllBytes()).isNotEmpty();

@@ -53,7 +53,8 @@ final class LsbAgent implements ResourceAgent {
 
     @Override
     public Result run(Request request) throws InterruptedException {
-        Optional<Result> refusal = script.refusal().or(() -> METADATA.refusal(request));
+        Optional<Result> refusal =
+                script.refusal().map(why -> unexecuted.refused(request, why)).or(() -> METADATA.refusal(request));
         if (refusal.isPresent()) {
             return refusal.get();
         }

@@ -123,7 +123,8 @@ final class OcfAgent implements ResourceAgent, OcfDescribed {
     @Override
     public Result run(Request request) throws InterruptedException {
         Deadline deadline = Deadline.in(request.timeout(), surroundings.ticker());
-        Optional<Result> refusal = script.refusal().or(() -> unusable(request));
+        Optional<Result> refusal =
+                script.refusal().map(why -> unexecuted.refused(request, why)).or(() -> unusable(request));
         if (refusal.isPresent()) {
             return refusal.get();
         }

@@ -268,6 +268,16 @@ class OcfAgentTest implements ResourceAgentContract {
     }
 
     @Test
+    void aStopOfAScriptThatIsNotExecutableSucceedsOnlyAfterARefusedStart() throws Exception {
+        AgentCalls calls = calls("Plain", "exit 0");
+        assertThat(scripts.file("Plain").toFile().setExecutable(false, false)).isTrue();
+
+        assertThat(calls.stop().status()).isEqualTo(Status.NOT_INSTALLED);
+        assertThat(calls.start().status()).isEqualTo(Status.NOT_INSTALLED);
+        assertThat(calls.stop().status()).isEqualTo(Status.OK);
+    }
+
+    @Test
     void aMigrationWithoutAnInterpreterDoesNotBlameTheMetadata() throws Exception {
         AgentCalls calls = calls("Lost", "exit 0");
         Files.writeString(scripts.file("Lost"), "#!/no/such/interpreter\n");

@@ -68,7 +68,9 @@ class MetadataTest {
                 .orElseThrow();
 
         assertThat(refusal.status()).isEqualTo(Status.INVALID_PARAMETER);
-        assertThat(refusal.reason()).contains("ip of web", "write it on one line").doesNotContain("::1");
+        assertThat(refusal.reason())
+                .contains("ip of web", "write it on one line")
+                .doesNotContain("::1");
         assertThat(metadata.refusal(request(Operation.START, Map.of("ip", "::1\n"))))
                 .isEmpty();
         assertThat(metadata.refusal(request(Operation.STOP, Map.of("ip", "::1\n::2"))))

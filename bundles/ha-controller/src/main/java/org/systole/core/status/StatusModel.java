@@ -46,12 +46,11 @@ public final class StatusModel {
 
     private static final int MAX_FAILED_CHECKS = 5;
     private static final int MAX_INTERACTIVE_PLANS = 32;
-    private static final Set<ProblemCode> DOWN =
-            Set.of(
-                    ProblemCode.RESOURCE_UNREACHABLE,
-                    ProblemCode.RESOURCE_STOPPED,
-                    ProblemCode.RESOURCE_BANNED,
-                    ProblemCode.NO_PRIMARY);
+    private static final Set<ProblemCode> DOWN = Set.of(
+            ProblemCode.RESOURCE_UNREACHABLE,
+            ProblemCode.RESOURCE_STOPPED,
+            ProblemCode.RESOURCE_BANNED,
+            ProblemCode.NO_PRIMARY);
 
     private final Input input;
     private final ClusterReport report;
@@ -127,7 +126,8 @@ public final class StatusModel {
         }
 
         private Forecast withFileRisk(String risk) {
-            return new Forecast(obstacle, method, destinations, lostServices, failedChecks, Optional.of(risk), unknown, down);
+            return new Forecast(
+                    obstacle, method, destinations, lostServices, failedChecks, Optional.of(risk), unknown, down);
         }
 
         public String summary() {

@@ -1,6 +1,5 @@
 package org.systole.core.fencing;
 
-import org.systole.core.controller.event.Event;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
 import org.systole.api.fencing.MailboxDriver;
 import org.systole.api.model.NodeId;
+import org.systole.core.controller.event.Event;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.RebootMethod;
 import org.systole.core.registry.Offers;

@@ -1,18 +1,18 @@
 package org.systole.core.fencing;
 
-import org.systole.core.controller.event.Event;
-import java.util.TreeSet;
-import java.util.SortedSet;
-import java.util.Optional;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriver.Kind;
 import org.systole.api.fencing.FencingDriver.Outcome;
 import org.systole.api.fencing.FencingDriver.PowerState;
 import org.systole.api.model.NodeId;
+import org.systole.core.controller.event.Event;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.state.Fencing;
 

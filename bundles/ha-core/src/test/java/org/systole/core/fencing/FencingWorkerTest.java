@@ -110,7 +110,11 @@ class FencingWorkerTest {
 
     private Set<NodeId> readAsOff() {
         CompletableFuture<Set<NodeId>> off = new CompletableFuture<>();
-        worker.readPower(PDU.id(), () -> Optional.of(PDU), List.of(new NodeId("node2"), new NodeId("node9")), read -> off.complete(read.off()));
+        worker.readPower(
+                PDU.id(),
+                () -> Optional.of(PDU),
+                List.of(new NodeId("node2"), new NodeId("node9")),
+                read -> off.complete(read.off()));
         return off.join();
     }
 

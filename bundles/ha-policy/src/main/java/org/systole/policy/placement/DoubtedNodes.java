@@ -1,11 +1,5 @@
 package org.systole.policy.placement;
 
-import org.systole.policy.state.ResourceState;
-import org.systole.policy.state.Instances;
-import org.systole.api.model.NodeId;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.TreeSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -15,11 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.rule.Score;
 import org.systole.policy.state.Instance;
+import org.systole.policy.state.Instances;
 import org.systole.policy.state.NodeStatus;
 import org.systole.policy.state.NodeStatuses;
+import org.systole.policy.state.ResourceState;
 
 /**
  * Ranks a node last for a resource that is known not to work there, or whose mandatory dependents are. That never
@@ -86,7 +86,8 @@ final class DoubtedNodes {
         }
         List<NodeStatus> others = health.nodes().stream()
                 .filter(node -> node.canRun() && scores[node.index()] >= 0)
-                .filter(node -> avoided.stream().noneMatch(entry -> entry.getKey().index() == node.index()))
+                .filter(node ->
+                        avoided.stream().noneMatch(entry -> entry.getKey().index() == node.index()))
                 .toList();
         List<NodeStatus> occupied = occupied(bound, others);
         int best = avoided.stream()
@@ -116,7 +117,9 @@ final class DoubtedNodes {
                 .filter(link -> link.score() < 0)
                 .map(ResolvedColocation::dependent);
         Stream<Instance> competing = capacity.counts()
-                ? instances.all().filter(other -> !other.primitive().utilization().isEmpty())
+                ? instances
+                        .all()
+                        .filter(other -> !other.primitive().utilization().isEmpty())
                 : Stream.empty();
         Set<NodeId> theirs = Stream.concat(avoiding, competing)
                 .filter(other -> !bound.contains(other))

@@ -160,7 +160,8 @@ final class OrphanOrder {
         for (Orphan orphan : stopping) {
             List<Integer> own = down(byWork.get(orphan.work()));
             Set<ResourceActions> chain = Prerequisites.closure(orphan.dependents(), followers);
-            List<Instance> dependents = chain.stream().map(work -> work.instance).toList();
+            List<Instance> dependents =
+                    chain.stream().map(work -> work.instance).toList();
             dependents.forEach(dependent -> dependentProbes.await(dependent, own));
             for (ResourceActions first : chain) {
                 List<Integer> down = down(byWork.get(first));
@@ -182,9 +183,11 @@ final class OrphanOrder {
     private Function<ResourceActions, List<ResourceActions>> followers(List<Ordering> orders) {
         Map<ResourceActions, List<ResourceActions>> byFirst = new LinkedHashMap<>();
         for (Ordering order : orders) {
-            if (order.isDependency() && !snapshot.isNew(order.then().instance.primitive().id())) {
-                order.first().forEach(first -> byFirst.computeIfAbsent(first, _ -> new ArrayList<>())
-                        .add(order.then()));
+            if (order.isDependency()
+                    && !snapshot.isNew(order.then().instance.primitive().id())) {
+                order.first()
+                        .forEach(first -> byFirst.computeIfAbsent(first, _ -> new ArrayList<>())
+                                .add(order.then()));
             }
         }
         return first -> byFirst.getOrDefault(first, List.of());

@@ -79,7 +79,10 @@ public final class Sequence {
             RecoveryStops.skipRemoteProbes(snapshot, draft, byWork, probes);
             decisions.relations().wholes().forEach(dependents::add);
         }
-        decisions.orphans().stopBeforeProbes(draft, byWork, probes, dependents, decisions.relations().all());
+        decisions
+                .orphans()
+                .stopBeforeProbes(
+                        draft, byWork, probes, dependents, decisions.relations().all());
         return DeferredStops.apply(draft.steps(), byWork, decisions.relations().all(), health);
     }
 

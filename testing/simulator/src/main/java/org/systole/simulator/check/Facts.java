@@ -132,7 +132,8 @@ public final class Facts {
                                 && wait.nodes().contains(node.value()))
                 && configured().primitives().stream()
                         .flatMap(primitive -> failures.answeredWith(primitive, "fence"))
-                        .anyMatch(failure -> failure.node().equals(node) && failure.detail().equals("start"));
+                        .anyMatch(failure ->
+                                failure.node().equals(node) && failure.detail().equals("start"));
     }
 
     /** With {@code stonith-action=off}, the circuit breaker holds the fencing of a member that the quorum needs. */

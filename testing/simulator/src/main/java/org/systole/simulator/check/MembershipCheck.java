@@ -127,7 +127,10 @@ public final class MembershipCheck implements Check {
             return Optional.empty();
         }
         return majority().stream()
-                .filter(node -> !facts.isMember(node) && !needsConfirmation(node) && !needsReading(node) && !hasUnprovenReboot(node))
+                .filter(node -> !facts.isMember(node)
+                        && !needsConfirmation(node)
+                        && !needsReading(node)
+                        && !hasUnprovenReboot(node))
                 .findFirst()
                 .map(node -> new Violation("no-member", node + " reaches a majority, but is no working member"))
                 .or(() -> facts.unclean().stream()

@@ -1,11 +1,11 @@
 package org.systole.simulator.check;
 
-import org.systole.core.state.Fencing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingEffect;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
@@ -202,7 +202,10 @@ public final class WorkerCheck implements Check {
     private boolean hasOnlyFaults() {
         return !confirmedByHand
                 && !cluster.devices.hasFault()
-                && facts.episode().seen(Observation.Kind.FENCE_COMMAND).findAny().isEmpty()
+                && facts.episode()
+                        .seen(Observation.Kind.FENCE_COMMAND)
+                        .findAny()
+                        .isEmpty()
                 && facts.episode().steps.stream().allMatch(step -> step.startsWith("copy|wait|power-cut|isolate|kill"));
     }
 

@@ -1,6 +1,5 @@
 package org.systole.core.controller.fencing;
 
-import org.systole.core.state.FencingOrder;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,6 +12,7 @@ import org.systole.core.model.Incarnation;
 import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.FencingOrder;
 import org.systole.core.state.LogLevel;
 
 /**

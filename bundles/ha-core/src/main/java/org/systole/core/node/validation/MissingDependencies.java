@@ -45,6 +45,10 @@ final class MissingDependencies {
     private static final Pattern SOFTWARE =
             Pattern.compile("(?i)\\b(agent|binary|command|executable|install|installed|program)\\b");
 
+    /** How a script's agent reports that the script itself has not run. */
+    private static final Pattern UNRUNNABLE =
+            Pattern.compile("/\\S+ (cannot be run:|is not executable;|is not run, because)");
+
     private static final Set<String> KNOWN_PROVIDERS = Set.of("heartbeat", "linbit", "pacemaker");
     /** What is in these appears when a device is activated or a daemon starts. */
     private static final List<String> RUNTIME_DIRECTORIES =
@@ -68,24 +72,35 @@ final class MissingDependencies {
         this.isActive = isActive;
     }
 
-    /** The inactive resource that could explain the agent's result; empty if the fault is with this node. */
-    Optional<ResourceId> explanation(Primitive resource, Status status, String reason) {
-        List<Primitive> disks = configuration.resources().stream()
+    /** The inactive resources that this one may need. */
+    Stream<Primitive> of(Primitive resource) {
+        String values = inputs(resource);
+        return Stream.concat(
+                        inactiveDisks(resource).filter(disk -> mentions(values, disk)),
+                        prerequisites(resource).stream().filter(isActive.negate()))
+                .distinct();
+    }
+
+    private Stream<Primitive> inactiveDisks(Primitive resource) {
+        return configuration.resources().stream()
                 .flatMap(Resource::primitives)
                 .filter(other -> !other.id().equals(resource.id()))
-                .filter(other -> providedPath(other).isPresent() && !isActive.test(other))
-                .toList();
+                .filter(other -> providedPath(other).isPresent() && !isActive.test(other));
+    }
+
+    /**
+     * The inactive resource that could explain the agent's result; empty if the fault is with this node.
+     *
+     * @param unneeded resources that explain the result only if the reason names a path that they provide
+     */
+    Optional<ResourceId> explanation(Primitive resource, Status status, String reason, Predicate<Primitive> unneeded) {
         Optional<Primitive> blamed =
-                disks.stream().filter(disk -> mentions(reason, disk)).findFirst();
-        if (blamed.isPresent()) {
+                inactiveDisks(resource).filter(disk -> mentions(reason, disk)).findFirst();
+        if (blamed.isPresent() || UNRUNNABLE.matcher(reason).lookingAt()) {
             return blamed.map(Primitive::id);
         }
         String values = inputs(resource);
-        List<Primitive> missing = Stream.concat(
-                        disks.stream().filter(disk -> mentions(values, disk)),
-                        prerequisites(resource).stream().filter(isActive.negate()))
-                .distinct()
-                .toList();
+        List<Primitive> missing = of(resource).filter(unneeded.negate()).toList();
         if (missing.stream().allMatch(MissingDependencies::isPredictable)
                 && (paths(reason).anyMatch(MissingDependencies::isMissingLocalFile)
                         || lacksImage(resource, reason, values, missing))) {
@@ -129,7 +144,7 @@ final class MissingDependencies {
         return !isAddress || !lacksSoftware;
     }
 
-    private static boolean isMount(Primitive primitive) {
+    static boolean isMount(Primitive primitive) {
         return primitive.type().startsWith("Filesystem");
     }
 

@@ -1,6 +1,5 @@
 package org.systole.core.node.validation;
 
-import java.util.function.Supplier;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -93,7 +92,7 @@ final class TargetCheckSchedule {
         private boolean knownToPass;
         private Optional<Result> result = Optional.empty();
         private boolean probed;
-        private Optional<ResourceId> passedWithout = Optional.empty();
+        private Set<ResourceId> passedWithout = Set.of();
 
         /** When it was last checked, or last ran here. Empty until then, and after a change. */
         private Optional<Duration> verified = Optional.empty();
@@ -107,13 +106,11 @@ final class TargetCheckSchedule {
 
         /** Whether it has passed here although this dependency was inactive. */
         boolean hasPassedWithout(ResourceId dependency) {
-            return passedWithout.equals(Optional.of(dependency));
+            return passedWithout.contains(dependency);
         }
 
-        void passed(Supplier<Optional<ResourceId>> inactiveDependency) {
-            if (!knownToPass || result.isPresent()) {
-                passedWithout = inactiveDependency.get();
-            }
+        void passed(Set<ResourceId> inactiveDependencies) {
+            passedWithout = inactiveDependencies;
         }
 
         Primitive primitive() {
@@ -228,7 +225,7 @@ final class TargetCheckSchedule {
             check.cause = check.isRequested() ? Cause.REQUEST : Cause.CHANGE;
             check.due = now;
             check.knownToPass = false;
-            check.passedWithout = Optional.empty();
+            check.passedWithout = Set.of();
             check.verified = Optional.empty();
             check.reportedFrom = now.plus(UNREPORTED);
         }

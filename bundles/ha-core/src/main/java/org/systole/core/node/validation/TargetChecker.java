@@ -1,6 +1,5 @@
 package org.systole.core.node.validation;
 
-import org.systole.core.state.report.LostCarriers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent;
@@ -32,6 +33,7 @@ import org.systole.core.state.ClusterState;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.operation.Known;
 import org.systole.core.state.report.AllowedNodes;
+import org.systole.core.state.report.LostCarriers;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.core.state.report.TargetReport;
 import org.systole.support.SkippedValidation;
@@ -230,8 +232,11 @@ public final class TargetChecker implements NodeServices.Service {
         } else if (SkippedValidation.is(status.code(), reason)) {
             record(check, Outcome.EXPLAINED, reason);
         } else if (ParameterCheck.accepts(status.code())) {
-            check.passed(() ->
-                    missingDependencies(before).explanation(check.primitive(), ResourceAgent.Status.GENERIC_ERROR, ""));
+            check.passed(missingDependencies(before)
+                    .of(check.primitive())
+                    .filter(other -> isIdle(self(before), other) && isIdle(self(now.get()), other))
+                    .map(Primitive::id)
+                    .collect(Collectors.toSet()));
             record(check, Outcome.PASSED, "");
         } else {
             fail(check, status, reason, false, before);
@@ -244,12 +249,13 @@ public final class TargetChecker implements NodeServices.Service {
 
     /**
      * A resource that is not active here may explain a failure. If the check has passed without it, it explains no
-     * hang, and an address explains nothing. A file system still does: a local file may now include one from it.
+     * hang. An address then explains nothing, and a file system only a failure that names one of its files.
      */
     private void fail(Check check, ResourceAgent.Status status, String reason, boolean hangs, NodeSnapshot before) {
-        Optional<ResourceId> missing = missingDependencies(before)
-                .explanation(check.primitive(), status, reason)
-                .filter(id -> !check.hasPassedWithout(id) || !(hangs || isAddress(before, id)));
+        Predicate<Primitive> unneeded = other -> check.hasPassedWithout(other.id())
+                && (hangs || LostCarriers.isAddress(other) || MissingDependencies.isMount(other));
+        Optional<ResourceId> missing =
+                missingDependencies(before).explanation(check.primitive(), status, reason, unneeded);
         if (missing.isPresent()) {
             record(check, Outcome.EXPLAINED, "it may need " + missing.get() + ", which is not active there; " + reason);
         } else {
@@ -258,8 +264,11 @@ public final class TargetChecker implements NodeServices.Service {
         }
     }
 
-    private static boolean isAddress(NodeSnapshot snapshot, ResourceId id) {
-        return snapshot.state().view().primitive(id).filter(LostCarriers::isAddress).isPresent();
+    /** Neither active, nor starting or stopping. */
+    private static boolean isIdle(NodeRecord node, Primitive primitive) {
+        return !isActive(node, primitive)
+                && TargetChecks.records(node, primitive.id())
+                        .allMatch(record -> record.pending().isEmpty());
     }
 
     private void record(Check check, Outcome outcome, String reason) {

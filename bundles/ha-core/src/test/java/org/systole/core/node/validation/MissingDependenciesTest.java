@@ -59,7 +59,8 @@ class MissingDependenciesTest {
                 .explanation(
                         configuration.primitive(new ResourceId("web")).orElseThrow(),
                         status,
-                        reason.replace("@", root.toString()))
+                        reason.replace("@", root.toString()),
+                        _ -> false)
                 .map(ResourceId::value)
                 .orElse("");
     }
@@ -98,6 +99,9 @@ class MissingDependenciesTest {
             site       | ''            | 5 | @/etc/web.conf not found           | site
             ip         | ''            | 6 | cannot bind, see @/etc/main.conf   | ip
             ip         | ''            | 5 | the program is missing             | ''
+            site disk  | ''            | 1 | @/etc/main.conf cannot be run: no  | ''
+            ip disk    | ''            | 5 | @/etc/main.conf is not executable; | ''
+            disk       | ''            | 5 | @/san/agent is not executable;     | disk
             ip         | ''            | 5 | couldn't find command: nginx       | ''
             ip disk    | ''            | 5 | couldn't find command: nginx       | disk
             subnet     | ''            | 5 | Gateway 192.0.2.1 is unreachable.  | subnet

@@ -283,6 +283,21 @@ class TargetCheckerTest {
                 .anyMatch(line -> line.startsWith("inconclusive n3 web: it may need ip"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"nginx binary not found, failed", "cannot include /san/0/web.conf, inconclusive"})
+    void anInactiveDiskExcusesACheckThatHasPassedWithoutItOnlyIfItIsNamed(String reason, String verdict) {
+        String disk = primitive("disk", "ocf:heartbeat:Filesystem", "directory", "/san/0");
+        String address = primitive("ip", "ocf:heartbeat:IPaddr2", "ip", "10.0.0.9");
+        webOnN1(resources("<group id='shop'>" + address + disk + WEB + "</group>"));
+        cluster.runs("ip", N1);
+        cluster.runs("disk", N1);
+        cluster.advance(10);
+        fails("n2 web", reason);
+        cluster.advance(50);
+
+        assertThat(cluster.findings()).singleElement().asString().startsWith(verdict + " n2 web");
+    }
+
     @Test
     void aSkippedValidationDoesNotPass() {
         webOnN1(resources(WEB));

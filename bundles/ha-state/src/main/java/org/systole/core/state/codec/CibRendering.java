@@ -132,7 +132,8 @@ public final class CibRendering {
                     StoredXml.names(state.roll().workers()));
         }
         status = state.removed().writeTo(MissingSecrets.withAdopted(state, withMissingSecrets(status)));
-        if (!state.removed().byId().isEmpty() && !state.newResources().failures().isEmpty()) {
+        if (!state.removed().byId().isEmpty()
+                && !state.newResources().failures().isEmpty()) {
             List<String> ids = state.newResources().failures().keySet().stream()
                     .map(ResourceId::value)
                     .toList();
