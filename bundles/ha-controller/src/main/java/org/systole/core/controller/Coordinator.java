@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -144,7 +145,7 @@ public final class Coordinator {
                 || blocked.hasPassingRefusal()) {
             return Optional.empty();
         }
-        SortedMap<NodeId, Integer> failing = new TreeMap<>(fencing.failedRounds());
+        NavigableMap<NodeId, Integer> failing = new TreeMap<>(fencing.failedRounds());
         // A wait for a fencing is the cause of those for starts, so it comes first.
         List<Wait> listed = waits.all().stream()
                 .filter(wait -> wait.kind() != Kind.RETRY

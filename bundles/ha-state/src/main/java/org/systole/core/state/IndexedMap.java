@@ -20,6 +20,7 @@ import java.util.function.BiConsumer;
  * An immutable sorted map for keys that rarely change. A lookup uses a hash table, which has no effect on the order.
  * Replacing a value copies one array, and shares the keys and the table.
  */
+@SuppressWarnings("JdkObsolete") // the state needs no navigation
 final class IndexedMap<K extends Comparable<K>, V> extends AbstractMap<K, V> implements SortedMap<K, V> {
     /** Spreads the hash codes of names that differ only in their last digit. */
     private static final int GOLDEN_RATIO = 0x9E3779B9;
@@ -81,6 +82,7 @@ final class IndexedMap<K extends Comparable<K>, V> extends AbstractMap<K, V> imp
     }
 
     /** Whether one map has come from the other by replacing values. */
+    @SuppressWarnings("ReferenceEquality") // replacing a value keeps the same keys
     boolean sharesKeysWith(IndexedMap<K, V> other) {
         return keys == other.keys;
     }
@@ -166,7 +168,7 @@ final class IndexedMap<K extends Comparable<K>, V> extends AbstractMap<K, V> imp
                 return keyList().iterator();
             }
 
-            /** The default is not ordered, so a stream could give its results in any order. */
+            // The default is not ordered, so a stream could give its results in any order.
             @Override
             public Spliterator<K> spliterator() {
                 return keyList().spliterator();

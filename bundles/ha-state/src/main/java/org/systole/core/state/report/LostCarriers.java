@@ -85,7 +85,7 @@ public final class LostCarriers {
                 devices.put(new ResourceId(parts[0]), parts[1]);
             }
         }
-        return devices;
+        return Collections.unmodifiableSortedMap(devices);
     }
 
     /** Empty if all devices have a carrier. */

@@ -1,5 +1,6 @@
 package org.systole.core.state.report;
 
+import java.util.NavigableSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ public final class TargetChecks {
 
     /** The primitives that are known not to work on the node. The scheduler prefers other nodes for them. */
     public static SortedSet<ResourceId> doubted(NodeRecord node) {
-        SortedSet<ResourceId> all = new TreeSet<>(LostCarriers.of(node).keySet());
+        NavigableSet<ResourceId> all = new TreeSet<>(LostCarriers.of(node).keySet());
         TargetReport.decode(published(node)).with(Status.FAILED).forEach(all::add);
         return all;
     }
