@@ -81,6 +81,9 @@ public final class LogLevel {
     /** Failed operations are recorded with the outages. */
     public static final int FAILURE_HISTORY = 7;
 
+    /** A worker that leaves a scope before it has joined must report what it runs. */
+    public static final int UNSEEN_SCOPE_CHANGES = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

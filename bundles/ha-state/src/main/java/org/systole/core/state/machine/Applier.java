@@ -404,6 +404,7 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
                         CibVersion.of(document),
                         entry.user() + "\t" + entry.client() + "\t" + entry.at() + "\t" + entry.reason());
         next = SecretLifetimes.store(state, SecretLifetimes.endWithOwners(state, next), entry.secrets());
+        next = WorkerRecords.afterScopesChanged(state, next);
         return new Applied(forgetOrphans(markNewResources(ShutdownLocks.configured(next))), Verdict.DONE);
     }
 

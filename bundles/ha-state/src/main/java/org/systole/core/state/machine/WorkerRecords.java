@@ -1,5 +1,9 @@
 package org.systole.core.state.machine;
 
+import org.systole.core.state.LogLevel;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
+import java.util.SortedSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -84,6 +88,29 @@ public final class WorkerRecords {
         }
         ClusterState next = state.mapNodes(node -> state.isWorker(node.node()) ? unprobed(state, node) : node);
         return next.withRoll(next.roll().withUnreported(next.roll().workers()));
+    }
+
+    /** A worker that has not joined may run what its scopes allowed, and no probe would look for that any more. */
+    static ClusterState afterScopesChanged(ClusterState before, ClusterState next) {
+        if (next.level() < LogLevel.UNSEEN_SCOPE_CHANGES) {
+            return next;
+        }
+        SortedSet<NodeId> unreported = new TreeSet<>(next.roll().unreported());
+        List<NodeId> unseen = next.roll().workers().stream()
+                .filter(worker -> next.node(worker).life() == Life.UNSEEN)
+                .toList();
+        if (!unseen.isEmpty()) {
+            before.view().resources().stream()
+                    .flatMap(Resource::primitives)
+                    .map(Primitive::id)
+                    .forEach(id -> before.facts().scope(id).ifPresent(scope -> unseen.stream()
+                            .filter(scope::contains)
+                            .filter(next.scopeOf(id).negate())
+                            .forEach(unreported::add)));
+        }
+        return unreported.equals(next.roll().unreported())
+                ? next
+                : next.withRoll(next.roll().withUnreported(unreported));
     }
 
     private static NodeRecord unprobed(ClusterState state, NodeRecord worker) {
