@@ -423,12 +423,22 @@ public final class StatusModel {
                 failedChecks(destinations),
                 fileRisk(node, destinations).or(() -> targetWithFailedDisk(destinations)),
                 byIsChoice.get(false).stream().findFirst().or(() -> uncheckedTargets(destinations)),
-                health.problems().stream()
-                        .filter(problem -> DOWN.contains(problem.code()))
-                        .map(Problem::subject)
-                        .filter(subject -> !subject.isEmpty())
-                        .distinct()
-                        .toList());
+                servicesThatAreDown());
+    }
+
+    /** The resource that declares a worker is no service. */
+    private List<String> servicesThatAreDown() {
+        List<String> down = health.problems().stream()
+                .filter(problem -> DOWN.contains(problem.code()))
+                .map(Problem::subject)
+                .filter(subject -> !subject.isEmpty())
+                .distinct()
+                .toList();
+        if (down.isEmpty()) {
+            return down;
+        }
+        Set<String> workers = WorkerDeclarations.connections(input.cib().childOrEmpty("configuration"));
+        return down.stream().filter(subject -> !workers.contains(subject)).toList();
     }
 
     /** It is no worse a choice for the scheduler, because it cannot write that to the Raft log. */

@@ -1,15 +1,15 @@
 package org.systole.core.state;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.change.NodesChange.AddDuplicate;
 import org.systole.cib.change.NodesChange.Identify;
+import org.systole.cib.view.resource.Digest;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -65,7 +65,7 @@ public final class DuplicateMachines {
 
     /** A digest, because the sender chooses the text of its boot. */
     private static String entryOf(String boot) {
-        return BOOT + UUID.nameUUIDFromBytes(boot.getBytes(StandardCharsets.UTF_8));
+        return BOOT + Digest.ofParameters(Map.of("boot", boot));
     }
 
     /** The change that keeps out a boot which the worker's power switch does not control. */

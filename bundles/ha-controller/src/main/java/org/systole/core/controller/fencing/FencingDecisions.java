@@ -12,7 +12,6 @@ import org.systole.api.model.NodeId;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.controller.event.WaitList;
-import org.systole.core.controller.membership.LastVoterWaits;
 import org.systole.core.fencing.config.FencingDevices.Device;
 import org.systole.core.fencing.config.FencingRound;
 import org.systole.core.fencing.config.FencingRound.Try;
@@ -328,7 +327,7 @@ public final class FencingDecisions {
                 demand.filter(d -> !d.how().isEmpty() && !d.reason().isEmpty())
                         .map(Demand::reason)
                         .orElse(
-                                fence.reason().isEmpty() || LastVoterWaits.followsCleanRestart(record.why())
+                                fence.reason().isEmpty() || CleanRestarts.isMarked(record.why())
                                         ? record.why()
                                         : fence.reason()),
                 demand.map(Demand::who).orElse(""),

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.systole.api.model.NodeId;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.controller.event.WaitList;
+import org.systole.core.controller.fencing.CleanRestarts;
 import org.systole.core.controller.fencing.FencingReadiness;
 import org.systole.core.model.Wait.Kind;
 import org.systole.core.state.Fencing;
@@ -19,9 +20,6 @@ import org.systole.core.state.StateCause;
 public final class LastVoterWaits {
     /** Longer than two slow boots. It ends, because an unreliable power supply causes the same history. */
     private static final Duration PAUSE = Duration.ofMinutes(30);
-
-    /** Ends the reason of a startup fencing that is no sign of a loop. */
-    static final String AFTER_CLEAN_RESTART = ", after a clean restart of its peer";
 
     private LastVoterWaits() {}
 
@@ -44,11 +42,6 @@ public final class LastVoterWaits {
                     + node;
             waits.addUntil(startupEnds, Kind.LAST_VOTER, List.of(node), reason);
         }
-    }
-
-    /** Whether a loss or a fencing with this reason follows a clean restart of the last voter. */
-    public static boolean followsCleanRestart(String reason) {
-        return reason.endsWith(AFTER_CLEAN_RESTART);
     }
 
     /** SBD, for example, cannot fence a node that is recorded as down. */
@@ -76,7 +69,7 @@ public final class LastVoterWaits {
                 .filter(attempt -> attempt.target().equals(peer.node())
                         && attempt.incarnation().equals(peer.incarnation())
                         && attempt.cuts()
-                        && !followsCleanRestart(attempt.reason())
+                        && !CleanRestarts.isMarked(attempt.reason())
                         && attempt.outcome() == Fencing.Outcome.CONFIRMED)
                 .toList();
         return fencings.stream()

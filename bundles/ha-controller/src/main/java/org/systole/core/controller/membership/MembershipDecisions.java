@@ -9,6 +9,7 @@ import org.systole.api.model.NodeId;
 import org.systole.core.controller.event.Event;
 import org.systole.core.controller.event.Knowledge;
 import org.systole.core.controller.event.WaitList;
+import org.systole.core.controller.fencing.CleanRestarts;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Wait.Action;
 import org.systole.core.model.Wait.Kind;
@@ -88,7 +89,7 @@ public final class MembershipDecisions {
             if (!waits.postpones(Action.LOSS, record.node())) {
                 String unseen = "was not seen within the startup timeout of "
                         + known.settings.initdead().toSeconds() + " s"
-                        + (record.cause() == StateCause.PEER_RESTARTED ? LastVoterWaits.AFTER_CLEAN_RESTART : "");
+                        + (record.cause() == StateCause.PEER_RESTARTED ? CleanRestarts.REASON_SUFFIX : "");
                 declareLost(record, record.online() ? Return.ABSENT : unseen, false);
             }
         }

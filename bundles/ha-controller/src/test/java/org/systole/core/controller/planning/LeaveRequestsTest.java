@@ -131,6 +131,10 @@ class LeaveRequestsTest {
 
         members.end(NODE1, 0);
         drained(NODE1);
+        assertThat(participant.mayLeave())
+                .as("the last one must learn that it is drained")
+                .isEmpty();
+        members.known.nowMillis += 1000;
         assertThat(participant.mayLeave()).contains("drained");
     }
 

@@ -218,7 +218,7 @@ public final class CibRendering {
         return element.withChildren(children);
     }
 
-    /** Which agents the node lacks, and which resources are known not to work there. A witness runs nothing and has none. */
+    /** The agents that the node lacks, and the resources that are known not to work there. A witness has none. */
     private Element equipment(Element element, NodeRecord node) {
         if (node.life() != Life.ONLINE || node.agents().isEmpty()) {
             boolean down = node.isDownAndIdle() && state.roll().witnesses().contains(node.node());

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
@@ -76,8 +77,9 @@ final class OutageCodec {
     }
 
     private static FailureLog failures(Element root, FailureLog base) {
-        Set<Long> dropped =
-                root.children("dropped-failure").map(e -> number(e, "call")).collect(Collectors.toSet());
+        Set<Long> dropped = root.children("dropped-failure")
+                .map(e -> number(e, "call"))
+                .collect(Collectors.toCollection(TreeSet::new));
         return new FailureLog(Stream.concat(
                         base.only(failure -> !dropped.contains(failure.call())).all().stream(),
                         root.children("failure").map(OutageCodec::failure))

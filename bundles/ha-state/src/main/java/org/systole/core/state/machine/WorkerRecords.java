@@ -1,23 +1,23 @@
 package org.systole.core.state.machine;
 
-import org.systole.core.state.LogLevel;
-import org.systole.cib.view.resource.Primitive;
-import org.systole.cib.view.resource.Resource;
-import java.util.SortedSet;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.change.NodesChange.AddWorkers;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 /** How workers enter the replicated state. See docs/internals/workers.md. */
@@ -103,10 +103,12 @@ public final class WorkerRecords {
             before.view().resources().stream()
                     .flatMap(Resource::primitives)
                     .map(Primitive::id)
-                    .forEach(id -> before.facts().scope(id).ifPresent(scope -> unseen.stream()
-                            .filter(scope::contains)
-                            .filter(next.scopeOf(id).negate())
-                            .forEach(unreported::add)));
+                    .forEach(id -> before.facts()
+                            .scope(id)
+                            .ifPresent(scope -> unseen.stream()
+                                    .filter(scope::contains)
+                                    .filter(next.scopeOf(id).negate())
+                                    .forEach(unreported::add)));
         }
         return unreported.equals(next.roll().unreported())
                 ? next

@@ -1,11 +1,11 @@
 package org.systole.core.state.report;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.systole.api.model.ResourceId;
@@ -66,7 +66,7 @@ public final class AllowedNodes {
 
     /** The same regardless of the target role. */
     public boolean allowsIfEnabled(Primitive primitive, NodeRecord node) {
-        return configuration.scopes().includes(primitive.id(), node.node()) && allows(primitive, node, new HashSet<>());
+        return configuration.scopes().includes(primitive.id(), node.node()) && allows(primitive, node, new TreeSet<>());
     }
 
     /** The parameters that the resource would have on this node. */

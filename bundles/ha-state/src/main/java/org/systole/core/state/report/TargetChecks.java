@@ -1,9 +1,9 @@
 package org.systole.core.state.report;
 
-import java.util.NavigableSet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
