@@ -183,6 +183,7 @@ public final class EvidenceCheck implements Check {
                 .flatMap(node -> cluster.process(node).stream())
                 .flatMap(process -> process.access().snapshot().status().health().problems().stream())
                 .filter(problem -> OF_DAMAGE.contains(problem.code()))
+                .filter(problem -> !cluster.devices.isDeadByDesign(problem.subject()))
                 .findFirst()
                 .map(problem -> new Violation("false-alarm/" + problem.code().key(), problem.cause()));
     }

@@ -217,7 +217,7 @@ public final class FenceDevices {
                         && !device.parameters().getOrDefault("password", "").startsWith("right-"));
     }
 
-    private boolean isDeadByDesign(String unit) {
+    public boolean isDeadByDesign(String unit) {
         if (!unit.startsWith(BMC)) {
             return unit.equals("dead");
         }
