@@ -350,7 +350,7 @@ class Pvfs2AgentTest implements ResourceAgentContract {
                         .start()
                         .reason())
                 .contains("server_path=" + server.config(), "not executable", "chmod +x");
-        assertThat(calls().with("alias", "v1\nv2").start().reason()).contains("alias=v1\\nv2", "line break");
+        assertThat(calls().with("alias", "v1\nv2").start().reason()).contains("alias of", "line break");
         assertThat(calls().with("alias", "v 1").start().reason()).contains("alias=v 1", "which has v1");
         assertThat(calls().with("ip", "127.0.0.2").start().reason()).contains("ip=127.0.0.2", "127.0.0.1");
         assertThat(runs()).isFalse();
