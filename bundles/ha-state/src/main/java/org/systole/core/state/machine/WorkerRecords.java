@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
@@ -95,7 +95,7 @@ public final class WorkerRecords {
         if (next.level() < LogLevel.UNSEEN_SCOPE_CHANGES) {
             return next;
         }
-        SortedSet<NodeId> unreported = new TreeSet<>(next.roll().unreported());
+        NavigableSet<NodeId> unreported = new TreeSet<>(next.roll().unreported());
         List<NodeId> unseen = next.roll().workers().stream()
                 .filter(worker -> next.node(worker).life() == Life.UNSEEN)
                 .toList();
