@@ -132,23 +132,23 @@ class Pvfs2SetupIT {
         awaitStatus("node3", "HEALTHY");
 
         cluster.require("node2", "rm " + FILE);
-        awaitStatus("node3", "shared-file:" + FILE, "missing or unreadable on node2");
-        assertThat(cluster.require("node1", APPLY)).contains("Copied").doesNotContain("Restarted");
-        assertThat(cluster.run("node1", "systole status").text()).doesNotContain("shared-file");
-        awaitStatus("node3", "HEALTHY");
+        await().atMost(TestCluster.LIMIT)
+                .until(() -> cluster.run("node2", "test -s " + FILE).exit() == 0);
 
         cluster.require("node1", "echo '# a comment' >> " + FILE);
-        awaitStatus("node3", "shared-file:" + FILE, "on node1 differs");
+        awaitStatus("node3", "shared-file:" + FILE, "was edited on node1");
         cluster.require("node1", "crm_resource --restart -r pvfs2-virtual1-server");
-        awaitStatus("node3", "shared-file-conflict:" + FILE);
-        assertThat(client.write("mixed", content).text()).contains("integrity checks failed");
-        assertThat(cluster.require("node1", APPLY)).contains("Restarted").doesNotContain("virtual1-server");
+        assertANewClientWrites("unmixed");
+        awaitStatus("node3", "shared-file:" + FILE + ".edited");
+        cluster.require("node1", "cp " + FILE + ".edited " + FILE);
+        assertThat(cluster.require("node1", APPLY)).contains("Restarted", "virtual");
+        assertThat(cluster.require("node2", "cat " + FILE)).contains("# a comment");
         assertANewClientWrites("applied");
         assertThat(cluster.require("node1", APPLY)).contains("Nothing to do");
 
         cluster.require("node1", "sed -i 's#/var/log/pvfs2-virtual2#/absent/pvfs2-virtual2#' " + FILE);
         assertThat(refusal(APPLY, 1))
-                .contains("pvfs2-virtual2-server did not start", "/absent/", "restored, and the servers are running");
+                .contains("pvfs2-virtual2-server did not start", "/absent/", "restored, and the resources are running");
         assertANewClientWrites("restored");
         awaitStatus("node3", "HEALTHY");
     }

@@ -172,6 +172,7 @@ final class Planted {
                 s.tickets(),
                 s.secrets(),
                 s.users(),
+                s.files(),
                 s.plugins(),
                 s.newResources(),
                 s.removed(),

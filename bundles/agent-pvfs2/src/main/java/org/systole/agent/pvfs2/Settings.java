@@ -85,7 +85,7 @@ record Settings(
             Parameter.optional(
                     "fsconfig_version",
                     "",
-                    "any text; systole pvfs2 apply changes it to restart the server with a changed fsconfig"));
+                    "no effect; systole pvfs2 apply of release 0.3.0 has set it"));
 
     static Settings of(Request request) {
         SortedMap<String, String> relativePaths = new TreeMap<>(request.parameters());

@@ -6,8 +6,9 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * An agent whose resources read a file that must be identical on all nodes. The cluster reports a node that could run
- * such a resource and lacks the file or has another version, and resources that run with different versions.
+ * An agent whose resources read a file that must be identical on all nodes. The cluster stores the version that the
+ * resources first run with, and writes it on a node before it starts or reloads one there. It reports local edits, and
+ * resources that run with different versions.
  */
 @ConsumerType
 public interface SharedConfiguration {
@@ -26,7 +27,8 @@ public interface SharedConfiguration {
      * @param file its absolute path
      * @param loadedCopy where the agent keeps a copy of the version that the running resource has read. While the
      *     resource runs and this copy is missing, the cluster reports the version as unknown
-     * @param command what an operator runs to make all resources use the version of one node
+     * @param command a subcommand of {@code systole} that checks and applies a changed file. For any other text, the
+     *     remedy is {@code systole file apply}
      */
     record Declaration(Path file, Path loadedCopy, String command) {
         public Declaration {

@@ -50,8 +50,13 @@ public final class BackupCollector {
         Element configuration = state.childOrEmpty("configuration");
         Element cib = state.withChildren(List.of(configuration, Element.of("status")))
                 .without(BackupState.VOTER_SETTINGS)
+                .without(BackupState.UNSTORED_FILES)
                 .with("validate-with", LegacyImport.SCHEMA);
         addXml("cib.xml", CibEdits.withOption(cib, "maintenance-mode", "true"));
+        state.attribute(BackupState.UNSTORED_FILES)
+                .filter(files -> !files.isEmpty())
+                .ifPresent(files -> omissions.add("the backup lacks " + files + ", which the cluster has not stored"
+                        + " yet. Apply it (see systole help file apply), and repeat the backup"));
         addXml(BackupState.FILE, state.childOrEmpty(BackupState.ELEMENT));
         addPlugins(PluginCodec.state(state.childOrEmpty(BackupState.ELEMENT).childOrEmpty("plugins")));
         addAll(base, 1, "ha\\.cf|authkeys|.*\\.(conf|pem|key|crt)");

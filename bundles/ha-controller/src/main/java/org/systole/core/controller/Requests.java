@@ -167,6 +167,19 @@ public final class Requests {
         }
 
         @Override
+        public Runnable storeFile(Verb.StoreFile v) {
+            return () -> known.state
+                    .files()
+                    .refusal(v.update())
+                    .ifPresentOrElse(
+                            reason -> known.effect(NodeController.refuse(ticket, OUT_OF_DATE, reason)),
+                            () -> put(
+                                    ticket,
+                                    new Entry.StoreFile(v.update(), v.origin(), known.at()),
+                                    v.update().file() + " is stored in the cluster"));
+        }
+
+        @Override
         public Runnable keepUser(Verb.KeepUser v) {
             return () -> user(ticket, v);
         }

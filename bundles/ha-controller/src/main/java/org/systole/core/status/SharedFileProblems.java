@@ -1,5 +1,6 @@
 package org.systole.core.status;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -37,12 +38,31 @@ public final class SharedFileProblems {
 
     public static List<Problem> of(ClusterState state) {
         return reports(state).entrySet().stream()
-                .flatMap(file -> of(file.getKey(), file.getValue()).stream())
+                .flatMap(file -> of(file.getKey(), file.getValue(), storedVersion(state, file.getKey())).stream())
                 .toList();
     }
 
+    /** The files that nodes report and that the cluster does not store, for a message. */
+    public static String unstored(ClusterState state) {
+        return reports(state).keySet().stream()
+                .filter(file -> state.files().of(file).isEmpty())
+                .collect(Collectors.joining(", "));
+    }
+
+    static Optional<String> storedVersion(ClusterState state, String file) {
+        return state.files().of(file).map(stored -> stored.current().digest());
+    }
+
+    /** The reports with the version that a start on each node would find. */
+    static SortedMap<String, SharedFileReport> atStart(SortedMap<String, SharedFileReport> nodes, Optional<String> stored) {
+        SortedMap<String, SharedFileReport> replaced = new TreeMap<>(nodes);
+        stored.ifPresent(version -> replaced.replaceAll((_, report) ->
+                report.installed().equals(SharedFileReport.UNKNOWN) ? report : report.withInstalled(version)));
+        return replaced;
+    }
+
     /** The reports of the online nodes, by file and node. */
-    static SortedMap<String, SortedMap<String, SharedFileReport>> reports(ClusterState state) {
+    public static SortedMap<String, SortedMap<String, SharedFileReport>> reports(ClusterState state) {
         SortedMap<String, SortedMap<String, SharedFileReport>> files = new TreeMap<>();
         state.nodes().values().stream()
                 .filter(NodeRecord::online)
@@ -59,11 +79,35 @@ public final class SharedFileProblems {
         return node.attributes().subMap(ATTRIBUTE, ATTRIBUTE + Character.MAX_VALUE);
     }
 
-    static List<Problem> of(String file, SortedMap<String, SharedFileReport> nodes) {
+    /** @param stored the version that the cluster has, if any */
+    static List<Problem> of(String file, SortedMap<String, SharedFileReport> nodes, Optional<String> stored) {
         SharedFileProblems problems = new SharedFileProblems(file, nodes);
         problems.compareResources();
-        problems.compareNodes();
+        stored.ifPresentOrElse(problems::compareWith, problems::compareNodes);
         return problems.found;
+    }
+
+    private void compareWith(String stored) {
+        List<String> failed = needing(report -> report.installed().equals(SharedFileReport.UNKNOWN));
+        if (!failed.isEmpty()) {
+            found.add(ProblemCode.SHARED_FILE
+                    .of(file, file + " cannot be read or replaced on " + list(failed) + ", so a failover to there would fail")
+                    .withRemedy("Make it a regular file that root can write; that node's log names the cause."));
+        }
+        if (resourcesByVersion.size() == 1 && !resourcesByVersion.containsKey(stored)) {
+            add(
+                    ProblemCode.SHARED_FILE,
+                    "the resources are running with another version of " + file + " than the cluster's, so a restart or"
+                            + " failover would mix versions");
+        }
+        List<String> edited = nodes.keySet().stream()
+                .filter(node -> nodes.get(node).isReadable() && !nodes.get(node).installed().equals(stored))
+                .toList();
+        if (!edited.isEmpty()) {
+            found.add(ProblemCode.SHARED_FILE
+                    .of(file, file + " was edited on " + list(edited) + ", which has no effect yet")
+                    .withRemedy("There, delete the file to get the cluster's version back, or run: " + command()));
+        }
     }
 
     private void compareResources() {
@@ -131,9 +175,10 @@ public final class SharedFileProblems {
     }
 
     private void add(ProblemCode code, String cause) {
-        String command = nodes.get(nodes.firstKey()).command();
-        Problem problem = code.of(file, cause);
-        found.add(
-                command.isEmpty() ? problem : problem.withRemedy("On a node with the right version, run: " + command));
+        found.add(code.of(file, cause).withRemedy("On a node with the right version, run: " + command()));
+    }
+
+    private String command() {
+        return nodes.get(nodes.firstKey()).applyCommand(file);
     }
 }

@@ -24,9 +24,10 @@ final class SharedFileRisks {
 
     SharedFileRisks(ClusterState state) {
         files = SharedFileProblems.reports(state);
+        files.replaceAll((file, nodes) -> SharedFileProblems.atStart(nodes, SharedFileProblems.storedVersion(state, file)));
         files.entrySet()
-                .removeIf(file ->
-                        SharedFileProblems.of(file.getKey(), file.getValue()).isEmpty());
+                .removeIf(file -> SharedFileProblems.of(file.getKey(), file.getValue(), Optional.empty())
+                        .isEmpty());
         state.view().resources().stream()
                 .filter(service -> !files.isEmpty())
                 .forEach(service -> service.primitives()

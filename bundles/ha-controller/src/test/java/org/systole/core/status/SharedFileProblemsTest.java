@@ -1,5 +1,6 @@
 package org.systole.core.status;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -15,6 +16,10 @@ import org.systole.core.model.SharedFileReport;
 class SharedFileProblemsTest {
     /** Each node is the version of its file, and after a slash that of its server. */
     private static List<Problem> problems(String nodes) {
+        return problems(nodes, Optional.empty());
+    }
+
+    private static List<Problem> problems(String nodes, Optional<String> stored) {
         SortedMap<String, SharedFileReport> reports = new TreeMap<>();
         for (String node : nodes.split(" ", -1)) {
             int number = reports.size() + 1;
@@ -22,10 +27,10 @@ class SharedFileProblemsTest {
             String loaded = versions.length > 1 ? "server" + number + "=" + versions[1] : "";
             reports.put(
                     "node" + number,
-                    SharedFileReport.decode("true|" + versions[0] + "|" + loaded + "|apply")
+                    SharedFileReport.decode("true|" + versions[0] + "|" + loaded + "|systole apply")
                             .orElseThrow());
         }
-        return SharedFileProblems.of("/fs.conf", reports);
+        return SharedFileProblems.of("/fs.conf", reports, stored);
     }
 
     @Test
@@ -47,8 +52,20 @@ class SharedFileProblemsTest {
         assertThat(problems(nodes)).singleElement().satisfies(problem -> {
             assertThat(problem.id()).isEqualTo(code + ":/fs.conf");
             assertThat(problem.cause()).contains(cause);
-            assertThat(problem.remedy()).endsWith("run: apply");
+            assertThat(problem.remedy()).endsWith("run: systole apply");
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    a/a a/a b       | was edited on node3, which has no effect yet
+                    a/a unknown     | cannot be read or replaced on node2
+                    a/b a/b a       | running with another version of /fs.conf than the cluster's
+                    """)
+    void comparesWithTheStoredVersion(String nodes, String cause) {
+        assertThat(problems(nodes, Optional.of("a")))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.cause()).contains(cause));
     }
 
     @Test

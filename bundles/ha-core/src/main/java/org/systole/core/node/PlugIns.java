@@ -1,5 +1,7 @@
 package org.systole.core.node;
 
+import org.systole.core.node.file.SharedFileInstaller;
+import org.systole.core.node.file.SharedFileGuard;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,6 +46,7 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
     private final FencingWorker fencing;
     private final AlertWorker alerts;
     private final DeclaredSecrets secrets;
+    private final SharedFileInstaller sharedFiles = new SharedFileInstaller();
     private final List<Runnable> listeners = new ArrayList<>();
 
     public PlugIns(
@@ -85,6 +88,10 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
         return secrets;
     }
 
+    SharedFileInstaller sharedFiles() {
+        return sharedFiles;
+    }
+
     OperationRunner runner() {
         return runner;
     }
@@ -92,7 +99,7 @@ public final class PlugIns implements NodeServices.Service, AutoCloseable {
     /** Connects the agents to the cluster. */
     LocalOperations operations(
             NodeId self, SignsOfLife signs, Supplier<ClusterState> state, Dispatch dispatch, LinkMonitor links) {
-        runner.guardWith(new ClaimGuard(self, state, dispatch::submit));
+        runner.guardWith(new SharedFileGuard(sharedFiles, state, new ClaimGuard(self, state, dispatch::submit)));
         return new LocalOperations(self, runner, fencing, signs, state, links::nodeWithCarrier);
     }
 

@@ -1,5 +1,6 @@
 package org.systole.core.node;
 
+import org.systole.core.status.SharedFileProblems;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ import org.systole.core.node.alert.ProblemAlerts;
 import org.systole.core.node.crash.PluginFaults;
 import org.systole.core.node.crash.PluginSupervisor;
 import org.systole.core.node.file.LocalSharedFiles;
-import org.systole.core.node.file.MissingPvfs2Servers;
+import org.systole.core.node.file.SharedFileAdoption;
 import org.systole.core.node.file.SharedFileTransfer;
 import org.systole.core.node.health.ForecastMonitor;
 import org.systole.core.node.health.StatusExchange;
@@ -155,9 +156,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.outliving = services.add(new Outliving(self, settings.nodes(), this::now, dispatch, link));
         this.reports =
                 services.add(new ReportRounds(self, dispatch, LiveFacts.folder(settings, this::now, this::snapshot)));
-        LocalSharedFiles localFiles = services.add(new LocalSharedFiles(this::now, plugIns.agents(), requests::submit));
-        services.add(new MissingPvfs2Servers(this::now, localFiles));
+        LocalSharedFiles localFiles = services.add(new LocalSharedFiles(this::now, plugIns.agents(), plugIns.sharedFiles(), requests::submit));
         this.sharedFiles = services.add(new SharedFileTransfer(self, localFiles, dispatch::ask));
+        if (!settings.isWorker()) {
+            services.add(new SharedFileAdoption(this::now, localFiles, sharedFiles, requests::submit));
+        }
         this.voterSettings = services.add(new VoterSettings(settings, dispatch::ask));
         services.add(new LocalCib(settings.base()));
         if (!settings.isWorker()) {
@@ -307,7 +310,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 .map(state -> voterSettings.addTo(
                         state.configurationDocument()
                                 .replacing(RebootTurnChanges.withoutTurns(state.configuration()))
-                                .and(BackupState.of(state)),
+                                .and(BackupState.of(state))
+                                .with(BackupState.UNSTORED_FILES, SharedFileProblems.unstored(state)),
                         state.fullMembers()));
     }
 

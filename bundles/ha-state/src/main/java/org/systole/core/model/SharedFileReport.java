@@ -1,5 +1,6 @@
 package org.systole.core.model;
 
+import org.systole.support.CommandLines;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
@@ -36,6 +37,15 @@ public record SharedFileReport(boolean needed, String installed, SortedMap<Strin
     /** Whether the node has a file that it can read. */
     public boolean isReadable() {
         return !installed.equals(MISSING) && !installed.equals(UNKNOWN);
+    }
+
+    public SharedFileReport withInstalled(String version) {
+        return new SharedFileReport(needed, version, loaded, command);
+    }
+
+    /** Only a subcommand of Systole can change the version that the cluster stores. */
+    public String applyCommand(String file) {
+        return command.startsWith("systole ") ? command : "systole file apply " + CommandLines.quote(file);
     }
 
     public String encode() {

@@ -132,6 +132,12 @@ final class AccessRules implements Verb.Visitor<AccessRules.Rule> {
         return Rule.aclWrite(cib);
     }
 
+    /** Every node writes the file as root, so no ACL role grants this. */
+    @Override
+    public Rule storeFile(Verb.StoreFile request) {
+        return Rule.ADMINISTRATORS_ONLY;
+    }
+
     /** A plug-in runs as root on every node, so no ACL role grants this. */
     @Override
     public Rule changePlugin(Verb.ChangePlugin request) {

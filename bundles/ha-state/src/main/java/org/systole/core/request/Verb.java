@@ -1,5 +1,6 @@
 package org.systole.core.request;
 
+import org.systole.core.state.FileUpdate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +57,8 @@ public sealed interface Verb {
         R keepSecret(KeepSecret request);
 
         R keepUser(KeepUser request);
+
+        R storeFile(StoreFile request);
 
         R updateLogin(UpdateLogin request);
 
@@ -275,6 +278,14 @@ public sealed interface Verb {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.keepUser(this);
+        }
+    }
+
+    /** Stores a file that must be identical on all nodes, and restarts resources with it. */
+    record StoreFile(FileUpdate update, String origin) implements Verb {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.storeFile(this);
         }
     }
 

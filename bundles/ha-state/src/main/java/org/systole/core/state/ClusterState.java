@@ -44,6 +44,7 @@ import org.systole.support.Booleans;
  * @param tickets what the site knows of its tickets, as the {@code <tickets>} of a status; without children for nothing
  * @param secrets values that the configuration only refers to
  * @param users who comes in by a password
+ * @param files what must be identical on all nodes
  * @param plugins what is installed cluster-wide, and what each node runs
  * @param fencing who is to be fenced, attempts under way and what came of earlier ones
  * @param outages when each service did not run
@@ -63,6 +64,7 @@ public record ClusterState(
         Element tickets,
         KeptSecrets secrets,
         ClusterUsers users,
+        StoredFiles files,
         ClusterPlugins plugins,
         NewResources newResources,
         RemovedResources removed,
@@ -103,6 +105,7 @@ public record ClusterState(
                 Element.of("tickets"),
                 KeptSecrets.NONE,
                 ClusterUsers.NONE,
+                StoredFiles.NONE,
                 ClusterPlugins.NONE,
                 NewResources.NONE,
                 RemovedResources.NONE,
@@ -424,6 +427,10 @@ public record ClusterState(
         return changed(next -> next.users = now);
     }
 
+    public ClusterState withFiles(StoredFiles now) {
+        return changed(next -> next.files = now);
+    }
+
     public ClusterState withPlugins(ClusterPlugins now) {
         return changed(next -> next.plugins = now);
     }
@@ -482,6 +489,7 @@ public record ClusterState(
         private Element tickets;
         private KeptSecrets secrets;
         private ClusterUsers users;
+        private StoredFiles files;
         private ClusterPlugins plugins;
         private NewResources newResources;
         private RemovedResources removed;
@@ -504,6 +512,7 @@ public record ClusterState(
             this.tickets = state.tickets;
             this.secrets = state.secrets;
             this.users = state.users;
+            this.files = state.files;
             this.plugins = state.plugins;
             this.newResources = state.newResources;
             this.removed = state.removed;
@@ -528,6 +537,7 @@ public record ClusterState(
                     tickets,
                     secrets,
                     users,
+                    files,
                     plugins,
                     newResources,
                     removed,

@@ -76,6 +76,8 @@ public sealed interface Entry {
 
         R user(User entry);
 
+        R storeFile(StoreFile entry);
+
         R login(Login entry);
 
         R plugins(Plugins entry);
@@ -434,6 +436,14 @@ public sealed interface Entry {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.user(this);
+        }
+    }
+
+    /** Stores a shared file, and requests the restarts that belong to it. */
+    record StoreFile(FileUpdate update, String origin, long at) implements Entry {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.storeFile(this);
         }
     }
 

@@ -36,6 +36,9 @@ public final class LogLevel {
     /** A node runs the agent's recommended monitor where none is configured. No entry depends on it. */
     public static final int RECOMMENDED_MONITORS = 7;
 
+    /** The cluster stores the shared files that agents declare. */
+    public static final int STORED_FILES = 7;
+
     /** The order and the stop settings of a deleted resource are kept until it has stopped. */
     public static final int REMOVED_RESOURCES = 7;
 

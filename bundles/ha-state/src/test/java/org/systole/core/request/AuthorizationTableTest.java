@@ -81,6 +81,7 @@ class AuthorizationTableTest {
                         RemoveNode            yes  yes           -      -               -        -      -
                         Restart               yes  yes           yes    yes             yes      -      -
                         SetTransientAttribute yes  yes           yes    yes             -        -      -
+                        StoreFile             yes  yes           -      -               -        -      -
                         TakeAttribute         yes  yes           yes    yes             -        -      -
                         UpdateLogin           yes  yes           -      -               -        -      -
                         OnBehalf Fence        yes  yes           -      -               -        -      -
@@ -134,6 +135,7 @@ class AuthorizationTableTest {
                         RemoveNode            yes  -      -        -      -        -    yes -        -      -    -     -        -             yes
                         Restart               yes  -      -        -      -        -    yes yes      -      -    -     -        -             -
                         SetTransientAttribute yes  -      -        -      -        -    yes -        -      yes  yes   -        yes           yes
+                        StoreFile             yes  -      -        -      -        -    -   -        -      -    -     -        -             -
                         TakeAttribute         yes  -      -        -      -        -    yes -        -      yes  yes   -        yes           yes
                         UpdateLogin           yes  -      -        -      -        -    -   -        -      -    -     -        -             -
                         OnBehalf Fence        yes  -      -        -      -        -    -   -        -      -    -     -        -             -

@@ -1,5 +1,6 @@
 package org.systole.core.request;
 
+import org.systole.core.state.FileUpdate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -48,6 +49,7 @@ class RightsTest {
             Verb.RemoveNode.class,
             Verb.ChangeNodes.class,
             Verb.KeepUser.class,
+            Verb.StoreFile.class,
             Verb.UpdateLogin.class,
             Verb.ChangePlugin.class);
 
@@ -91,6 +93,7 @@ class RightsTest {
                 CibRequest.class,
                 request("<primitive id='mail' description='changed'/>")));
         samples.put(LoginUpdate.class, new LoginUpdate.Logout("ola", "id", 9));
+        samples.put(FileUpdate.class, FileUpdate.of("/f", 0, new byte[0], List.of()));
         samples.put(KeptSecrets.class, KeptSecrets.NONE);
         samples.put(List.class, List.of("10.0.0.2"));
         samples.put(NodesChange.class, new NodesChange.Witness(new NodeId("node2"), true));
@@ -144,7 +147,7 @@ class RightsTest {
         assertThat(may(OUTSIDER, CIB, verb)).isFalse();
 
         assertThat(may(ANA, with("<acl_permission id='w' kind='write' xpath='/cib'/>"), verb))
-                .isEqualTo(!(verb instanceof Verb.ChangePlugin || verb instanceof Verb.UpdateLogin));
+                .isEqualTo(!(verb instanceof Verb.ChangePlugin || verb instanceof Verb.StoreFile || verb instanceof Verb.UpdateLogin));
         assertThat(may(ANA, with("<acl_permission id='w' kind='read' xpath='/cib'/>"), verb))
                 .isFalse();
         assertThat(may(ANA, with(""), verb)).isFalse();

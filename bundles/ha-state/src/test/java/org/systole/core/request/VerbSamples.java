@@ -1,5 +1,6 @@
 package org.systole.core.request;
 
+import org.systole.core.state.FileUpdate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -49,6 +50,7 @@ public final class VerbSamples {
             new Verb.ChangeTicket(
                     new TicketChange("site", new TreeMap<>(Map.of("granted", "true")), new TreeSet<>(), false), ORIGIN),
             new Verb.KeepSecret(RESOURCE, "passwd", Optional.of("value"), ORIGIN),
+            new Verb.StoreFile(FileUpdate.of("/f", 2, new byte[] {1}, List.of(new ResourceId("mail"))), ORIGIN),
             new Verb.KeepUser("ola", Optional.of(Role.OPERATOR), Optional.of("hash"), ORIGIN),
             new Verb.UpdateLogin(new LoginUpdate.Logout("ola", "id", 9), ORIGIN),
             new Verb.ChangePlugin(

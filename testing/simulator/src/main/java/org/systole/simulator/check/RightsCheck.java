@@ -145,7 +145,7 @@ public final class RightsCheck implements Check, CommandRecords.Listener {
         String type = asked.getClass().getSimpleName();
         if (!own.hasAcls()) {
             return own.isMember()
-                    ? !type.matches("Fence|ConfirmDown|ForgetFencings|ReleaseBrake|KeepUser|ChangePlugin")
+                    ? !type.matches("Fence|ConfirmDown|ForgetFencings|ReleaseBrake|KeepUser|ChangePlugin|StoreFile")
                     : own.isOperator()
                             && (type.matches(OPERATORS)
                                     || (asked instanceof Verb.SetTransientAttribute set

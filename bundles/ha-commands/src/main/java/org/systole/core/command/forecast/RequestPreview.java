@@ -1,5 +1,7 @@
 package org.systole.core.command.forecast;
 
+import org.systole.core.model.SharedFileReport;
+import org.systole.core.state.FileUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +81,7 @@ record RequestPreview(String sentence, Optional<Scenario> scenario, List<String>
                                 .map(role -> " with the role " + role.word())
                                 .orElse("")
                         + "; no resource would be affected.");
+            case Verb.StoreFile request -> storing(request);
             case Verb.ChangePlugin request ->
                 text("Every node would "
                         + request.jar()
@@ -96,6 +99,15 @@ record RequestPreview(String sentence, Optional<Scenario> scenario, List<String>
 
     private static RequestPreview text(String sentence) {
         return new RequestPreview(sentence, Optional.empty());
+    }
+
+    private static RequestPreview storing(Verb.StoreFile request) {
+        FileUpdate update = request.update();
+        String sentence = "The cluster would store this version of " + update.file() + ", and give it to the nodes.";
+        return new RequestPreview(
+                sentence,
+                Optional.of(Scenario.NOTHING.with(request)).filter(_ -> !update.restarted().isEmpty()),
+                List.of(sentence, SharedFileReport.version(update.content())));
     }
 
     private static String everyNode(boolean stores, Verb request) {

@@ -10,8 +10,6 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
-import org.systole.cib.view.Configuration;
-import org.systole.cib.view.Pvfs2Server;
 import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.operation.PlannedMove;
@@ -20,13 +18,10 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
-import org.systole.core.model.Problem;
-import org.systole.core.model.ProblemCode;
 import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.SnapshotInput;
 import org.systole.policy.placement.LocationScores;
-import org.systole.support.CommandLines;
 
 /** {@code systole rebalance}: moves resources back to their preferred nodes, one at a time. */
 public record RebalanceCommand(Session session) {
@@ -80,11 +75,6 @@ public record RebalanceCommand(Session session) {
         if (!ResourceMoves.leftBy(cib, id, Optional.empty()).isEmpty()) {
             return Optional.of("a move or ban applies; end it with systole resource clear " + id);
         }
-        Optional<Problem> file = sharedFileProblem(id);
-        if (file.isPresent()) {
-            return Optional.of(file.get().cause() + "; first run systole pvfs2 apply "
-                    + CommandLines.quote(file.get().subject()) + " on a node with the right version");
-        }
         Element configuration = cib.childOrEmpty("configuration");
         Plan before = session.planFor(cib);
         Plan after = session.planFor(cib.replacing(configuration.replacing(
@@ -104,27 +94,6 @@ public record RebalanceCommand(Session session) {
                         nodes(after, other).size() < nodes(before, other).size())
                 .findFirst()
                 .map(other -> other.value() + " would stop");
-    }
-
-    /** One PVFS2 server that starts with another version of the file makes all new clients fail. */
-    private Optional<Problem> sharedFileProblem(String id) throws Refusal {
-        List<Problem> problems = session.snapshot().status().health().problems().stream()
-                .filter(problem -> problem.code() == ProblemCode.SHARED_FILE)
-                .toList();
-        if (problems.isEmpty()) {
-            return Optional.empty();
-        }
-        List<String> files = Pvfs2Server.allOf(Configuration.of(session.cib())).stream()
-                .filter(server -> server.primitive()
-                        .parent()
-                        .orElse(server.primitive().id())
-                        .value()
-                        .equals(id))
-                .map(Pvfs2Server::file)
-                .toList();
-        return problems.stream()
-                .filter(problem -> files.contains(problem.subject()))
-                .findFirst();
     }
 
     private static boolean places(Plan plan, Element resource, String node) {

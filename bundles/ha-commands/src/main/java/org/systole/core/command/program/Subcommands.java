@@ -1,5 +1,6 @@
 package org.systole.core.command.program;
 
+import org.systole.core.command.file.FileCommand;
 import static org.systole.core.command.words.Subcommand.Access.ADMINISTRATOR;
 import static org.systole.core.command.words.Subcommand.Access.OPERATOR;
 import static org.systole.core.command.words.Subcommand.Access.VIEWER;
@@ -168,6 +169,7 @@ final class Subcommands {
     Each line is a resource, group, clone, constraint, stonith, alert or property command, quoted as in a shell.
     """),
                 s -> BatchCommand.run(s, table));
+        FileCommand.declare(table);
         pvfs2();
     }
 

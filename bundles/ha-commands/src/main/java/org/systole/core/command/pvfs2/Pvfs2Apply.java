@@ -1,13 +1,14 @@
 package org.systole.core.command.pvfs2;
 
-import java.time.Duration;
+import org.systole.core.command.file.ResourceStarts;
+import org.systole.core.command.file.FileRollout;
+import org.systole.core.command.file.FileCopies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.Pvfs2Server;
-import org.systole.cib.view.resource.TargetRole;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.pvfs2.file.Pvfs2File;
@@ -15,83 +16,53 @@ import org.systole.core.command.pvfs2.file.Pvfs2FileChange;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
-import org.systole.core.model.ProblemCode;
 import org.systole.support.CommandLines;
 import org.systole.support.Pvfs2Setting;
 
 /** {@code systole pvfs2 apply}: makes all nodes and servers use this node's version of a configuration file. */
 public record Pvfs2Apply(Session session) {
-    private static final Duration REPORT_PATIENCE = Duration.ofSeconds(10);
-
     public ExitCode run() throws Refusal, UsageError {
         List<String> operands = session.words().operands();
         Pvfs2File file = Pvfs2File.ofOperand(session.terminal(), operands.size() == 3 ? operands.get(2) : "");
-        if (!session.terminal().caller().administrator()) {
-            throw new Refusal(
-                    ExitCode.NOT_ALLOWED, "Permission denied: only an administrator may replace a file on all nodes.");
-        }
         List<Pvfs2Server> servers = servers(file);
-        SharedFiles files = session.cluster()
-                .sharedFiles()
-                .orElseThrow(() -> new Refusal(ExitCode.NOT_CONNECTED, "This command needs a running cluster."));
+        SharedFiles files = FileCopies.require(session);
         Pvfs2Review review = new Pvfs2Review(session, file);
         review.requireValid();
 
-        Pvfs2Copies copies = new Pvfs2Copies(session, files, file.path());
+        FileCopies copies = new FileCopies(session, files, file.path());
         Optional<String> unreachable = copies.unreachable();
         if (unreachable.isPresent()) {
             throw new Refusal(ExitCode.UNAVAILABLE, "Nothing was changed: " + unreachable.get() + ".");
         }
-        List<Pvfs2File> running = copies.runningVersionsExcept(file);
+        List<Pvfs2File> running = versionsInUse(session, copies, file);
         review.refuse(aliasMismatches(file, servers, running, copies));
         review.requireSafe(session.cib(), running);
-        Pvfs2Restart restart = new Pvfs2Restart(session, file, running);
-        restart.requirePossible(copies);
+        FileRollout rollout = new FileRollout(
+                session, copies, file.content(), running.stream().findFirst().map(Pvfs2File::content));
+        rollout.requirePossible();
 
-        boolean copied = copies.install(file, copies.users());
-        boolean restarted = restart.run(copies);
-        boolean retried = retryFailedServers(file, servers);
-        copies.warnOfOfflineNodes();
-        if (!copied && !restarted && !retried) {
-            session.println("Nothing to do: all nodes and running servers already have this version.");
-        } else if (!session.isDryRun()) {
-            awaitReports(file);
+        boolean applied = rollout.apply();
+        if (!copies.running(version -> !version.equals(file.version())).isEmpty() && !session.isQuiet()) {
+            session.println("Clients that have the file system mounted use the new version after they remount it.");
         }
-        return ExitCode.OK;
-    }
-
-    /** The nodes report their versions every few seconds, and the next command must not see the old ones. */
-    private void awaitReports(Pvfs2File file) throws Refusal {
-        long end = session.nanoTime() + REPORT_PATIENCE.toNanos();
-        session.await(
-                end,
-                () -> session.snapshot()
-                        .status()
-                        .health()
-                        .all()
-                        .noneMatch(problem -> problem.subject().equals(file.path())
-                                && (problem.code() == ProblemCode.SHARED_FILE
-                                        || problem.code() == ProblemCode.SHARED_FILE_CONFLICT)));
-    }
-
-    /** An earlier version of the file may be why they failed. A new server is left to {@code setup}. */
-    private boolean retryFailedServers(Pvfs2File file, List<Pvfs2Server> servers) throws Refusal, UsageError {
-        Pvfs2Starts starts = new Pvfs2Starts(session);
-        List<String> retried = starts.retry(starts.notRunning(servers.stream()
-                .filter(server ->
-                        !server.awaitsFirstStart() && server.primitive().targetRole() != TargetRole.STOPPED)
+        // A new server is left to setup.
+        List<String> established = servers.stream()
+                .filter(server -> !server.awaitsFirstStart())
                 .map(Pvfs2Server::id)
-                .toList()));
-        if (!retried.isEmpty() && !session.isDryRun()) {
-            starts.await();
-            List<String> down = starts.notRunning(retried);
-            if (!down.isEmpty()) {
-                throw new Refusal(
-                        ExitCode.ERROR,
-                        "All nodes have this version of " + file.path() + ", but " + starts.causes(down));
-            }
-        }
-        return !retried.isEmpty();
+                .toList();
+        return rollout.finish(new ResourceStarts(session).retryWith(file.path(), established) || applied);
+    }
+
+    /** The other versions that the servers' storage has been used with. */
+    static List<Pvfs2File> versionsInUse(Session session, FileCopies copies, Pvfs2File file) throws Refusal {
+        boolean hasRun = !copies.running(_ -> true).isEmpty()
+                || Pvfs2Server.allOf(Configuration.of(session.cib()), file.path()).stream()
+                        .anyMatch(server -> !server.awaitsFirstStart());
+        return hasRun
+                ? copies.versionsInUseExcept(file.version()).stream()
+                        .map(content -> new Pvfs2File(file.path(), content))
+                        .toList()
+                : List.of();
     }
 
     private List<Pvfs2Server> servers(Pvfs2File file) throws Refusal {
@@ -114,10 +85,10 @@ public record Pvfs2Apply(Session session) {
     }
 
     private List<String> aliasMismatches(
-            Pvfs2File file, List<Pvfs2Server> servers, List<Pvfs2File> running, Pvfs2Copies copies) {
+            Pvfs2File file, List<Pvfs2Server> servers, List<Pvfs2File> running, FileCopies copies) {
         List<String> declared =
                 file.settings().aliases().stream().map(Pvfs2Setting::value).toList();
-        List<String> down = new Pvfs2Starts(session)
+        List<String> down = new ResourceStarts(session)
                 .notRunning(servers.stream().map(Pvfs2Server::id).toList());
         List<String> started = servers.stream()
                 .filter(server -> !server.awaitsFirstStart() || !down.contains(server.id()))
@@ -130,7 +101,7 @@ public record Pvfs2Apply(Session session) {
                 .forEach(server -> problems.add(file.path() + ": " + server.id() + " could not start without its alias "
                         + server.alias() + "; add it, or use a newer version of the file"));
         // An alias that running servers already know may belong to a server outside the cluster.
-        Stream<String> added = copies.servers(any -> true).isEmpty() && !started.contains("")
+        Stream<String> added = copies.running(any -> true).isEmpty() && !started.contains("")
                 ? declared.stream()
                 : running.stream().flatMap(version -> new Pvfs2FileChange(version, file).addedAliases().stream());
         added.filter(alias -> !started.contains(alias))

@@ -1,5 +1,6 @@
 package org.systole.core.command.pvfs2;
 
+import org.systole.core.command.file.ResourceStarts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ record Pvfs2Corrections(Configuration configuration, Pvfs2Server server, boolean
     }
 
     private Optional<Primitive> resourceOf(Disk disk) {
-        List<Primitive> filesystems = Pvfs2Starts.group(configuration, server.id()).stream()
+        List<Primitive> filesystems = ResourceStarts.group(configuration, server.id()).stream()
                 .filter(member -> member.type().startsWith("Filesystem"))
                 .toList();
         String mountPoint = server.parameter(disk.mountParameter());

@@ -1,5 +1,6 @@
 package org.systole.core.command.pvfs2;
 
+import org.systole.core.command.file.ResourceStarts;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -67,12 +68,11 @@ public record Pvfs2Setup(Session session, SubcommandTable table) {
             printPlan(before, after);
         }
         if (rollout.isPresent()) {
-            rollout.get().copyFile(placement.nodes());
+            rollout.get().storeFile(placement.nodes());
+            return rollout.get().startServers(before, after, disks);
         }
         ExitCode code = new DraftSubmitter(session).submit(before, after);
-        if (rollout.isPresent()) {
-            rollout.get().startServers(disks);
-        } else if (!session.isDryRun()) {
+        if (!session.isDryRun()) {
             finishWithoutRollout(file, disks);
         }
         return code;
@@ -138,7 +138,7 @@ public record Pvfs2Setup(Session session, SubcommandTable table) {
         // The agent finds a server by its alias.
         Map<String, String> elsewhere = new TreeMap<>();
         Pvfs2Server.allOf(configuration).forEach(server -> elsewhere.put(server.alias(), server.file()));
-        Set<String> down = new TreeSet<>(new Pvfs2Starts(session)
+        Set<String> down = new TreeSet<>(new ResourceStarts(session)
                 .notRunning(configured.values().stream().map(Pvfs2Server::id).toList()));
         List<String> commands = new ArrayList<>();
         for (String alias : layout.aliases()) {

@@ -1,5 +1,10 @@
 package org.systole.core.command.pvfs2;
 
+import org.systole.core.command.operation.DraftSubmitter;
+import org.systole.api.model.ResourceId;
+import org.systole.core.command.file.ResourceStarts;
+import org.systole.core.command.file.FileRollout;
+import org.systole.core.command.file.FileCopies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,30 +21,42 @@ import org.systole.core.command.pvfs2.file.Pvfs2FileChange;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
-import org.systole.core.model.SharedFileReport;
 import org.systole.support.CommandLines;
 
 /**
- * The part of {@code systole pvfs2 setup} that needs a running cluster: it copies the file, waits for new servers, and
+ * The part of {@code systole pvfs2 setup} that needs a running cluster: it stores the file, waits for new servers, and
  * only then restarts the others, which must learn of them.
  */
 final class Pvfs2SetupRollout {
     private final Session session;
     private final Pvfs2File file;
-    private final Pvfs2Copies copies;
+    private final FileCopies copies;
     private final List<Pvfs2File> running;
     private final List<Pvfs2Server> existing;
+    private final List<ResourceId> newServers;
+    private final FileRollout rollout;
     private final boolean addsServers;
 
-    private Pvfs2SetupRollout(Session session, Pvfs2File file, Pvfs2Copies copies, Element before, Element after)
+    private Pvfs2SetupRollout(Session session, Pvfs2File file, FileCopies copies, Element before, Element after)
             throws Refusal {
         this.session = session;
         this.file = file;
         this.copies = copies;
-        this.running = copies.runningVersionsExcept(file);
+        this.running = Pvfs2Apply.versionsInUse(session, copies, file);
+        this.rollout = new FileRollout(
+                session, copies, file.content(), running.stream().findFirst().map(Pvfs2File::content));
         this.existing = Pvfs2Server.allOf(Configuration.of(before), file.path());
-        this.addsServers =
-                Pvfs2Server.allOf(Configuration.of(after), file.path()).size() > existing.size()
+        List<String> established = existing.stream()
+                .filter(server -> !server.awaitsFirstStart())
+                .map(Pvfs2Server::id)
+                .toList();
+        List<Pvfs2Server> all = Pvfs2Server.allOf(Configuration.of(after), file.path());
+        this.newServers = all.stream()
+                .map(Pvfs2Server::id)
+                .filter(id -> !established.contains(id))
+                .map(ResourceId::new)
+                .toList();
+        this.addsServers = all.size() > existing.size()
                         || (!awaited().isEmpty() && running.isEmpty())
                         || running.stream()
                                 .anyMatch(version -> !new Pvfs2FileChange(version, file)
@@ -54,7 +71,7 @@ final class Pvfs2SetupRollout {
         return files.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Pvfs2SetupRollout(
-                        session, file, new Pvfs2Copies(session, files.get(), file.path()), before, after));
+                        session, file, new FileCopies(session, files.get(), file.path()), before, after));
     }
 
     List<Pvfs2File> runningVersions() {
@@ -69,67 +86,53 @@ final class Pvfs2SetupRollout {
     }
 
     /** Without a new server, a changed file is left to {@code systole pvfs2 apply}. */
-    void copyFile(List<String> placementNodes) throws Refusal {
-        Set<NodeId> differing = copies.nodes(report -> !report.installed().equals(file.version()));
-        Set<NodeId> targets = copies.users();
+    void storeFile(List<String> placementNodes) throws Refusal {
+        Set<NodeId> differing = new TreeSet<>(copies.differing(file.version()).keySet());
         if (!addsServers) {
-            if (!running.isEmpty() || targets.stream().anyMatch(differing::contains)) {
+            if (!running.isEmpty() || differing.stream().anyMatch(copies::isUsedOn)) {
                 session.warn("Warning: not all nodes and servers have this version of the file. To change that, run:"
                         + " systole pvfs2 apply " + CommandLines.quote(file.path()));
             }
             return;
         }
-        placementNodes.stream().map(NodeId::new).forEach(targets::add);
         Pvfs2Review review = new Pvfs2Review(session, file);
         if (existing.isEmpty()) {
-            Set<NodeId> foreign = new TreeSet<>(copies.nodes(SharedFileReport::isReadable));
-            foreign.retainAll(differing);
-            foreign.retainAll(targets);
+            differing.removeIf(node -> !placementNodes.contains(node.value()));
             review.refuse(
-                    foreign.isEmpty()
+                    differing.isEmpty()
                             ? List.of()
-                            : List.of(file.path() + " is different on " + Pvfs2Copies.list(foreign)
+                            : List.of(file.path() + " is different on " + FileCopies.list(differing)
                                     + ", and would be replaced; make the files identical, or remove the others"));
-            copies.unreachable().ifPresent(reason -> session.warn("Warning: " + reason + "; copy it there yourself."));
-        } else {
-            review.refuse(
-                    copies
-                            .unreachable()
-                            .map(reason -> reason + ", so the servers could end up with different versions")
-                            .stream()
-                            .toList());
         }
-        new Pvfs2Restart(session, file, running).requirePossible(copies);
-        copies.install(file, targets);
-        copies.warnOfOfflineNodes();
+        rollout.requirePossible();
+        rollout.storeFor(newServers);
     }
 
-    void startServers(Map<String, String> disks) throws Refusal, UsageError {
-        if (!session.isDryRun()) {
-            Pvfs2Starts starts = new Pvfs2Starts(session);
-            starts.retry(starts.notRunning(awaited()));
-            try {
-                new StorageInitialization(Pvfs2Copies.quiet(session), file.path()).finish(disks);
-            } catch (Refusal e) {
-                throw new Refusal(e.code(), e.getMessage() + (e.code() == ExitCode.ERROR ? takeFileBack() : ""));
+    /** Submits the change that creates the servers. If that or their start fails, the others keep their file. */
+    ExitCode startServers(Element before, Element after, Map<String, String> disks) throws Refusal, UsageError {
+        ExitCode code;
+        try {
+            code = new DraftSubmitter(session).submit(before, after);
+            if (!session.isDryRun()) {
+                Session quiet = FileRollout.quiet(session);
+                ResourceStarts starts = new ResourceStarts(quiet);
+                starts.retry(starts.notRunning(awaited()));
+                new StorageInitialization(quiet, file.path()).finish(disks);
             }
+        } catch (Refusal e) {
+            boolean isCertain = e.code() != ExitCode.TIMEOUT && e.code() != ExitCode.NO_QUORUM;
+            if (isCertain && addsServers && !session.isDryRun() && rollout.withdraw()) {
+                throw new Refusal(
+                        e.code(),
+                        e.getMessage() + "\nThe other servers keep the previous version of the file. To withdraw the new"
+                                + " server instead, delete its group, and this node's file.");
+            }
+            throw e;
         }
         if (addsServers && !existing.isEmpty()) {
-            new Pvfs2Restart(session, file, running).run(copies);
+            rollout.apply();
+            rollout.finish(true);
         }
-    }
-
-    /** Otherwise the next failover would start one of the other servers with the new version. */
-    private String takeFileBack() throws Refusal {
-        if (running.isEmpty() || !addsServers) {
-            return "";
-        }
-        Pvfs2Copies now = copies.refreshedQuietly();
-        Set<NodeId> others = now.users();
-        others.remove(session.snapshot().self());
-        now.install(running.get(0), others);
-        return "\nThe other servers and nodes keep the previous version of the file. To withdraw the new server instead,"
-                + " delete its group, and run systole pvfs2 apply " + CommandLines.quote(file.path())
-                + " on another node.";
+        return code;
     }
 }

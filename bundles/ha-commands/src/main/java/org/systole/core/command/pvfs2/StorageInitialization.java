@@ -1,5 +1,6 @@
 package org.systole.core.command.pvfs2;
 
+import org.systole.core.command.file.ResourceStarts;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -27,7 +28,7 @@ record StorageInitialization(Session session, String file) {
         if (ids.isEmpty()) {
             return;
         }
-        Pvfs2Starts starts = new Pvfs2Starts(session);
+        ResourceStarts starts = new ResourceStarts(session);
         try {
             starts.await();
         } finally {

@@ -9,8 +9,6 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.program.Typed;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
-import org.systole.core.model.Problem;
-import org.systole.core.model.ProblemCode;
 
 /** The group server0 runs on node1, for which it has a location score of 100. */
 class RebalanceCommandTest {
@@ -75,32 +73,6 @@ class RebalanceCommandTest {
         rule("server0", "150", "#uname", "gte", "node4");
 
         assertThat(rebalance()).contains("server0 would move to node5.");
-    }
-
-    @Test
-    void leavesAServerWhileTheNodesHaveDifferentVersionsOfItsFile() {
-        rule("server0", "150", "#uname", "eq", "node5");
-        run("crm_resource", "-r", "server0_daemon", "-p", "fsconfig", "-v", "/etc/fs.conf", "--force");
-
-        report(ProblemCode.SHARED_FILE.of("/etc/other.conf", "it differs on node5"));
-        assertThat(rebalance()).contains("server0 would move to node5.");
-
-        report(ProblemCode.SHARED_FILE.of("/etc/fs.conf", "it differs on node5"));
-        assertThat(rebalance()).contains("server0 is not moved to node5: it differs on node5");
-    }
-
-    private void report(Problem problem) {
-        Snapshot now = cluster.snapshot();
-        cluster.with(new Snapshot(
-                now.self(),
-                now.cib(),
-                now.leadership(),
-                now.quorate(),
-                now.present(),
-                now.plan(),
-                now.agents(),
-                now.fencing(),
-                List.of(problem)));
     }
 
     @Test

@@ -138,6 +138,8 @@ class SubcommandsTest {
     config rollback = 0.12 --yes
     apply = -f cluster.yaml
     batch = -f lines
+    file apply = /etc/pvfs2/pvfs2-fs.conf --force
+    file show = /stored.conf
     pvfs2 setup = /fs.conf virtual9=/dev/sdz,/srv --force
     pvfs2 apply = /etc/pvfs2/pvfs2-fs.conf --force
     standby|online|drain|reboot release = node2
@@ -237,7 +239,7 @@ class SubcommandsTest {
 
         @Override
         public Optional<SharedFiles> sharedFiles() {
-            return Optional.of(new FakeSharedFiles(effects::add));
+            return Optional.of(new FakeSharedFiles());
         }
 
         @Override

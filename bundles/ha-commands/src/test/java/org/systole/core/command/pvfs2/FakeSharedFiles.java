@@ -1,16 +1,19 @@
 package org.systole.core.command.pvfs2;
 
+import org.systole.core.state.FileUpdate;
+import org.systole.core.state.StoredFiles;
+import org.systole.api.model.ResourceId;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.model.SharedFileReport;
 
-/** Nodes that all lack the file. The consumer gets the path of each installation. */
-public record FakeSharedFiles(Consumer<String> installed) implements SharedFiles {
+/** Nodes that all lack the file. */
+public record FakeSharedFiles() implements SharedFiles {
     @Override
     public SortedMap<NodeId, Reply> inspect(Set<NodeId> nodes, String file) {
         SharedFileReport report = new SharedFileReport(true, SharedFileReport.MISSING, new TreeMap<>(), "");
@@ -20,9 +23,13 @@ public record FakeSharedFiles(Consumer<String> installed) implements SharedFiles
     }
 
     @Override
-    public SortedMap<NodeId, Reply> install(Set<NodeId> nodes, String file, byte[] content) {
-        installed.accept(file);
-        return inspect(nodes, file);
+    public StoredFiles stored() {
+        return StoredFiles.NONE.after(FileUpdate.of("/stored.conf", 0, new byte[] {'x'}, readers("")), 100, "ana");
+    }
+
+    @Override
+    public List<ResourceId> readers(String file) {
+        return List.of(new ResourceId("server0_daemon"));
     }
 
     @Override

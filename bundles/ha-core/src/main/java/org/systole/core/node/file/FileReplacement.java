@@ -1,5 +1,8 @@
 package org.systole.core.node.file;
 
+import org.systole.core.model.SharedFileReport;
+import java.nio.file.StandardCopyOption;
+import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +18,12 @@ import org.systole.support.InputLimit;
 final class FileReplacement {
     private FileReplacement() {}
 
-    /** A new file is readable only by its owner, because it may contain passwords. */
-    static void install(Path file, byte[] content) throws IOException {
+    /**
+     * A new file is readable only by its owner, because it may contain passwords.
+     *
+     * @param isKnown whether a digest is that of an earlier version. Any other content is an edit, and is never lost
+     */
+    static void install(Path file, byte[] content, Predicate<String> isKnown) throws IOException {
         if (!Files.exists(file)) {
             if (!Files.isDirectory(file.getParent())) {
                 Files.createDirectories(file.getParent());
@@ -33,12 +40,24 @@ final class FileReplacement {
         if (Arrays.equals(previous, content)) {
             return;
         }
-        write(Path.of(SharedFiles.backup(file.toString())), previous);
+        if (isKnown.test(SharedFileReport.version(previous))) {
+            write(Path.of(SharedFiles.backup(file.toString())), previous);
+        } else {
+            saveEdit(Path.of(SharedFiles.savedEdit(file.toString())), previous);
+        }
         write(target, content);
         PosixFileAttributeView attributes = Files.getFileAttributeView(target, PosixFileAttributeView.class);
         attributes.setOwner(before.owner());
         attributes.setGroup(before.group());
         attributes.setPermissions(before.permissions());
+    }
+
+    private static void saveEdit(Path saved, byte[] edit) throws IOException {
+        if (Files.exists(saved)) {
+            Path older = Path.of(saved + "-" + SharedFileReport.version(InputLimit.SETTINGS.read(saved)));
+            Files.move(saved, older, StandardCopyOption.REPLACE_EXISTING);
+        }
+        write(saved, edit);
     }
 
     /** Several nodes can have the same file, on a network file system. */

@@ -34,7 +34,7 @@ final class FileVersions {
                 .join();
     }
 
-    private static String read(Path file) {
+    static String read(Path file) {
         try {
             return Files.exists(file) && !Files.isRegularFile(file)
                     ? SharedFileReport.UNKNOWN

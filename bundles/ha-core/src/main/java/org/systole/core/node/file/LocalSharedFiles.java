@@ -1,5 +1,13 @@
 package org.systole.core.node.file;
 
+import org.systole.core.state.StoredFiles;
+import org.systole.core.model.Problem;
+import org.systole.core.command.SharedFiles;
+import org.systole.api.model.ResourceId;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.ArrayList;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,8 +36,8 @@ import org.systole.core.status.SharedFileProblems;
 import org.systole.support.DaemonThreads;
 
 /**
- * Publishes the versions that this node has of each shared file, in private node attributes. Only a change is written
- * to the Raft log. Thread-safe.
+ * Keeps this node's copies of the shared files current, and publishes their versions in private node attributes. Only
+ * a change is written to the Raft log. Thread-safe.
  */
 public final class LocalSharedFiles implements NodeServices.Service {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
@@ -41,14 +49,21 @@ public final class LocalSharedFiles implements NodeServices.Service {
     private final AtomicBoolean agentsChanged = new AtomicBoolean();
     private final Supplier<NodeSnapshot> now;
     private final Offers<ResourceAgent> agents;
+    private final SharedFileInstaller installer;
     private final AgentAttributes.Cluster cluster;
+    private final Object publication = new Object();
     private CompletableFuture<?> publishing = CompletableFuture.completedFuture(null);
     private List<Use> uses = List.of();
     private volatile List<String> problems = List.of();
+    private volatile List<Problem> savedEdits = List.of();
+    private volatile StoredFiles announced = StoredFiles.NONE;
+    private Runnable afterRefresh = () -> {};
     private Configuration configuration;
+    private boolean witness;
     private SortedMap<String, String> attributes;
 
-    public LocalSharedFiles(Supplier<NodeSnapshot> now, Offers<ResourceAgent> agents, AgentAttributes.Cluster cluster) {
+    public LocalSharedFiles(Supplier<NodeSnapshot> now, Offers<ResourceAgent> agents, SharedFileInstaller installer, AgentAttributes.Cluster cluster) {
+        this.installer = installer;
         this.now = now;
         this.agents = agents;
         this.cluster = cluster;
@@ -58,10 +73,12 @@ public final class LocalSharedFiles implements NodeServices.Service {
     public void register(NodeServices services) {
         Runnable listener = () -> agentsChanged.set(true);
         services.onStart(() -> agents.listen(listener));
-        services.repeat("systole-shared-files", INTERVAL, this::publish);
+        services.repeat("systole-shared-files", INTERVAL, this::refresh);
+        services.onStep(this::refreshAfterUpdate);
         services.repeat(
                 "systole-shared-files-retry", RETRY, () -> agentsChanged.compareAndSet(false, !problems.isEmpty()));
         services.reportProblems(ProblemCode.PLUGIN, () -> problems);
+        services.reportProblems(() -> savedEdits);
         services.onClose(() -> {
             agents.forget(listener);
             threads.shutdownNow();
@@ -73,18 +90,48 @@ public final class LocalSharedFiles implements NodeServices.Service {
         return threads;
     }
 
-    private void publish() {
-        NodeSnapshot snapshot = now.get();
-        if (!publishing.isDone() || !snapshot.quorate() || !self(snapshot).online()) {
-            return;
+    /** Call it before the node starts. The task may block, and runs only with quorum. */
+    void afterRefresh(Runnable task) {
+        afterRefresh = task;
+    }
+
+    StoredFiles stored() {
+        return now.get().state().files();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an unchanged part of the state is the same object
+    private void refreshAfterUpdate() {
+        StoredFiles current = stored();
+        if (current != announced && !threads.isShutdown()) {
+            announced = current;
+            threads.execute(this::refresh);
         }
+    }
+
+    private void refresh() {
+        synchronized (publication) {
+            NodeSnapshot snapshot = now.get();
+            if (publishing.isDone() && snapshot.quorate() && self(snapshot).online()) {
+                publish(snapshot);
+                afterRefresh.run();
+            }
+        }
+    }
+
+    private void publish(NodeSnapshot snapshot) {
         SortedMap<String, String> wanted = new TreeMap<>();
-        uses(snapshot).stream().map(use -> use.declaration().file()).distinct().forEach(file -> {
+        List<Problem> edits = new ArrayList<>();
+        usesInScope().map(use -> use.declaration().file()).distinct().forEach(file -> {
             SharedFileReport report = report(file);
+            if (report.needed() && !report.installed().equals(SharedFileReport.UNKNOWN)) {
+                report = report.withInstalled(installer.refresh(file, report.installed(), this::stored, snapshot.self()));
+            }
             if (report.needed() || !report.loaded().isEmpty()) {
                 wanted.put(SharedFileProblems.ATTRIBUTE + file, report.encode());
+                savedEdit(file, snapshot).ifPresent(edits::add);
             }
         });
+        savedEdits = List.copyOf(edits);
         SortedMap<String, String> published = SharedFileProblems.published(self(now.get()));
         SortedSet<String> names = new TreeSet<>(wanted.keySet());
         names.addAll(published.keySet());
@@ -94,6 +141,20 @@ public final class LocalSharedFiles implements NodeServices.Service {
                         snapshot.self(), name, Optional.ofNullable(wanted.get(name)), "the check of shared files"))
                 .map(change -> cluster.submit(change, SUBMIT_LIMIT))
                 .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** An edit that has been applied since is no problem. */
+    private Optional<Problem> savedEdit(Path file, NodeSnapshot snapshot) {
+        String saved = SharedFiles.savedEdit(file.toString());
+        return stored().of(file.toString())
+                .filter(stored -> {
+                    String version = versions.of(Path.of(saved));
+                    return !version.equals(SharedFileReport.MISSING) && !stored.knows(version);
+                })
+                .map(_ -> ProblemCode.SHARED_FILE
+                        .of(saved, snapshot.self() + " has moved an edit of " + file + " to " + saved
+                                + ", to start a resource with the cluster's version")
+                        .withRemedy("There, delete it, or copy it back and apply it."));
     }
 
     /** Also for a file that no resource reads yet. It may block for seconds. */
@@ -118,20 +179,21 @@ public final class LocalSharedFiles implements NodeServices.Service {
                 readers.isEmpty() ? "" : readers.get(0).declaration().command());
     }
 
-    /** For each file, the copy that one of this node's running resources has read. */
-    SortedMap<Path, Path> loadedCopies() {
-        SortedMap<Path, Path> copies = new TreeMap<>();
-        uses(now.get()).stream()
-                .filter(this::runs)
-                .forEach(use -> copies.putIfAbsent(
-                        use.declaration().file(), use.declaration().loadedCopy()));
-        return copies;
+    /** The resources of the whole cluster that read each file. */
+    Map<String, List<ResourceId>> allReaders() {
+        return uses(now.get()).stream()
+                .collect(Collectors.groupingBy(
+                        use -> use.declaration().file().toString(),
+                        TreeMap::new,
+                        Collectors.mapping(Use::resource, Collectors.toList())));
     }
 
     List<Use> readers(Path file) {
-        return uses(now.get()).stream()
-                .filter(use -> use.declaration().file().equals(file))
-                .toList();
+        return usesInScope().filter(use -> use.declaration().file().equals(file)).toList();
+    }
+
+    private Stream<Use> usesInScope() {
+        return uses(now.get()).stream().filter(Use::isInScope);
     }
 
     private boolean runs(Use use) {
@@ -140,16 +202,13 @@ public final class LocalSharedFiles implements NodeServices.Service {
                 .isPresent();
     }
 
-    /** Location rules depend on the node's attributes. A witness may have agents, but runs no resource. */
+    /** Location rules depend on the node's attributes. */
     @SuppressWarnings("ReferenceEquality") // an unchanged configuration keeps its view
     private synchronized List<Use> uses(NodeSnapshot snapshot) {
-        if (self(snapshot).witness()) {
-            return List.of();
-        }
         Configuration current = snapshot.state().view();
         SortedMap<String, String> ownAttributes = new TreeMap<>(self(snapshot).attributes());
         ownAttributes.keySet().removeIf(name -> name.startsWith(NodeRecord.PRIVATE));
-        if (agentsChanged.getAndSet(false) || current != configuration || !ownAttributes.equals(attributes)) {
+        if (agentsChanged.getAndSet(false) || self(snapshot).witness() != witness || current != configuration || !ownAttributes.equals(attributes)) {
             try {
                 SharedFileDeclarations.Found found = new SharedFileDeclarations(
                                 current, self(snapshot), snapshot.state().evaluationTime(snapshot.time()))
@@ -158,6 +217,7 @@ public final class LocalSharedFiles implements NodeServices.Service {
                 problems = found.problems();
                 configuration = current;
                 attributes = ownAttributes;
+                witness = self(snapshot).witness();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -27,7 +27,7 @@ import org.systole.core.registry.Offers;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.report.AllowedNodes;
 
-/** Asks this node's agents which shared files the resources in its scope read. */
+/** Asks this node's agents which shared files the configured resources read. */
 final class SharedFileDeclarations {
     private static final Logger LOG = LoggerFactory.getLogger(SharedFileDeclarations.class);
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -39,9 +39,10 @@ final class SharedFileDeclarations {
     /**
      * A resource and its file.
      *
+     * @param isInScope whether the resource may be active on this node
      * @param needed whether the resource could start here, and would then read a file that should already exist
      */
-    record Use(ResourceId resource, Declaration declaration, boolean needed) {}
+    record Use(ResourceId resource, Declaration declaration, boolean isInScope, boolean needed) {}
 
     /** @param problems one for each agent that could not be asked */
     record Found(List<Use> uses, List<String> problems) {}
@@ -55,7 +56,6 @@ final class SharedFileDeclarations {
     Found ask(Offers<ResourceAgent> agents) throws InterruptedException {
         Map<String, List<Primitive>> byAgent = configuration.resources().stream()
                 .flatMap(Resource::primitives)
-                .filter(primitive -> configuration.scopes().includes(primitive.id(), self.node()))
                 .collect(Collectors.groupingBy(Primitive::agent, TreeMap::new, Collectors.toList()));
         List<Use> uses = new ArrayList<>();
         List<String> problems = new ArrayList<>();
@@ -87,7 +87,7 @@ final class SharedFileDeclarations {
 
     private List<Use> ask(SharedConfiguration agent, List<Primitive> resources) {
         AllowedNodes allowed = new AllowedNodes(configuration, rules);
-        List<String> mountPoints = mountPoints();
+        List<String> mountPoints = mountPoints(configuration);
         List<Use> uses = new ArrayList<>();
         for (Primitive resource : resources) {
             Request request = new Request(
@@ -98,17 +98,19 @@ final class SharedFileDeclarations {
                     LIMIT,
                     0,
                     false);
+            boolean isInScope = !self.witness() && configuration.scopes().includes(resource.id(), self.node());
             agent.sharedFile(request)
                     .ifPresent(declaration -> uses.add(new Use(
                             resource.id(),
                             declaration,
-                            allowed.allowsIfEnabled(resource, self) && !isBelow(declaration.file(), mountPoints))));
+                            isInScope,
+                            isInScope && allowed.allowsIfEnabled(resource, self) && !isBelow(declaration.file(), mountPoints))));
         }
         return uses;
     }
 
     /** A file on a disk that the cluster mounts is absent from a node until its resources move there. */
-    private List<String> mountPoints() {
+    static List<String> mountPoints(Configuration configuration) {
         return configuration.resources().stream()
                 .flatMap(Resource::primitives)
                 .filter(primitive -> primitive.type().startsWith("Filesystem"))
@@ -118,7 +120,7 @@ final class SharedFileDeclarations {
                 .toList();
     }
 
-    private static boolean isBelow(Path file, List<String> directories) {
+    static boolean isBelow(Path file, List<String> directories) {
         return directories.stream().anyMatch(file.toString()::startsWith);
     }
 }

@@ -1,5 +1,7 @@
 package org.systole.core.node.file;
 
+import org.systole.core.state.StoredFiles;
+import org.systole.api.model.ResourceId;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -13,12 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.model.SharedFileReport;
@@ -26,16 +25,11 @@ import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
 import org.systole.support.InputLimit;
 
-/** Sends shared files directly between nodes. They may contain passwords, so they never enter the Raft log. */
+/** Asks other nodes which versions of a shared file they and their resources have, and fetches such a version. */
 public final class SharedFileTransfer implements NodeServices.Service, SharedFiles {
-    private static final Logger LOG = LoggerFactory.getLogger(SharedFileTransfer.class);
     private static final Duration LIMIT = Duration.ofSeconds(15);
 
-    /** Limits the memory that the copies of a large file take. */
-    private static final int NODES_AT_ONCE = 32;
-
-    private static final byte INSPECT = 'I';
-    private static final byte INSTALL = 'W';
+    private static final byte INSPECT = 'V';
     private static final byte LOADED = 'L';
 
     private final NodeId self;
@@ -55,17 +49,27 @@ public final class SharedFileTransfer implements NodeServices.Service, SharedFil
 
     @Override
     public void register(NodeServices services) {
-        services.onRequest(Dispatch.FILES, this::answer);
+        services.onRequest(Dispatch.FILES, (_, request) -> answer(request));
     }
 
     @Override
     public SortedMap<NodeId, Reply> inspect(Set<NodeId> nodes, String file) {
-        return askAll(nodes, request(INSPECT, file, new byte[0]));
+        byte[] request = request(INSPECT, file, new byte[0]);
+        SortedMap<NodeId, CompletableFuture<Reply>> asked = new TreeMap<>();
+        nodes.forEach(node -> asked.put(node, ask(node, request).handle(SharedFileTransfer::reply)));
+        SortedMap<NodeId, Reply> replies = new TreeMap<>();
+        asked.forEach((node, reply) -> replies.put(node, reply.join()));
+        return replies;
     }
 
     @Override
-    public SortedMap<NodeId, Reply> install(Set<NodeId> nodes, String file, byte[] content) {
-        return askAll(nodes, request(INSTALL, file, content));
+    public StoredFiles stored() {
+        return local.stored();
+    }
+
+    @Override
+    public List<ResourceId> readers(String file) {
+        return local.allReaders().getOrDefault(file, List.of());
     }
 
     @Override
@@ -87,19 +91,6 @@ public final class SharedFileTransfer implements NodeServices.Service, SharedFil
                 .array();
     }
 
-    private SortedMap<NodeId, Reply> askAll(Set<NodeId> nodes, byte[] request) {
-        List<NodeId> all = List.copyOf(new TreeSet<>(nodes));
-        SortedMap<NodeId, Reply> replies = new TreeMap<>();
-        for (int first = 0; first < all.size(); first += NODES_AT_ONCE) {
-            SortedMap<NodeId, CompletableFuture<Reply>> asked = new TreeMap<>();
-            for (NodeId node : all.subList(first, Math.min(all.size(), first + NODES_AT_ONCE))) {
-                asked.put(node, ask(node, request).handle(SharedFileTransfer::reply));
-            }
-            asked.forEach((node, reply) -> replies.put(node, reply.join()));
-        }
-        return replies;
-    }
-
     private static Reply reply(byte[] response, Throwable failure) {
         return failure == null
                 ? new Reply(SharedFileReport.decode(new String(response, UTF_8)), "its response cannot be read")
@@ -108,15 +99,15 @@ public final class SharedFileTransfer implements NodeServices.Service, SharedFil
 
     private CompletableFuture<byte[]> ask(NodeId node, byte[] request) {
         return node.equals(self)
-                ? answer(self, request).orTimeout(LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                ? answer(request).orTimeout(LIMIT.toMillis(), TimeUnit.MILLISECONDS)
                 : peers.ask(node, Dispatch.FILES, request, LIMIT);
     }
 
-    private CompletableFuture<byte[]> answer(NodeId from, byte[] request) {
+    private CompletableFuture<byte[]> answer(byte[] request) {
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return execute(from, ByteBuffer.wrap(request));
+                        return execute(ByteBuffer.wrap(request));
                     } catch (IOException e) {
                         throw new UncheckedIOException(e.toString(), e);
                     }
@@ -124,7 +115,7 @@ public final class SharedFileTransfer implements NodeServices.Service, SharedFil
                 local.threads());
     }
 
-    private byte[] execute(NodeId from, ByteBuffer request) throws IOException {
+    private byte[] execute(ByteBuffer request) throws IOException {
         byte operation = request.get();
         byte[] path = new byte[Short.toUnsignedInt(request.getShort())];
         request.get(path);
@@ -134,18 +125,11 @@ public final class SharedFileTransfer implements NodeServices.Service, SharedFil
         if (!file.isAbsolute()) {
             throw new IOException(file + " is not an absolute path");
         }
-        switch (operation) {
-            case LOADED -> {
-                return loadedCopy(file, new String(argument, UTF_8));
-            }
-            case INSTALL -> {
-                FileReplacement.install(file, InputLimit.SETTINGS.check(file.toString(), argument));
-                LOG.info("Installed {} as {} has sent it.", file, from);
-            }
-            case INSPECT -> LOG.debug("{} asks for the version of {}.", from, file);
-            default -> throw new IOException("unknown request " + operation + " for a shared file");
-        }
-        return local.report(file).encode().getBytes(UTF_8);
+        return switch (operation) {
+            case LOADED -> loadedCopy(file, new String(argument, UTF_8));
+            case INSPECT -> local.report(file).encode().getBytes(UTF_8);
+            default -> throw new IOException(self + " has another version of Systole; finish the upgrade first");
+        };
     }
 
     private byte[] loadedCopy(Path file, String version) throws IOException {

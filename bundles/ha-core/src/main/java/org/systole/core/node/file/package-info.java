@@ -1,5 +1,5 @@
 /**
- * Compares and copies the files that must be identical on all nodes, as agents declare them. It may use the node's
+ * Adopts, writes and compares the files that must be identical on all nodes, as agents declare them. It may use the node's
  * snapshot, its agents and its requests to other nodes. Start reading at {@link
  * org.systole.core.node.file.LocalSharedFiles}.
  */

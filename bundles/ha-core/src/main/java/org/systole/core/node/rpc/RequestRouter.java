@@ -89,6 +89,11 @@ public final class RequestRouter<R> implements Verb.Visitor<R> {
     }
 
     @Override
+    public R storeFile(Verb.StoreFile request) {
+        return coordinator.apply(request);
+    }
+
+    @Override
     public R keepUser(Verb.KeepUser request) {
         return coordinator.apply(request);
     }

@@ -36,6 +36,12 @@ public final class RequestTextCheck {
                             + " systole resource disable " + restart.resource() + " --wait, and then systole resource"
                             + " enable " + restart.resource()));
         }
+        if (level < LogLevel.STORED_FILES && asked instanceof Verb.StoreFile store) {
+            return Optional.of(new Answer.Refused(
+                    LeaderRequests.NOT_NOW,
+                    "nothing was changed, because storing " + store.update().file() + " needs this version on all"
+                            + " nodes; finish the upgrade first"));
+        }
         return illegalCharacter(asked);
     }
 

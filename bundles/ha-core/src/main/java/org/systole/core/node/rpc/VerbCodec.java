@@ -1,5 +1,6 @@
 package org.systole.core.node.rpc;
 
+import org.systole.core.state.FileUpdate;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -141,6 +142,11 @@ public final class VerbCodec {
         }
 
         @Override
+        public Element storeFile(Verb.StoreFile v) {
+            return v.update().write();
+        }
+
+        @Override
         public Element keepUser(Verb.KeepUser v) {
             Element e = Element.of("user", "name", v.name());
             Element known = v.role().map(r -> e.with("role", r.word())).orElse(e);
@@ -253,6 +259,7 @@ public final class VerbCodec {
                         e.attribute("value"),
                         origin);
             case "login" -> new Verb.UpdateLogin(LoginUpdate.read(e), origin);
+            case FileUpdate.ELEMENT -> new Verb.StoreFile(FileUpdate.read(e), origin);
             case "user" ->
                 new Verb.KeepUser(
                         e.attribute("name", ""), e.attribute("role").flatMap(Role::of), e.attribute("digest"), origin);

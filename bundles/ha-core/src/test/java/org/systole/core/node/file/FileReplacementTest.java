@@ -28,8 +28,8 @@ class FileReplacementTest {
         Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rw-r-----"));
         Path link = Files.createSymbolicLink(dir.resolve("fs.conf"), target);
 
-        FileReplacement.install(link, NEW);
-        FileReplacement.install(link, NEW);
+        FileReplacement.install(link, NEW, _ -> true);
+        FileReplacement.install(link, NEW, _ -> true);
 
         assertThat(link).isSymbolicLink();
         assertThat(target).hasContent("new");
@@ -44,7 +44,7 @@ class FileReplacementTest {
         FileVersions versions = new FileVersions(Runnable::run);
         assertThat(versions.of(file)).isEqualTo(SharedFileReport.MISSING);
 
-        FileReplacement.install(file, NEW);
+        FileReplacement.install(file, NEW, _ -> true);
 
         assertThat(mode(file)).isEqualTo("rw-------");
         assertThat(versions.of(file)).isEqualTo(SharedFileReport.version(NEW));
@@ -53,6 +53,6 @@ class FileReplacementTest {
     @Test
     void aDirectoryIsNeitherReadNorReplaced() {
         assertThat(new FileVersions(Runnable::run).of(dir)).isEqualTo(SharedFileReport.UNKNOWN);
-        assertThatThrownBy(() -> FileReplacement.install(dir, NEW)).hasMessageContaining("not a regular file");
+        assertThatThrownBy(() -> FileReplacement.install(dir, NEW, _ -> true)).hasMessageContaining("not a regular file");
     }
 }

@@ -63,7 +63,7 @@ class LocalSharedFilesTest {
         apply(new Entry.Seed("id", Xml.parse("test", cib), List.of(SELF), 100));
         apply(new Entry.Joined(1, SELF, LIFE, 100));
         LocalSharedFiles files =
-                new LocalSharedFiles(this::snapshot, agents, (verb, limit) -> new CompletableFuture<>());
+                new LocalSharedFiles(this::snapshot, agents, new SharedFileInstaller(), (verb, limit) -> new CompletableFuture<>());
 
         offer(Capabilities.WITNESS);
         assertThat(files.readers(FILE)).isEmpty();

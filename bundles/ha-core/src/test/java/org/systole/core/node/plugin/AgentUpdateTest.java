@@ -306,6 +306,7 @@ class AgentUpdateTest {
                 s.tickets(),
                 s.secrets(),
                 s.users(),
+                s.files(),
                 plugins,
                 s.newResources(),
                 s.removed(),

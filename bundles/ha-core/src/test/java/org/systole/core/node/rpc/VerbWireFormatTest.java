@@ -58,6 +58,7 @@ class VerbWireFormatTest {
                         <drain node="node2" origin="ana test"/>
                         <fail resource="mail" node="node2" origin="ana test"/>
                         <fence node="node2" how="off" reason="why" delay="7" origin="ana test"/>
+                        <file-update path="/f" revision="2" readers="mail" superseded="" undisturbed="mail" content="AQ==" origin="ana test"/>
                         <forget-fencings node="node2" origin="ana test"/>
                         <login user="ola" session="id" until="9" origin="ana test"/>
                         <nodes user="ana" client="test" origin="test for ana"><witness node="node2" votes-only="true"/></nodes>

@@ -1,5 +1,6 @@
 package org.systole.core.state.codec;
 
+import org.systole.core.state.FileUpdate;
 import static org.systole.core.state.StoredXml.definition;
 import static org.systole.core.state.StoredXml.names;
 import static org.systole.core.state.StoredXml.need;
@@ -208,6 +209,11 @@ public final class EntryCodec {
         }
 
         @Override
+        public Element storeFile(Entry.StoreFile e) {
+            return e.update().write().with("origin", e.origin()).with("at", String.valueOf(e.at()));
+        }
+
+        @Override
         public Element login(Entry.Login e) {
             return e.update().element().with("at", String.valueOf(e.at()));
         }
@@ -413,6 +419,7 @@ public final class EntryCodec {
             case "secret" ->
                 new Entry.Secret(new ResourceId(need(e, "resource")), need(e, "name"), e.attribute("value"), at);
             case "login" -> new Entry.Login(LoginUpdate.read(e), at);
+            case FileUpdate.ELEMENT -> new Entry.StoreFile(FileUpdate.read(e), need(e, "origin"), at);
             case "user" -> new Entry.User(need(e, "name"), ClusterUsers.user(e), at);
             case "plugins" -> new Entry.Plugins(PluginCodec.change(only(e)), at);
             case "add-node" -> readAddNode(e, at);

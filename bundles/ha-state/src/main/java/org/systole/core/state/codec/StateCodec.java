@@ -1,5 +1,6 @@
 package org.systole.core.state.codec;
 
+import org.systole.core.state.StoredFiles;
 import static org.systole.core.state.StoredXml.need;
 import static org.systole.core.state.StoredXml.node;
 import static org.systole.core.state.StoredXml.number;
@@ -92,6 +93,7 @@ public final class StateCodec {
                         tickets,
                         s.secrets().write(),
                         s.users().write(),
+                        s.files().write(),
                         PluginCodec.write(s.plugins()),
                         s.newResources().write(),
                         fencings,
@@ -116,6 +118,7 @@ public final class StateCodec {
                 e.childOrEmpty("tickets"),
                 KeptSecrets.read(e.children("secret")),
                 ClusterUsers.read(e.children("user")),
+                StoredFiles.read(e),
                 PluginCodec.state(e.childOrEmpty("plugins")),
                 NewResources.read(e),
                 RemovedResources.read(e),

@@ -1,5 +1,6 @@
 package org.systole.core.state.codec;
 
+import org.systole.core.state.StoredFiles;
 import static org.systole.core.state.StoredXml.need;
 import static org.systole.core.state.StoredXml.number;
 
@@ -64,6 +65,9 @@ public final class WorkerViewCodec {
         }
         if (reconfigured || changed(ClusterState::secrets)) {
             add("secrets", view.secrets().write());
+        }
+        if (changed(ClusterState::files) || (reconfigured && !view.files().equals(base.orElseThrow().files()))) {
+            add("files", view.files().write());
         }
         if (changed(ClusterState::roll)) {
             add("roll", StateCodec.write(state.roll()));
@@ -189,6 +193,7 @@ public final class WorkerViewCodec {
                         .map(secrets -> KeptSecrets.read(secrets.children("secret")))
                         .orElse(before.secrets()),
                 ClusterUsers.NONE,
+                root.child("files").map(StoredFiles::read).orElse(before.files()),
                 root.child("plugin-state")
                         .map(plugins -> PluginCodec.state(plugins.childOrEmpty("plugins")))
                         .orElse(before.plugins()),

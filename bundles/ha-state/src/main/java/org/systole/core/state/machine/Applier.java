@@ -1,5 +1,6 @@
 package org.systole.core.state.machine;
 
+import org.systole.core.state.FileUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -405,6 +406,8 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
                         entry.user() + "\t" + entry.client() + "\t" + entry.at() + "\t" + entry.reason());
         next = SecretLifetimes.store(state, SecretLifetimes.endWithOwners(state, next), entry.secrets());
         next = WorkerRecords.afterScopesChanged(state, next);
+        ResourceFacts facts = next.facts();
+        next = next.withFiles(next.files().readBy(reader -> facts.primitive(reader).isPresent()));
         return new Applied(forgetOrphans(markNewResources(ShutdownLocks.configured(next))), Verdict.DONE);
     }
 
@@ -433,13 +436,17 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
 
     @Override
     public Applied setAttributes(Entry.SetAttributes entry) {
-        ClusterState next = state;
-        for (Entry.SetAttribute one : entry.all()) {
+        return changed(withAttributes(state, entry.all()), entry.at());
+    }
+
+    private static ClusterState withAttributes(ClusterState before, List<Entry.SetAttribute> attributes) {
+        ClusterState next = before;
+        for (Entry.SetAttribute one : attributes) {
             if (next.nodes().containsKey(one.node())) {
                 next = next.withNode(next.node(one.node()).withAttribute(one.name(), one.valueIn(next)));
             }
         }
-        return changed(next, entry.at());
+        return next;
     }
 
     @Override
@@ -455,6 +462,17 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
                         .map(before -> new ClusterUsers.User(next.role(), next.digest(), before.logouts()))
                         .orElse(next));
         return changed(state.withUsers(state.users().with(entry.name(), account)), entry.at());
+    }
+
+    @Override
+    public Applied storeFile(Entry.StoreFile entry) {
+        FileUpdate update = entry.update();
+        return state.files().refusal(update).map(this::refused).orElseGet(() -> {
+            ClusterState stored = state.withFiles(state.files().after(update, entry.at(), entry.origin()));
+            return changed(
+                    withAttributes(stored, RequestedRestarts.marks(state, update.restarted(), Optional.empty(), entry.at())),
+                    entry.at());
+        });
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.systole.core.state.machine;
 
+import org.systole.core.state.StoredFiles;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -28,6 +29,9 @@ public final class BackupState {
     /** On a worker, the attribute of the CIB that holds a voter's {@code ha.cf} in Base64. */
     public static final String VOTER_SETTINGS = "voter-settings";
 
+    /** The attribute of the CIB that names the shared files which the backup lacks. */
+    public static final String UNSTORED_FILES = "unstored-files";
+
     private BackupState() {}
 
     public static Element of(ClusterState state) {
@@ -35,7 +39,7 @@ public final class BackupState {
                 new ClusterPlugins(state.plugins().installed(), Optional.empty(), List.of(), new TreeMap<>());
         return Element.of(ELEMENT, "witnesses", StoredXml.names(state.layout().witnesses()))
                 .with("workers", StoredXml.names(state.roll().workers()))
-                .withChildren(Stream.of(state.secrets().write(), state.users().write(), PluginCodec.write(installed))
+                .withChildren(Stream.of(state.secrets().write(), state.users().write(), state.files().write(), PluginCodec.write(installed))
                         .flatMap(part -> part)
                         .toList());
     }
@@ -63,6 +67,7 @@ public final class BackupState {
                         : node)
                 .withSecrets(KeptSecrets.read(saved.children("secret")))
                 .withUsers(ClusterUsers.read(saved.children("user")))
+                .withFiles(StoredFiles.read(saved))
                 .withPlugins(PluginCodec.state(saved.childOrEmpty("plugins")))
                 .withRoll(roll);
     }

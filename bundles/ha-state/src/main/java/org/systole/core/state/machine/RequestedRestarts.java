@@ -28,7 +28,13 @@ public final class RequestedRestarts {
                 .flatMap(Resource::primitives)
                 .map(Resource::id)
                 .toList();
-        List<Entry.SetAttribute> marks = state.nodes().values().stream()
+        List<Entry.SetAttribute> marks = marks(state, members, only, at);
+        return marks.isEmpty() ? Optional.empty() : Optional.of(new Entry.SetAttributes(marks, at));
+    }
+
+    /** The attributes that restart the active instances of these primitives. */
+    static List<Entry.SetAttribute> marks(ClusterState state, List<ResourceId> members, Optional<NodeId> only, long at) {
+        return state.nodes().values().stream()
                 .filter(node -> node.online() && only.map(node.node()::equals).orElse(true))
                 .flatMap(node -> node.resources().keySet().stream()
                         .filter(id -> isActive(node.resources().get(id)))
@@ -37,13 +43,15 @@ public final class RequestedRestarts {
                         .map(id -> new Entry.SetAttribute(
                                 node.node(), RestartPhase.attribute(id), Optional.of(RestartPhase.STOP.name()), at)))
                 .toList();
-        return marks.isEmpty() ? Optional.empty() : Optional.of(new Entry.SetAttributes(marks, at));
     }
 
-    /** Whether this is such an entry. */
+    /** Whether the entry requests a restart. */
     public static boolean isRequest(Entry entry) {
-        return entry instanceof Entry.SetAttributes set
-                && set.all().stream().anyMatch(one -> one.name().startsWith(RestartPhase.PREFIX));
+        return switch (entry) {
+            case Entry.SetAttributes set -> set.all().stream().anyMatch(one -> one.name().startsWith(RestartPhase.PREFIX));
+            case Entry.StoreFile store -> !store.update().restarted().isEmpty();
+            default -> false;
+        };
     }
 
     /** The state after any entry, with the phases that follow from it. */

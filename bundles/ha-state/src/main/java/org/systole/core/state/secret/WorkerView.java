@@ -1,5 +1,6 @@
 package org.systole.core.state.secret;
 
+import org.systole.core.state.StoredFiles;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -105,6 +106,11 @@ public final class WorkerView {
             return shown;
         });
         return new KeptSecrets(all, lifetimes);
+    }
+
+    /** A shared file may contain passwords. */
+    public StoredFiles files() {
+        return state.files().revealedTo(this::reveals);
     }
 
     /** The {@code <configuration>} without alerts, whose recipients can contain tokens, and with masked secrets. */

@@ -1,5 +1,6 @@
 package org.systole.core.state.secret;
 
+import org.systole.core.state.FileUpdate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -82,6 +83,21 @@ class WorkerViewTest {
             cluster.apply(new Entry.Secret(new ResourceId(owner), "token", Optional.of("hidden"), 100));
         }
         cluster.apply(new Entry.User("mallory", Optional.of(new ClusterUsers.User(Role.VIEWER, "hidden")), 100));
+    }
+
+    @Test
+    void aWorkerGetsOnlyTheSharedFilesOfItsScope() throws Xml.Malformed {
+        for (String reader : List.of("mine", "other")) {
+            FileUpdate update = FileUpdate.of("/" + reader, 0, new byte[] {7}, List.of(new ResourceId(reader)));
+            cluster.apply(new Entry.StoreFile(update, "ana", 100));
+        }
+        send();
+        assertThat(followed.files().of("/mine").orElseThrow().current().content()).isPresent();
+        assertThat(followed.files().of("/other").orElseThrow().current().content()).isEmpty();
+
+        configure("n2");
+        send();
+        assertThat(followed.files().of("/mine").orElseThrow().current().content()).isEmpty();
     }
 
     /** Sends the changes, and checks that they have the result of a complete transfer. */
