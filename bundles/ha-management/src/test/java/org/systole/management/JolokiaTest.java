@@ -152,6 +152,17 @@ class JolokiaTest {
         assertThat(console.calls()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"read,/Level", "read,''", "exec,/getLoggerNames"})
+    void aHiddenBeanIsAsUnknownAsOneThatDoesNotExist(String type, String rest) throws Exception {
+        String hidden = get(type + "/java.util.logging:type=Logging" + rest);
+        String missing = get(type + "/java.util.logging:type=Nothing" + rest);
+
+        assertThat(field(hidden, "error").replace("Logging", "Nothing")).isEqualTo(field(missing, "error"));
+        assertThat(List.of(hidden, missing, get(type + "/org.systole:type=Nothing" + rest)))
+                .allSatisfy(answer -> assertThat(answer).contains("\"status\":404", "InstanceNotFoundException"));
+    }
+
     @Test
     void releasedOperationsAreStillCalledByNameAlone() throws Exception {
         assertThat(post("{'type':'exec','mbean':'org.systole:type=Cluster','operation':'run',"

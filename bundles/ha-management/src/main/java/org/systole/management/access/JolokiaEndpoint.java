@@ -81,6 +81,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
             addService(new TargetRefusal());
             addService(new HiddenSubscriptionRefusal());
             addService(new MissingNameHint(server));
+            addService(new HiddenBeanRefusal());
         }
     }
 
