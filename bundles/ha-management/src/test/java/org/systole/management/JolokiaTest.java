@@ -100,8 +100,7 @@ class JolokiaTest {
     }
 
     private void loseNode2() {
-        console.show(FakeConsole.view(
-                List.of(FakeConsole.node("node1", "online"), FakeConsole.node("node2", "OFFLINE")), List.of()));
+        console.showNode2("OFFLINE");
     }
 
     @Test

@@ -319,8 +319,7 @@ class ManagementTest {
 
             server.addNotificationListener(
                     name("org.systole:type=Events"), (notification, h) -> heard.add(notification), null, null);
-            console.show(FakeConsole.view(
-                    List.of(FakeConsole.node("node1", "online"), FakeConsole.node("node2", "OFFLINE")), List.of()));
+            console.showNode2("OFFLINE");
             await().until(() -> !heard.isEmpty());
             assertThat(heard.get(0).getType()).isEqualTo("org.systole.node.lost");
         }
@@ -336,8 +335,7 @@ class ManagementTest {
             removed.getMBeanServerConnection().addNotificationListener(events, (n, h) -> heard.add("vic"), null, null);
             admin.getMBeanServerConnection().addNotificationListener(events, (n, h) -> heard.add("admin"), null, null);
             accounts.remove("vic");
-            console.show(FakeConsole.view(
-                    List.of(FakeConsole.node("node1", "online"), FakeConsole.node("node2", "OFFLINE")), List.of()));
+            console.showNode2("OFFLINE");
             await().during(Duration.ofMillis(500)).until(() -> heard.contains("admin") && !heard.contains("vic"));
         }
     }

@@ -64,7 +64,7 @@ class ConsoleSiteTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Optional.empty(),
                 patience,
-                new ConsoleSite(shown, shown, from, new EventLog(9), logins, settings, base));
+                new ConsoleSite(shown, shown, from, new EventLog(shown.view()), logins, settings, base));
     }
 
     @AfterEach

@@ -16,6 +16,7 @@ import org.systole.core.console.Console;
 import org.systole.core.console.Insight;
 import org.systole.core.controller.fencing.FencingReport;
 import org.systole.core.model.ClusterHealth;
+import org.systole.core.model.EventJournal;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
 import org.systole.core.state.DeviceReport;
@@ -59,7 +60,8 @@ public final class Example implements Console, Insight {
                                 ProblemCode.NODE_STALLED.of("node1", SECRET_WORDS),
                                 ProblemCode.RESOURCE_FAILED.of(service, service + " failed")),
                         List.of()),
-                new Votes(2, 2));
+                new Votes(2, 2),
+                EventJournal.NONE);
         SortedMap<String, SortedMap<String, Presence>> places = new TreeMap<>();
         places.put(service, new TreeMap<>());
         places.get(service).put(node, new Presence("Started", 1, 1, false, false, false, 5));

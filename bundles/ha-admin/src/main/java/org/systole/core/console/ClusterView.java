@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.core.model.ClusterHealth;
+import org.systole.core.model.EventJournal;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
@@ -30,6 +31,7 @@ import org.systole.core.model.Votes;
  * @param failures failed operations, in sentences
  * @param plan what is to be done now
  * @param votes as the log counts them
+ * @param events what has happened up to this view
  */
 public record ClusterView(
         String cluster,
@@ -48,7 +50,8 @@ public record ClusterView(
         List<String> failures,
         PlanView plan,
         ClusterHealth health,
-        Votes votes) {
+        Votes votes,
+        EventJournal events) {
 
     public ClusterView {
         nodes = List.copyOf(nodes);
@@ -99,7 +102,8 @@ public record ClusterView(
                 failures,
                 plan,
                 newHealth,
-                votes);
+                votes,
+                events);
     }
 
     /**
@@ -126,7 +130,8 @@ public record ClusterView(
                 List.of(),
                 plan,
                 new ClusterHealth(List.of(ProblemCode.NO_QUORUM.of("", why)), List.of()),
-                new Votes(0, 0));
+                new Votes(0, 0),
+                EventJournal.NONE);
     }
 
     /**

@@ -10,8 +10,8 @@ import org.osgi.annotation.versioning.ConsumerType;
  * nothing else. Its next call then covers everything since the previous one. An exception is logged, and the calls
  * continue.
  *
- * <p>The node compares states about twice a second, so it does not report a change that is undone sooner. To receive
- * every event once in the cluster, implement {@link org.systole.api.notify.Notifier} instead.
+ * <p>The node calls at most about twice a second, with the events that JMX clients get. To receive each event once in
+ * the cluster, implement {@link org.systole.api.notify.Notifier} instead.
  */
 @ConsumerType
 public interface ClusterListener {
@@ -19,7 +19,7 @@ public interface ClusterListener {
      * Is called once after registration, and then whenever the state differs from that of the previous call.
      *
      * @param changes what happened since the previous call. It is empty in the first call, and if only details such as
-     *     attributes or problems differ.
+     *     attributes differ.
      * @throws InterruptedException when the listener is unregistered during the call
      */
     void changed(ClusterStatus status, List<ClusterChange> changes) throws InterruptedException;

@@ -1,12 +1,13 @@
 package org.systole.management.bean;
 
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import javax.management.AttributeChangeNotification;
 import javax.management.MBeanNotificationInfo;
 import javax.management.Notification;
 import javax.management.NotificationBroadcasterSupport;
+import org.systole.core.model.EventType;
 import org.systole.management.event.Event;
-import org.systole.management.event.ViewChanges;
 
 /** What beans send on their own. Listeners are called on the given executor, which must never make the sender wait. */
 final class Notices {
@@ -21,9 +22,9 @@ final class Notices {
         return new Notices(new NotificationBroadcasterSupport(
                 executor,
                 new MBeanNotificationInfo(
-                        ViewChanges.TYPES.toArray(String[]::new),
+                        Stream.of(EventType.values()).map(EventType::key).toArray(String[]::new),
                         Notification.class.getName(),
-                        "A cluster event; the sequence number is the event's number on this node, and the user"
+                        "A cluster event; the sequence number is the event's number, and the user"
                                 + " data is the affected node or resource")));
     }
 

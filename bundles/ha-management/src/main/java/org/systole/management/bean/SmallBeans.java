@@ -283,7 +283,8 @@ final class SmallBeans {
 
         @Override
         public List<Event> getRecent() {
-            return log.since(Math.max(0, log.last() - RECENT));
+            List<Event> all = log.since(0);
+            return all.subList(Math.max(0, all.size() - RECENT), all.size());
         }
 
         @Override

@@ -16,14 +16,11 @@ import org.systole.support.DaemonThreads;
 import org.systole.support.PeriodicExecutor;
 
 /**
- * Takes a view of the cluster again and again, keeps the newest, and tells listeners what changed. One thread of its
- * own; readers never wait for it.
+ * Takes a view of the cluster again and again, keeps the newest, and passes it to listeners with its new events.
+ * One thread of its own; readers never wait for it.
  */
 public final class ClusterWatch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ClusterWatch.class);
-
-    /** How many events are kept for those who ask later. */
-    private static final int EVENTS = 1000;
 
     /** A large cluster that keeps changing is left alone so many times as long as a look at it took. */
     private static final int REST = 20;
@@ -33,7 +30,7 @@ public final class ClusterWatch implements AutoCloseable {
     private static final Duration MAX_AGE = Duration.ofSeconds(10);
 
     private final Console console;
-    private final EventLog events = new EventLog(EVENTS);
+    private final EventLog events;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread;
     private final LongSupplier nanoTime;
@@ -65,6 +62,7 @@ public final class ClusterWatch implements AutoCloseable {
         this.console = console;
         this.view = first(console);
         this.announced = view;
+        this.events = new EventLog(view);
         this.thread = new PeriodicExecutor(DaemonThreads.factory("systole-management-watch"));
     }
 
@@ -135,9 +133,7 @@ public final class ClusterWatch implements AutoCloseable {
     }
 
     private void announce(ClusterView now) {
-        List<Event> news = ViewChanges.between(announced, now).stream()
-                .map(c -> events.add(now.taken(), c))
-                .toList();
+        List<Event> news = events.advance(now);
         announced = now;
         listeners.forEach(l -> l.seen(now, news));
     }

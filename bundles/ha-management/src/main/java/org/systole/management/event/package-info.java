@@ -1,7 +1,7 @@
 /**
- * What happened, told from the difference between two views of the cluster. Pure but for the watch that takes the
+ * What happened: the events of the cluster's journal, and those of this node. Pure but for the watch that takes the
  * views. Exported, with the watch as an OSGi service, for bundles that show events in their own way. Start reading at
- * {@link org.systole.management.event.ViewChanges}.
+ * {@link org.systole.management.event.EventLog}.
  */
 @Export
 @Version("1.0.0")

@@ -10,7 +10,7 @@ import org.systole.api.cluster.ClusterChange;
 import org.systole.api.cluster.ClusterListener;
 import org.systole.api.cluster.ClusterStatus;
 import org.systole.core.console.ClusterView;
-import org.systole.management.event.ViewChanges;
+import org.systole.management.event.EventLog;
 import org.systole.support.DaemonThreads;
 
 /** Calls one listener. Only the newest view waits for it, so a listener that hangs holds no growing queue. */
@@ -28,8 +28,10 @@ final class ListenerThread implements AutoCloseable {
             new ThreadPoolExecutor.DiscardOldestPolicy());
 
     // Of the thread alone; null before the first call.
+    private EventLog events;
     private ClusterView lastView;
     private ClusterStatus lastStatus;
+    private boolean hadQuorum;
     private boolean failing;
 
     ListenerThread(ClusterListener listener) {
@@ -46,12 +48,15 @@ final class ListenerThread implements AutoCloseable {
             return;
         }
         ClusterStatus status = ClusterStateProvider.statusOf(view);
-        List<ClusterChange> changes = lastView == null
-                ? List.of()
-                : ViewChanges.between(lastView, view).stream()
-                        .map(change -> new ClusterChange(change.type(), change.object(), change.message()))
-                        .toList();
+        if (events == null) {
+            events = new EventLog(view);
+        }
+        List<ClusterChange> changes = (hadQuorum ? events.advance(view) : events.catchUp(view))
+                .stream()
+                .map(event -> new ClusterChange(event.type(), event.object(), event.message()))
+                .toList();
         boolean differs = !changes.isEmpty() || !status.equals(lastStatus);
+        hadQuorum |= view.quorate();
         lastView = view;
         lastStatus = status;
         if (differs) {

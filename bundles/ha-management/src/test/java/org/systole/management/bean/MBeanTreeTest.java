@@ -301,7 +301,7 @@ class MBeanTreeTest {
         List<Notification> heard = Collections.synchronizedList(new ArrayList<>());
         server.addNotificationListener(name("type=Events"), (notification, h) -> heard.add(notification), null, null);
         watch.start(Duration.ofMillis(10));
-        console.show(FakeConsole.view(List.of(NODES.get(0), FakeConsole.node("node2", "OFFLINE")), RESOURCES));
+        console.showNode2("OFFLINE");
 
         await().until(() -> heard.size() == 1);
         assertThat(heard.get(0).getType()).isEqualTo("org.systole.node.lost");

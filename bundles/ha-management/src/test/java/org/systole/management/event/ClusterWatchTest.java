@@ -14,6 +14,8 @@ import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
 
 class ClusterWatchTest {
+    private static final long FIRST = (FakeConsole.JOURNAL.last() + 1) * EventLog.STEP;
+
     private final FakeConsole console = new FakeConsole();
 
     private static ClusterView lost() {
@@ -27,13 +29,13 @@ class ClusterWatchTest {
         try (ClusterWatch watch = new ClusterWatch(console)) {
             watch.listen((view, news) -> heard.addAll(news));
             watch.start(Duration.ofMillis(10));
-            console.show(lost());
+            console.showNode2("OFFLINE");
 
             await().until(() -> heard.size() == 1);
             assertThat(heard.get(0).type()).isEqualTo("org.systole.node.lost");
-            assertThat(heard.get(0).id()).isEqualTo(1);
+            assertThat(heard.get(0).id()).isEqualTo(FIRST);
             assertThat(watch.events().since(0)).isEqualTo(heard);
-            assertThat(watch.events().since(1)).isEmpty();
+            assertThat(watch.events().since(FIRST)).isEmpty();
         }
     }
 
@@ -61,9 +63,9 @@ class ClusterWatchTest {
             assertThat(watch.view()).isSameAs(first);
 
             broken.set(false);
-            console.show(lost());
+            console.showNode2("OFFLINE");
             watch.look();
-            assertThat(watch.events().last()).isEqualTo(1);
+            assertThat(watch.events().last()).isEqualTo(FIRST);
         }
     }
 
@@ -111,6 +113,7 @@ class ClusterWatchTest {
             watch.look();
 
             assertThat(watch.events().since(0))
+                    .filteredOn(event -> event.type().endsWith("health.changed"))
                     .map(event -> event.message().replaceFirst("[:.].*", ""))
                     .containsExactly("The health changed from OK to WARN", "The health changed from WARN to OK");
         }
@@ -129,7 +132,7 @@ class ClusterWatchTest {
             // Awaitility would rethrow the error, which the executor reports as uncaught.
             await().dontCatchUncaughtExceptions().untilTrue(failed);
 
-            console.show(lost());
+            console.showNode2("OFFLINE");
 
             await().dontCatchUncaughtExceptions()
                     .until(() -> watch.view().nodes().equals(lost().nodes()));
@@ -153,16 +156,5 @@ class ClusterWatchTest {
             assertThat(watch.view().problems()).containsExactly("the node did not start");
             assertThat(watch.view().nodes()).isEmpty();
         }
-    }
-
-    @Test
-    void onlyTheNewestEventsAreKept() {
-        EventLog log = new EventLog(3);
-        for (int i = 0; i < 10; i++) {
-            log.add(i, new ViewChanges.Change("org.systole.config.changed", "", "x"));
-        }
-
-        assertThat(log.last()).isEqualTo(10);
-        assertThat(log.since(0)).extracting(Event::id).containsExactly(8L, 9L, 10L);
     }
 }

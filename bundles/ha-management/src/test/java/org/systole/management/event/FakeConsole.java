@@ -11,11 +11,15 @@ import org.systole.core.console.ClusterView.PlanView;
 import org.systole.core.console.ClusterView.ResourceView;
 import org.systole.core.console.Console;
 import org.systole.core.model.ClusterHealth;
+import org.systole.core.model.EventJournal;
+import org.systole.core.model.EventType;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
 
 /** A console with a view that tests set, and a record of the commands run. */
 public final class FakeConsole implements Console {
+    public static final EventJournal JOURNAL = EventJournal.beginningAt(1_800_000_000_000L, true);
+
     private final List<Call> calls = Collections.synchronizedList(new ArrayList<>());
     private volatile ClusterView view = view(List.of(node("node1", "online"), node("node2", "online")), List.of());
     private volatile Reply next = new Reply(0, "done\n", "");
@@ -70,20 +74,6 @@ public final class FakeConsole implements Console {
             List<FencingView> fencing,
             boolean quorate,
             String configuration) {
-        return view(nodes, resources, fencing, quorate, configuration, false);
-    }
-
-    static ClusterView inMaintenance(NodeView node) {
-        return view(List.of(node), List.of(), List.of(), true, "0.1.0", true);
-    }
-
-    private static ClusterView view(
-            List<NodeView> nodes,
-            List<ResourceView> resources,
-            List<FencingView> fencing,
-            boolean quorate,
-            String configuration,
-            boolean maintenance) {
         return new ClusterView(
                 "pvfs",
                 "node1",
@@ -94,19 +84,51 @@ public final class FakeConsole implements Console {
                 "node1",
                 7,
                 quorate,
-                maintenance,
+                false,
                 nodes,
                 resources,
                 fencing,
                 List.of(),
                 new PlanView(true, List.of(), List.of(), List.of()),
                 new ClusterHealth(quorate ? List.of() : List.of(ProblemCode.NO_QUORUM.of("", "no quorum")), List.of()),
-                new Votes((int) nodes.stream().filter(NodeView::present).count(), nodes.size()));
+                new Votes((int) nodes.stream().filter(NodeView::present).count(), nodes.size()),
+                JOURNAL);
     }
 
+    /** The journal stays as it is. */
     public FakeConsole show(ClusterView other) {
-        view = other;
+        view = with(other, view.events(), other.health());
         return this;
+    }
+
+    /** Shows node2 in this state, with the event that the cluster would record. */
+    public void showNode2(String state) {
+        EventType type = state.equals("online") ? EventType.NODE_ONLINE : EventType.NODE_LOST;
+        ClusterView next = view(List.of(node("node1", "online"), node("node2", state)), List.of());
+        EventJournal.Event event = new EventJournal.Event(1, type, "node2", "", "node2 is " + state + ".");
+        view = with(next, view.events().with(List.of(event)), next.health());
+    }
+
+    static ClusterView with(ClusterView view, EventJournal events, ClusterHealth health) {
+        return new ClusterView(
+                view.cluster(),
+                view.node(),
+                view.taken(),
+                view.version(),
+                view.configuration(),
+                view.changedBy(),
+                view.coordinator(),
+                view.term(),
+                view.quorate(),
+                view.maintenance(),
+                view.nodes(),
+                view.resources(),
+                view.fencing(),
+                view.failures(),
+                view.plan(),
+                health,
+                view.votes(),
+                events);
     }
 
     public FakeConsole answering(int code, String output, String errors) {

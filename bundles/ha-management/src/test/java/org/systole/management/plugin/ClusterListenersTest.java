@@ -39,8 +39,7 @@ class ClusterListenersTest {
 
     private void node2(String state, List<String> witness) {
         int before = witness.size();
-        console.show(FakeConsole.view(
-                List.of(FakeConsole.node("node1", "online"), FakeConsole.node("node2", state)), List.of()));
+        console.showNode2(state);
         await().until(() -> witness.size() > before);
     }
 
@@ -61,10 +60,24 @@ class ClusterListenersTest {
         List.of("OFFLINE", "online", "OFFLINE").forEach(state -> node2(state, good));
 
         assertThat(good).containsExactly("[]", LOST, ONLINE, LOST);
-        await().untilAsserted(() -> assertThat(throwing).startsWith("[]").endsWith(LOST));
+        await().untilAsserted(() -> assertThat(throwing).startsWith("[]").last().asString().endsWith("lost node2]"));
         assertThat(slow).containsExactly("[]");
         release.countDown();
-        await().untilAsserted(() -> assertThat(slow).as("one call for all").containsExactly("[]", LOST));
+        await().untilAsserted(() -> assertThat(slow)
+                .as("one call for all")
+                .containsExactly("[]", (LOST + ONLINE + LOST).replace("][", ", ")));
+    }
+
+    @Test
+    void theEventsThatAStartingNodeFindsInItsLogAreNoChanges() {
+        console.show(FakeConsole.view(List.of(), List.of(), List.of(), false, "0.1.0"));
+        List<String> calls = listen((status, changes) -> {});
+
+        node2("OFFLINE", calls);
+        node2("online", calls);
+
+        assertThat(calls.get(1)).contains("quorum.regained").doesNotContain("node.lost");
+        assertThat(calls.get(2)).isEqualTo(ONLINE);
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.systole.api.model.ResourceId;
+import org.systole.core.model.EventJournal;
 
 /**
  * The recorded outages of all services. Immutable. The services are spread over pages that successive states share, so
@@ -27,14 +28,22 @@ public final class OutageHistory {
     private static final int PAGES = 128;
 
     public static final OutageHistory NONE = new OutageHistory(
-            Collections.nCopies(PAGES, Collections.emptySortedMap()), Optional.empty(), FailureLog.NONE);
+            Collections.nCopies(PAGES, Collections.emptySortedMap()),
+            Optional.empty(),
+            FailureLog.NONE,
+            EventJournal.NONE);
 
     private final List<SortedMap<String, ServiceOutages>> pages;
     private final Optional<OutageContext> context;
     private final FailureLog failures;
+    private final EventJournal events;
 
     private OutageHistory(
-            List<SortedMap<String, ServiceOutages>> pages, Optional<OutageContext> context, FailureLog failures) {
+            List<SortedMap<String, ServiceOutages>> pages,
+            Optional<OutageContext> context,
+            FailureLog failures,
+            EventJournal events) {
+        this.events = events;
         this.failures = failures;
         this.pages = pages;
         this.context = context;
@@ -126,7 +135,15 @@ public final class OutageHistory {
     }
 
     public OutageHistory withFailures(FailureLog next) {
-        return next.equals(failures) ? this : new OutageHistory(pages, context, next);
+        return next.equals(failures) ? this : new OutageHistory(pages, context, next, events);
+    }
+
+    public EventJournal events() {
+        return events;
+    }
+
+    public OutageHistory withEvents(EventJournal next) {
+        return next.equals(events) ? this : new OutageHistory(pages, context, failures, next);
     }
 
     /** For a reader who may see only the outages of some services, and the failures of some resources. */
@@ -136,7 +153,9 @@ public final class OutageHistory {
                 .map(ServiceOutages::service)
                 .filter(visible.negate())
                 .forEach(name -> hidden.put(name, Optional.empty()));
-        return with(hidden, context).withFailures(failures.only(failure -> visibleResource.test(failure.resource())));
+        return with(hidden, context)
+                .withFailures(failures.only(failure -> visibleResource.test(failure.resource())))
+                .withEvents(EventJournal.NONE);
     }
 
     public Optional<OutageContext> context() {
@@ -149,7 +168,8 @@ public final class OutageHistory {
                 pages,
                 context.map(known ->
                         new OutageContext(-1, 0, 0, 0, new TreeMap<>(), known.deleted(), ClusterShutdown.NONE)),
-                failures);
+                failures,
+                events);
     }
 
     /** How many closed records one service keeps. */
@@ -161,14 +181,14 @@ public final class OutageHistory {
     /** Replaces these services, and removes those that are empty. */
     public OutageHistory with(SortedMap<String, Optional<ServiceOutages>> changes, Optional<OutageContext> next) {
         if (changes.isEmpty()) {
-            return next.equals(context) ? this : new OutageHistory(pages, next, failures);
+            return next.equals(context) ? this : new OutageHistory(pages, next, failures, events);
         }
         SortedMap<Integer, SortedMap<String, ServiceOutages>> copies = new TreeMap<>();
         changes.forEach((name, service) -> copies.computeIfAbsent(pageOf(name), i -> new TreeMap<>(pages.get(i)))
                 .compute(name, (key, old) -> service.orElse(null)));
         List<SortedMap<String, ServiceOutages>> all = new ArrayList<>(pages);
         copies.forEach(all::set);
-        return new OutageHistory(all, next, failures);
+        return new OutageHistory(all, next, failures, events);
     }
 
     /** No result depends on the page that a service is in. */

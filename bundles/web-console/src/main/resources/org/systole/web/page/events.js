@@ -26,12 +26,12 @@ function draw() {
   const found = events.filter((e) => words.every((w) => `${e.type} ${e.object} ${e.message}`.toLowerCase().includes(w)));
   const rows = found.slice(-SHOWN).reverse().map((e) => el("li", { class: look(e.type) },
     el("time", { title: new Date(e.at).toLocaleString() }, new Date(e.at).toLocaleTimeString(undefined, { hourCycle: "h23" })), el("span", {}, e.message)));
-  fill(byId("events").querySelector(".events"), rows.length ? rows : el("li", { class: "quiet" }, events.length ? "No matching events." : "No events since this node started."));
+  fill(byId("events").querySelector(".events"), rows.length ? rows : el("li", { class: "quiet" }, events.length ? "No matching events." : "No events."));
 }
 
 /** Asks for them when something has changed, at most every other second. */
 export async function drawEvents(names) {
-  if (names.has("session")) events = []; // a node that started anew counts from the beginning
+  if (names.has("session")) events = []; // each node adds events of its own
   byId("events").hidden = !whoAmI().token || !part("cluster");
   if (byId("events").hidden || names.size === 0 || asked) return;
   asked = setTimeout(async () => {

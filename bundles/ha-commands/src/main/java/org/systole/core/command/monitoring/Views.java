@@ -91,7 +91,8 @@ public final class Views {
                         .toList(),
                 plan(),
                 snapshot.status().health(),
-                snapshot.votes());
+                snapshot.votes(),
+                snapshot.outages().events());
     }
 
     private NodeView node(NodeLine n) {

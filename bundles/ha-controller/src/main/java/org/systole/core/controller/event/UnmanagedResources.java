@@ -3,6 +3,7 @@ package org.systole.core.controller.event;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.NodeAttributes;
 
 /** The settings by which an operator keeps the cluster from stopping a resource. */
 public final class UnmanagedResources {

@@ -42,6 +42,7 @@ final class OutageCodec {
                     history.service(name).map(OutageCodec::write).orElseGet(() -> StoredXml.of("removed", "id", name)));
         }
         children.addAll(write(history.failures(), base.failures()));
+        EventCodec.write(history.events(), base.events()).ifPresent(children::add);
         if (children.isEmpty() && history.context().equals(base.context())) {
             return Stream.empty();
         }
@@ -57,7 +58,8 @@ final class OutageCodec {
                     root.children("removed").forEach(e -> changes.put(e.id(), Optional.empty()));
                     root.children("service").forEach(e -> changes.put(e.id(), Optional.of(service(e))));
                     return base.with(changes, root.child("context").map(OutageCodec::context))
-                            .withFailures(failures(root, base.failures()));
+                            .withFailures(failures(root, base.failures()))
+                            .withEvents(EventCodec.read(root, base.events()));
                 })
                 .orElse(base);
     }

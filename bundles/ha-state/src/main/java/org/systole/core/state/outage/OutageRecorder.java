@@ -31,7 +31,8 @@ import org.systole.core.state.report.LostCarriers;
 
 /**
  * Updates the {@link OutageHistory} after each committed entry. It finds the services that the entry has affected, and
- * passes each to {@link OutageRules}. Forecasts and dry runs apply entries without it. See decision 0056.
+ * passes each to {@link OutageRules}. {@link EventRecorder} gets the same changes. Forecasts and dry runs apply entries
+ * without it. See decision 0056.
  */
 public final class OutageRecorder {
     static final int MAX_DELETED_SERVICES = 100;
@@ -50,6 +51,7 @@ public final class OutageRecorder {
     private final EntryStamp stamp;
     private final SortedMap<String, List<Change>> affected = new TreeMap<>();
     private final SortedSet<String> reconfigured = new TreeSet<>();
+    private final List<Change> changedInstances = new ArrayList<>();
     private OutageHistory history;
     private OutageContext context;
 
@@ -89,7 +91,8 @@ public final class OutageRecorder {
             OutageRules rules = new OutageRules(new OutageCauses(after, entry, stamp, context), history.limit());
             affected.forEach((service, records) -> update(rules, service, records, changes));
         }
-        return history.with(changes, Optional.of(context));
+        return history.with(changes, Optional.of(context))
+                .withEvents(EventRecorder.record(before, after, changedInstances, stamp.millis()));
     }
 
     private void recordFailures(NodeId node) {
@@ -215,6 +218,9 @@ public final class OutageRecorder {
     }
 
     private void add(Change change) {
+        if (change.from() != change.to()) {
+            changedInstances.add(change);
+        }
         ServiceDefinition.serviceOf(after.view(), change.resource())
                 .ifPresent(service -> affected.computeIfAbsent(service, name -> new ArrayList<>())
                         .add(change));

@@ -1,8 +1,7 @@
-package org.systole.core.controller.event;
+package org.systole.core.state;
 
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.Turns;
-import org.systole.core.state.ClusterState;
 import org.systole.support.Booleans;
 
 /** Reads a node attribute as the scheduler does: a transient value overrides a permanent one. */
