@@ -33,6 +33,7 @@ import org.systole.management.login.BindAddress;
 import org.systole.management.login.Listener;
 import org.systole.management.login.LoginProviders;
 import org.systole.management.login.Logins;
+import org.systole.management.rmi.StrandedClients;
 import org.systole.management.rmi.StubAddress;
 import org.systole.support.DaemonThreads;
 
@@ -149,7 +150,7 @@ public final class Management {
             AdminPassword password = AdminPassword.in(base.resolve("var/admin.password"));
             Logins logins = new Logins(password, node.accounts(), node.providers(), System::nanoTime);
             openJolokia(settings.jolokiaPort(), settings.jolokia(), server, node.console(), logins);
-            openJmx(settings, server, node.console(), logins);
+            openJmx(settings, server, node, watch, logins);
             open.push(offer.of(ClusterWatch.class, watch));
             open.push(offer.of(Logins.class, logins));
         } catch (IOException e) {
@@ -181,18 +182,22 @@ public final class Management {
         }
     }
 
-    private void openJmx(ManagementSettings settings, MBeanServer server, Console console, Logins logins) {
+    private void openJmx(
+            ManagementSettings settings, MBeanServer server, Node node, ClusterWatch watch, Logins logins) {
         if (settings.jmxPort() == 0) {
             return;
         }
         Listener listener = settings.jmx();
         try {
             Optional<SSLContext> tls = listener.tlsForAllAddresses(
-                    () -> console.view().node(),
+                    () -> node.console().view().node(),
                     settings.jmxAdvertised().map(StubAddress::host).stream().toList());
             InetSocketAddress address = BindAddress.of(listener.address(), settings.jmxPort(), listener.base());
             RemoteJmx endpoint = RemoteJmx.open(address, tls, settings.jmxAdvertised(), server, logins);
             open.push(endpoint);
+            if (!listener.address().isLoopbackAddress()) {
+                watch.listen(new StrandedClients(node.instruments(), endpoint.port()));
+            }
             log.info("Remote JMX is listening at {}{}.", endpoint.url(), tls.isPresent() ? " with TLS" : "");
         } catch (IOException e) {
             log.error(

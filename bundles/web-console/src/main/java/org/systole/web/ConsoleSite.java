@@ -18,6 +18,7 @@ import org.systole.core.console.Insight;
 import org.systole.core.console.Order;
 import org.systole.core.model.Role;
 import org.systole.management.event.EventLog;
+import org.systole.management.login.Certificates;
 import org.systole.management.login.Logins;
 import org.systole.support.Json;
 import org.systole.web.http.Request;
@@ -39,6 +40,7 @@ final class ConsoleSite implements WebServer.Site {
     private final Insight insight;
     private final Live live;
     private final EventLog events;
+    private final List<String> certifiedNames;
     private final Logins logins;
     private final Entrance entrance;
     private final ConsoleSettings settings;
@@ -62,12 +64,16 @@ final class ConsoleSite implements WebServer.Site {
         this.events = events;
         this.logins = logins;
         this.settings = settings;
+        this.certifiedNames = settings.certificate().isEmpty()
+                ? List.of()
+                : Certificates.hostNames(base.resolve(settings.certificate()));
         this.screens = new Screens(insight);
         this.entrance = new Entrance(logins, this::isOwnName, Clock.systemUTC());
     }
 
     private boolean isOwnName(String name) {
         return console.view().nodes().stream().anyMatch(n -> n.name().equalsIgnoreCase(name))
+                || certifiedNames.stream().anyMatch(name::equalsIgnoreCase)
                 || settings.nodes().stream()
                         .anyMatch(n -> n.toLowerCase(Locale.ROOT)
                                 .matches("https?://\\Q" + name.toLowerCase(Locale.ROOT) + "\\E(:[0-9]+)?"));

@@ -25,13 +25,18 @@ final class Servers implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** Returns when it listens. The command is a line for the shell, which runs in the directory. */
-    void start(String name, int port, String command) throws IOException {
+    /** The command is a line for the shell, which runs in the directory. */
+    void launch(String name, String command) throws IOException {
         running.add(new ProcessBuilder(place.apply(List.of("sh", "-c", "exec " + command)))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(name).toFile())
                 .start());
+    }
+
+    /** As {@link #launch}, and returns when it listens. */
+    void start(String name, int port, String command) throws IOException {
+        launch(name, command);
         await().atMost(Duration.ofSeconds(90))
                 .untilAsserted(() -> assertThat(ask("ss", "-Hlntu"))
                         .as("%s listens: %s", name, printed(name))

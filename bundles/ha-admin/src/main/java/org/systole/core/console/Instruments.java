@@ -38,6 +38,12 @@ public interface Instruments {
         return PluginView.NONE;
     }
 
+    /** By node, what it has passed to {@link #publishJmxSubscribers} since it booted. */
+    Map<String, String> jmxSubscribers();
+
+    /** Tells the other nodes which JMX clients wait for this node's notifications. Does not wait. */
+    void publishJmxSubscribers(String connections);
+
     /**
      * An operation under way.
      *

@@ -20,6 +20,7 @@ import org.systole.core.console.Accounts.Account;
 import org.systole.management.bean.CallingUser;
 import org.systole.management.login.Logins;
 import org.systole.management.rmi.RmiEndpoint;
+import org.systole.management.rmi.StrandedClients;
 import org.systole.management.rmi.StubAddress;
 
 /**
@@ -95,6 +96,10 @@ public final class RemoteJmx implements AutoCloseable {
     private static boolean mayRead(Logins logins, String user, Optional<String> seal) {
         return logins.account(user).filter(Account::readsAll).isPresent()
                 && logins.seal(user, "jmx").equals(seal);
+    }
+
+    public StrandedClients.Port port() {
+        return endpoint.port();
     }
 
     /** Where clients find it. */

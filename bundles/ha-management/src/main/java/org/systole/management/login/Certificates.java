@@ -22,11 +22,13 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
@@ -42,6 +44,9 @@ public final class Certificates {
 
     /** A failure leaves the interface off until the node restarts, and a busy machine can need over a minute. */
     private static final Duration KEYTOOL_LIMIT = Duration.ofMinutes(10);
+
+    /** The tag of a host name among the alternative names of a certificate. */
+    private static final int DNS_NAME = 2;
 
     private static final int VALID_DAYS = 800;
     private static final Duration RENEWED_BEFORE = Duration.ofDays(30);
@@ -72,6 +77,22 @@ public final class Certificates {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException(
                     certificate + " and " + key + " are not a valid certificate and key: " + e.getMessage(), e);
+        }
+    }
+
+    /** The host names for which the first certificate of a PEM file is valid; none if the file is unusable. */
+    public static List<String> hostNames(Path certificate) {
+        try (InputStream in = new ByteArrayInputStream(InputLimit.SETTINGS.read(certificate))) {
+            X509Certificate first =
+                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+            return Stream.ofNullable(first.getSubjectAlternativeNames())
+                    .flatMap(Collection::stream)
+                    .filter(name -> name.getFirst().equals(DNS_NAME))
+                    .map(name -> name.get(1).toString())
+                    .toList();
+        } catch (IOException | GeneralSecurityException e) {
+            log.debug("Cannot read the names in {}: {}", certificate, e.getMessage());
+            return List.of();
         }
     }
 

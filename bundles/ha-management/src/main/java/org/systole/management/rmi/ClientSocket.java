@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.Optional;
@@ -33,6 +34,8 @@ final class ClientSocket extends Socket {
 
     private final RequestQuota quota = new RequestQuota();
 
+    private volatile boolean subscribes;
+
     // Of the connection's thread.
     private InputStream in;
     private OutputStream out;
@@ -53,6 +56,17 @@ final class ClientSocket extends Socket {
     static ClientSocket current() {
         return Optional.ofNullable(CURRENT.get())
                 .orElseThrow(() -> new IllegalStateException("this thread serves no JMX connection"));
+    }
+
+    /** From now on it counts as a {@link Subscriber}: RMI keeps using it for notifications. */
+    void awaitsNotifications() {
+        subscribes = true;
+    }
+
+    Optional<Subscriber> subscriber() {
+        return subscribes && !clientAddress().equals(getLocalAddress()) && !clientAddress().isLoopbackAddress()
+                ? Optional.of(new Subscriber(getLocalAddress(), new InetSocketAddress(clientAddress(), getPort())))
+                : Optional.empty();
     }
 
     boolean isEncrypted() {

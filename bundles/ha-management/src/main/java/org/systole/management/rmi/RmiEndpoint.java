@@ -80,6 +80,7 @@ public final class RmiEndpoint implements AutoCloseable {
                 RMIConnection client = new RMIConnectionImpl(this, id, getDefaultClassLoader(), user, environment) {
                     @Override
                     public NotificationResult fetchNotifications(long next, int max, long timeout) throws IOException {
+                        ClientSocket.current().awaitsNotifications();
                         NotificationResult result = super.fetchNotifications(next, max, timeout);
                         return result == null || readers.test(user)
                                 ? result
@@ -99,6 +100,10 @@ public final class RmiEndpoint implements AutoCloseable {
     /** The server to create the JMX connector server with. */
     public RMIServerImpl server() {
         return server;
+    }
+
+    public StrandedClients.Port port() {
+        return sockets;
     }
 
     /** The address of the client whose call this thread executes. RMI itself does not know it. */

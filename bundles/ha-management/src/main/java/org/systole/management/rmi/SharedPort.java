@@ -2,8 +2,12 @@ package org.systole.management.rmi;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.StandardSocketOptions;
 import java.rmi.server.RMIServerSocketFactory;
 import java.util.List;
 import java.util.Optional;
@@ -14,16 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates the listening socket. RMI serves all objects that are exported with one instance on the same port. */
-final class SharedPort implements RMIServerSocketFactory {
+final class SharedPort implements RMIServerSocketFactory, StrandedClients.Port {
     private static final Logger log = LoggerFactory.getLogger(SharedPort.class);
 
     /** Each connection takes a thread of the node, before its client has logged in. */
     static final int MAX_CONNECTIONS = 128;
 
+    /** Long enough for three SYN segments, in case the client has not yet learned where the address is. */
+    private static final int RESET_MILLIS = 4000;
+
     private final InetAddress address;
     private final Optional<SSLContext> tls;
     private final LookupDetector.Listener lookups;
     private final Set<ClientSocket> open = ConcurrentHashMap.newKeySet();
+    private volatile Optional<ServerSocket> listening = Optional.empty();
 
     SharedPort(InetAddress address, Optional<SSLContext> tls, LookupDetector.Listener lookups) {
         this.address = address;
@@ -33,7 +41,7 @@ final class SharedPort implements RMIServerSocketFactory {
 
     @Override
     public ServerSocket createServerSocket(int port) throws IOException {
-        return new ServerSocket(port, MAX_CONNECTIONS, address) {
+        ServerSocket server = new ServerSocket(port, MAX_CONNECTIONS, address) {
             private boolean warned;
 
             @Override
@@ -57,6 +65,57 @@ final class SharedPort implements RMIServerSocketFactory {
                 return socket;
             }
         };
+        listening = Optional.of(server);
+        return server;
+    }
+
+    @Override
+    public List<Subscriber> subscribers() {
+        return open.stream().flatMap(socket -> socket.subscriber().stream()).toList();
+    }
+
+    /**
+     * Connects to the client with the addresses and ports of its old connection. Its kernel answers the SYN with an
+     * acknowledgement of that connection, and ours answers that with a reset (RFC 9293, section 3.5.1).
+     */
+    @Override
+    public boolean reset(Subscriber subscriber) {
+        try {
+            if (NetworkInterface.getByInetAddress(subscriber.server()) == null) {
+                return false;
+            }
+            Socket socket = boundBeside(listening.orElseThrow(), subscriber.server());
+            Thread.ofVirtual().name("systole-jmx-reset").start(() -> connect(socket, subscriber));
+        } catch (IOException e) {
+            log.debug("Cannot reset the JMX connection {}: {}", subscriber, e.getMessage());
+        }
+        return true;
+    }
+
+    /** The port is shared only for this moment, so that a second process still finds it taken. */
+    private static Socket boundBeside(ServerSocket server, InetAddress local) throws IOException {
+        server.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+        Socket socket = new Socket(Proxy.NO_PROXY);
+        try {
+            socket.setReuseAddress(true);
+            socket.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+            socket.bind(new InetSocketAddress(local, server.getLocalPort()));
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        } finally {
+            server.setOption(StandardSocketOptions.SO_REUSEPORT, false);
+        }
+    }
+
+    private static void connect(Socket socket, Subscriber subscriber) {
+        try (socket) {
+            socket.connect(subscriber.client(), RESET_MILLIS);
+        } catch (IOException e) {
+            // "Connection refused" is the usual end: the client no longer has the connection.
+            log.debug("Reset of the JMX connection {} of another node: {}", subscriber, e.getMessage());
+        }
     }
 
     /** RMI closes only the listening socket. */

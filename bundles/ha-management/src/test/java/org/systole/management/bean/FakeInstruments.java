@@ -2,10 +2,24 @@ package org.systole.management.bean;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.systole.core.console.Instruments;
 
 /** A node with something of everything. */
 public final class FakeInstruments implements Instruments {
+    private final Map<String, String> subscribers = new ConcurrentHashMap<>();
+
+    /** Tests may change it. */
+    @Override
+    public Map<String, String> jmxSubscribers() {
+        return subscribers;
+    }
+
+    @Override
+    public void publishJmxSubscribers(String connections) {
+        subscribers.put("node1", connections);
+    }
+
     @Override
     public Map<String, List<String>> lostNetworks() {
         return Map.of("eth1", List.of("node2"));

@@ -1,9 +1,12 @@
 package org.systole.core.command.service;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -15,13 +18,17 @@ import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.console.Instruments;
 import org.systole.core.console.PluginView;
 import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.request.Verb;
 import org.systole.core.state.DeviceReport;
 import org.systole.core.state.DeviceReports;
+import org.systole.core.state.NodeRecord;
 
 /** Reads them off the node's newest snapshot when they are asked for. */
 @Component(service = Instruments.class)
 public final class NodeInstruments implements Instruments {
     private static final String PENDING = "-1";
+    private static final String JMX_SUBSCRIBERS = NodeRecord.PRIVATE + "#jmx-subscribers";
+    private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(10);
 
     private final ClusterAccess cluster;
 
@@ -44,6 +51,27 @@ public final class NodeInstruments implements Instruments {
     @Override
     public long clockAheadSeconds() {
         return cluster.measures().clockAheadSeconds();
+    }
+
+    @Override
+    public Map<String, String> jmxSubscribers() {
+        Map<String, String> reports = new TreeMap<>();
+        cluster.attributes().forEach((node, attributes) -> Optional.ofNullable(attributes.get(JMX_SUBSCRIBERS))
+                .ifPresent(report -> reports.put(node.value(), report)));
+        return reports;
+    }
+
+    @Override
+    public void publishJmxSubscribers(String connections) {
+        // The node retries until the attribute is written.
+        Future<?> unused = cluster.submit(
+                new Verb.TakeAttribute(
+                        cluster.polledSnapshot().self(),
+                        JMX_SUBSCRIBERS,
+                        Optional.of(connections),
+                        "jmx",
+                        Optional.empty()),
+                PUBLISH_TIMEOUT);
     }
 
     @Override
