@@ -100,8 +100,7 @@ class JolokiaTest {
     }
 
     private void loseNode2() {
-        console.show(FakeConsole.view(
-                List.of(FakeConsole.node("node1", "online"), FakeConsole.node("node2", "OFFLINE")), List.of()));
+        console.showNode2("OFFLINE");
     }
 
     @Test
@@ -150,6 +149,17 @@ class JolokiaTest {
                 .contains("\"status\":404")
                 .doesNotContain("Did you mean");
         assertThat(console.calls()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"read,/Level", "read,''", "exec,/getLoggerNames"})
+    void aHiddenBeanIsAsUnknownAsOneThatDoesNotExist(String type, String rest) throws Exception {
+        String hidden = get(type + "/java.util.logging:type=Logging" + rest);
+        String missing = get(type + "/java.util.logging:type=Nothing" + rest);
+
+        assertThat(field(hidden, "error").replace("Logging", "Nothing")).isEqualTo(field(missing, "error"));
+        assertThat(List.of(hidden, missing, get(type + "/org.systole:type=Nothing" + rest)))
+                .allSatisfy(answer -> assertThat(answer).contains("\"status\":404", "InstanceNotFoundException"));
     }
 
     @Test
