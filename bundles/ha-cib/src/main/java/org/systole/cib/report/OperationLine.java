@@ -91,7 +91,8 @@ public record OperationLine(
         return probe() && rc == 7;
     }
 
-    private boolean copyOfFailure() {
+    /** Whether it is the copy that is kept of a failure, also after later results. */
+    public boolean copyOfFailure() {
         return id.endsWith("_last_failure_0");
     }
 

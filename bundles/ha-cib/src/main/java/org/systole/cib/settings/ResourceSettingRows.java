@@ -19,6 +19,7 @@ final class ResourceSettingRows {
             allow-migrate | boolean | false | LiveOperationsIT#aServiceThatMigratesIsNotStoppedBeforeItHasArrived | Whether the resource moves by live migration.
             allow-unhealthy-nodes | boolean | false | scenarios/node-health-red.txt | Whether the resource may run on a node that is banned by its health score.
             failover-check | boolean | true | TargetCheckerTest#leavesAloneWhatCannotFailOverToTheNode | Whether the nodes that may take the resource over validate it in advance.
+            part-of | text |  | CompositeOutagesTest#aMoveOfOnePartIsAPlannedOutageOfTheWhole | The services, separated by commas, that are down while this resource does not run. It does not affect placement.
             pvfs2-initialize | boolean | false | QuickstartPageIT#oneCommandSetsUpFourPvfs2Servers | Whether a PVFS2 server may create its storage on an empty disk.
             pvfs2-accept-cached-writes | boolean | false | Pvfs2PowerCutIT#acknowledgedFilesSurviveOnlyWithSynchronousWrites | Whether a PVFS2 server may cache the writes of file data without a warning.
             pvfs2-accept-lmdb | boolean | false | QuickstartPageIT#oneCommandSetsUpFourPvfs2Servers | Whether a PVFS2 server may use LMDB without a warning.

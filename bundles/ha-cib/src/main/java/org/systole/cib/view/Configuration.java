@@ -46,6 +46,9 @@ public final class Configuration {
     /** Computed on first use; two threads may both compute it. */
     private volatile DiscoveryScopes scopes;
 
+    /** Computed in the same way. */
+    private volatile CompositeServices composites;
+
     private Configuration(Element cib, RuleContext context) {
         Element configuration = cib.childOrEmpty("configuration");
         Map<String, Element> byId = new IdIndex(configuration);
@@ -238,5 +241,12 @@ public final class Configuration {
             scopes = new DiscoveryScopes(this);
         }
         return scopes;
+    }
+
+    public CompositeServices composites() {
+        if (composites == null) {
+            composites = new CompositeServices(this);
+        }
+        return composites;
     }
 }

@@ -35,6 +35,7 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.model.Votes;
 import org.systole.core.model.Wait;
 import org.systole.core.state.OutageHistory;
+import org.systole.core.state.ServiceOutages;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.core.state.report.TargetChecks.Finding;
 import org.systole.core.state.secret.MissingSecrets;
@@ -49,6 +50,7 @@ public final class StatusModel {
     private static final Set<ProblemCode> DOWN = Set.of(
             ProblemCode.RESOURCE_UNREACHABLE,
             ProblemCode.RESOURCE_STOPPED,
+            ProblemCode.SERVICE_DOWN,
             ProblemCode.RESOURCE_BANNED,
             ProblemCode.NO_PRIMARY);
 
@@ -170,6 +172,8 @@ public final class StatusModel {
         List<Problem> all = new ArrayList<>(ReportProblems.of(
                 report, input.votes(), configuration, input.time().instant()));
         all.addAll(input.reported());
+        live.ifPresent(readiness ->
+                all.addAll(CompositeProblems.of(readiness.state().view().composites(), report, input.outages())));
         live.ifPresent(readiness -> all.addAll(readiness.blockedResources()));
         live.ifPresent(readiness -> all.addAll(MissingSecrets.problems(readiness.state())));
         if (outage(all, unclean -> !WorkerDeclarations.registered(input.cib()).contains(unclean))
@@ -234,6 +238,14 @@ public final class StatusModel {
 
     public ClusterReport report() {
         return report;
+    }
+
+    /** Whether this is a composite service that is down, although its checks may run. */
+    public boolean isDown(String service) {
+        return live.filter(readiness -> readiness.state().view().composites().ids().contains(service))
+                .flatMap(_ -> input.outages().service(service))
+                .flatMap(ServiceOutages::openOutage)
+                .isPresent();
     }
 
     public OutageHistory outages() {

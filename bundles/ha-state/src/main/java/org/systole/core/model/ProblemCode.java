@@ -21,6 +21,7 @@ public enum ProblemCode {
     RESOURCE_FAILED(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),
     RESOURCE_UNREACHABLE(true, "Check the cable and the switch port, or make a node with a link available to it."),
     RESOURCE_STOPPED(true, "To see the cause: systole why RESOURCE"),
+    SERVICE_DOWN(true, "Start its parts, or fix the cause that its check reports. It then recovers by itself."),
     RESOURCE_BANNED(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),
     RESOURCE_CRASHING(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),
     NO_PRIMARY(true, "To see the promotion scores: systole attribute list"),
@@ -43,6 +44,7 @@ public enum ProblemCode {
     NODE_STANDBY(false, "To end it: systole online NODE"),
     MAINTENANCE(false, "To end it: systole maintenance off"),
     RESOURCE_CHANGING(false, "It serves clients when the operation completes."),
+    CLIENT_CHECK_FAILED(false, "Fix the cause. If the check passes on another node, begin with this node's network."),
     RESOURCE_DEGRADED(false, "It still runs. Fix the cause that its agent reports."),
     SHARED_FILE(false, "Put one version of the file on all nodes, and restart the resources that read it."),
     PVFS2_SERVER_MISSING(false, "Add it with systole pvfs2 setup. If it runs outside the cluster, acknowledge this."),
@@ -115,7 +117,7 @@ public enum ProblemCode {
                     NODE_STANDBY,
                     SECRET_MISSING,
                     LEFTOVER_CONSTRAINT -> Group.POSSIBLE_CAUSE;
-            case RESOURCE_STOPPED, NO_PRIMARY -> Group.OUTAGE;
+            case RESOURCE_STOPPED, SERVICE_DOWN, NO_PRIMARY -> Group.OUTAGE;
             case FAILOVER_NO_QUORUM,
                     FAILOVER_NO_FENCING,
                     FAILOVER_NO_TARGET,

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterState;
@@ -50,7 +51,10 @@ public final class OutageCheck implements Check {
         SortedMap<String, NodeId> now = new TreeMap<>();
         for (Resource service : facts.configured().tops()) {
             List<NodeId> places = facts.places(service, false);
-            if (places.size() == 1
+            List<Resource> parts = service.parts(facts.configured());
+            if (!parts.isEmpty()) {
+                compareWithParts(service, parts);
+            } else if (places.size() == 1
                     && !service.isCloned()
                     && facts.isMembershipSettled()
                     && !facts.isHeld(service)
@@ -62,6 +66,18 @@ public final class OutageCheck implements Check {
         }
         before = now;
         began = facts.cluster.agenda.now();
+    }
+
+    /** An outage of a composite service needs a cause: a part that does not run, or a failure. */
+    private void compareWithParts(Resource service, List<Resource> parts) {
+        boolean sound = Stream.concat(parts.stream(), service.primitives().stream())
+                .allMatch(primitive -> !facts.places(primitive.id(), false).isEmpty()
+                        && !facts.isHeld(primitive.top())
+                        && facts.failures.of(primitive).findAny().isEmpty());
+        List<OutageRecord> outages = recorded.outages().of(service.id());
+        if (sound && facts.isMembershipSettled() && outages.stream().anyMatch(OutageRecord::isOpen)) {
+            facts.cluster.report("outage/open", "all parts of " + service.id() + " run, but it is down: " + outages);
+        }
     }
 
     /** The failure that {@code systole resource fail} has recorded lasts if it is ignored, or waits for a fencing. */

@@ -119,6 +119,9 @@ public final class PreviewCheck implements Check {
                         .get(0)
                         .resource(stop.resource())
                         .filter(resource -> named.stream().noneMatch(resource::isIn))
+                        .filter(resource -> resource.top() // the check of a composite service may stop
+                                .parts(facts.episode().configurations.get(0))
+                                .isEmpty())
                         .isPresent())
                 .filter(stop -> !named.contains(stop.node().value())
                         || facts.places(stop.resource(), false).isEmpty())

@@ -87,6 +87,15 @@ public record Resource(List<Element> path, Element defaults) {
         return metaValues(name).stream().findFirst().orElse(otherwise);
     }
 
+    /** The primitives of other services that are {@code part-of} this top-level resource. */
+    public List<Resource> parts(Configured configured) {
+        return configured.tops().stream()
+                .filter(top -> !top.id().equals(id()))
+                .flatMap(top -> top.primitives().stream())
+                .filter(primitive -> primitive.meta("part-of", "").equals(id()))
+                .toList();
+    }
+
     public boolean is(String name) {
         return isTrue(meta(name, "false"));
     }

@@ -73,6 +73,7 @@ final class EditEvents {
                 dice.chance(0.5)
                         ? "resource update " + id + " op start timeout=30s"
                         : "resource remove-op " + id + " start");
+        moment.top().ifPresent(whole -> lines.add("resource meta " + id + " part-of=" + whole));
         lines.add("resource delete " + id);
         lines.add("resource create n" + dice.between(1, 3) + " " + SimulatedAgent.SERVICE
                 + dice.maybe(0.1, " size=large") + " op monitor interval=4s");

@@ -14,6 +14,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.report.UnreachableAddresses;
+import org.systole.cib.view.Configuration;
 import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
@@ -153,12 +154,16 @@ public final class PlanForecast implements Session.Forecast {
                             + " output of --dry-run, and repeat the command without --safe.");
         }
         ResourceTree resources = new ResourceTree(now.cib());
-        return Outage.between(after(now, Scenario.NOTHING).plan(), result.get().plan()).stream()
-                .filter(o -> !(o.moves() && named.contains(o.where())))
+        Plan plan = result.get().plan();
+        List<Outage> outages = Outage.between(after(now, Scenario.NOTHING).plan(), plan);
+        CompositeImpact composites = new CompositeImpact(Configuration.of(now.cib()));
+        Stream<String> others = outages.stream()
+                .filter(o -> !(o.moves() && named.contains(o.where())) && !composites.isOfCheck(o))
                 .filter(o -> resources.path(o.primitive()).stream()
                         .flatMap(List::stream)
                         .noneMatch(r -> named.contains(r.id())))
-                .map(Outage::toString)
+                .map(Outage::toString);
+        return Stream.concat(others, composites.stopped(outages, plan, named).stream())
                 .toList();
     }
 

@@ -355,7 +355,7 @@ public final class Status {
                 .isPresent();
     }
 
-    private static String state(Item item, List<Instance> instances) {
+    private String state(Item item, List<Instance> instances) {
         long active = instances.stream().filter(Instance::active).count();
         String note = instances.stream()
                 .map(Instance::note)
@@ -369,6 +369,9 @@ public final class Status {
         }
         if (instances.stream().anyMatch(Instance::failed)) {
             return "FAILED";
+        }
+        if (snapshot.status().isDown(item.id())) {
+            return "DOWN";
         }
         if (item.unreachable().isPresent()) {
             return "UNREACHABLE";

@@ -125,12 +125,13 @@ public final class Views {
     private List<ResourceView> resources() {
         List<ResourceView> out = new ArrayList<>();
         for (Item item : report.resources()) {
+            boolean runs = item.runs() && !snapshot.status().isDown(item.id());
             if (item instanceof Clone clone) {
-                out.add(resource(clone, "clone", clone.runs(), "", List.of(clone.child())));
+                out.add(resource(clone, "clone", runs, "", List.of(clone.child())));
                 Group copies = new Group(clone.child(), clone.managed(), clone.disabled(), clone.instances());
                 add(copies, clone.ofGroup(), clone.runs(), clone.id(), out);
             } else {
-                add(item, item instanceof Group, item.runs(), "", out);
+                add(item, item instanceof Group, runs, "", out);
             }
         }
         return out;

@@ -32,9 +32,16 @@ import org.systole.policy.Plan;
  * @param target its failover target
  * @param steps what the cluster does on the way to the target
  * @param others the other services that this interrupts
+ * @param composites those that need the service
  */
 record DrillPlan(
-        DrillService service, String source, String target, boolean fence, List<String> steps, List<String> others) {
+        DrillService service,
+        String source,
+        String target,
+        boolean fence,
+        List<String> steps,
+        List<String> others,
+        List<DrillComposite> composites) {
 
     static DrillPlan of(Session session, Snapshot now, DrillService service, DrillConstraint drill) throws Refusal {
         requireHealthy(session, now);
@@ -56,8 +63,14 @@ record DrillPlan(
         if (unreachable.isPresent()) {
             throw unsafe("The drill would take the service down, because " + unreachable.get() + ".");
         }
-        DrillPlan bare =
-                new DrillPlan(service, source, targets.get(0), session.words().has("fence"), List.of(), List.of());
+        DrillPlan bare = new DrillPlan(
+                service,
+                source,
+                targets.get(0),
+                session.words().has("fence"),
+                List.of(),
+                List.of(),
+                DrillComposite.needing(now, service.id()));
         return bare.fence ? bare.byFencing(now, forecast) : bare.byMoving(session, now, drill);
     }
 
@@ -170,7 +183,10 @@ record DrillPlan(
                 target,
                 fence,
                 List.copyOf(allSteps),
-                interrupted.stream().filter(id -> !id.equals(service.id())).toList());
+                interrupted.stream()
+                        .filter(id -> !id.equals(service.id()) && !composites.contains(new DrillComposite(id)))
+                        .toList(),
+                composites);
     }
 
     private static Refusal unsafe(String message) {
@@ -192,6 +208,8 @@ record DrillPlan(
             text.append("It also interrupts " + String.join(", ", others)
                     + (fence ? ", and does not move them back itself.\n" : ".\n"));
         }
+        composites.forEach(composite -> text.append("Both ways also interrupt " + composite.id()
+                + ", which must pass its own check after each.\n"));
         return text.toString();
     }
 

@@ -56,6 +56,18 @@ final class DrillReport {
         session.data("ways", ways);
     }
 
+    void passed(Snapshot before, DrillComposite composite) {
+        List<OutageRecord> known = before.outages().of(composite.id());
+        print(composite.id() + " has passed its check"
+                + session.snapshot()
+                        .outages()
+                        .lastRecovery(composite.id())
+                        .filter(last -> !known.contains(last))
+                        .map(found -> " after an outage of " + OutageText.duration(found.millis(0)))
+                        .orElse("")
+                + ".");
+    }
+
     /** For the audit log. */
     String summary() {
         return String.join("; then ", summaries);

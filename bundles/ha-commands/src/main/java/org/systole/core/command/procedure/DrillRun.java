@@ -190,6 +190,9 @@ final class DrillRun {
             }
             Optional<Duration> gap = check.isPresent() ? awaitCheck(check.get(), node) : Optional.empty();
             report.arrived(before, node, gap);
+            for (DrillComposite composite : plan.composites()) {
+                awaitOwnCheck(composite, before, node);
+            }
             obstacle = obstacle(before, session.snapshot(), node);
         }
         if (obstacle.isPresent()) {
@@ -198,6 +201,20 @@ final class DrillRun {
             replaceConstraint(
                     preference(session.snapshot(), node.equals(plan.source()) ? plan.target() : plan.source()));
         }
+    }
+
+    private void awaitOwnCheck(DrillComposite composite, Snapshot before, String node) throws Refusal {
+        Snapshot arrived = session.snapshot();
+        for (Verb request : composite.repetition(arrived, session.origin())) {
+            submit(request);
+        }
+        await("The check of " + composite.id() + " has not ended", now -> composite.hasVerdict(arrived, now));
+        composite
+                .failure(arrived, session.snapshot())
+                .ifPresentOrElse(
+                        why -> failures.add(composite.id() + " did not pass its check while " + service.name()
+                                + " ran on " + node + " (" + why + ")."),
+                        () -> report.passed(before, composite));
     }
 
     /** Why the service cannot be expected on the node any more. */

@@ -159,6 +159,7 @@ final class RebootReadiness {
         }
         return first(problem -> (problem.code().critical() || problem.code() == ProblemCode.STATUS_INCOMPLETE)
                         && !OUTAGES.contains(problem.code())
+                        && problem.code() != ProblemCode.SERVICE_DOWN // its parts were judged above
                         && !isInOtherDomain(problem))
                 .map(RebootReadiness::describe)
                 .or(this::quorumLoss)

@@ -71,6 +71,7 @@ public record Verification(
         List<Finding> all = new ArrayList<>(loaded.findings());
         if (loaded.usable()) {
             all.addAll(Pvfs2FileFindings.of(loaded.cib(), session.terminal()));
+            all.addAll(DanglingParts.findings(loaded.cib()));
         }
         all.addAll(AgentCheck.verify(loaded.cib(), session.cluster(), session.snapshot()));
         return new Loading.Loaded(loaded.cib(), loaded.notes(), all);

@@ -23,6 +23,8 @@ enum InstanceActivity {
     FAILED,
     /** It runs, but its network device has no carrier. */
     NO_CARRIER,
+    /** The check of a composite service runs, but has no result, or reports that it cannot check. */
+    UNCHECKED,
     /** It may be running, and will be probed. */
     UNKNOWN,
     /** It may be running on a node that is to be fenced. */
@@ -34,11 +36,23 @@ enum InstanceActivity {
             return INACTIVE;
         }
         InstanceActivity recorded = of(record);
+        if (recorded == RUNNING && isCheck(state, resource) && !hasPassed(record)) {
+            recorded = UNCHECKED;
+        }
         return switch (node.life()) {
             case ONLINE -> recorded == RUNNING && lacksCarrier(state, node, resource) ? NO_CARRIER : recorded;
             case DOWN -> node.drained() && record.runs() ? recorded : INACTIVE; // unmanaged resources stay
             case UNCLEAN, UNSEEN -> recorded == INACTIVE ? INACTIVE : UNREACHABLE;
         };
+    }
+
+    static boolean isCheck(ClusterState state, ResourceId resource) {
+        return state.level() >= LogLevel.COMPOSITE_SERVICES
+                && state.view().composites().isCheck(resource);
+    }
+
+    private static boolean hasPassed(ResourceRecord record) {
+        return monitors(record).stream().anyMatch(line -> line.rc() == 0 && line.asExpected());
     }
 
     private static boolean lacksCarrier(ClusterState state, NodeRecord node, ResourceId resource) {
@@ -73,13 +87,17 @@ enum InstanceActivity {
 
     /** With {@code on-fail=ignore}, or without management, a failed resource can recover without an operation. */
     private static boolean passesMonitorsAgain(ResourceRecord record) {
-        List<OperationRecord> monitors = record.history().entrySet().stream()
+        List<OperationRecord> monitors = monitors(record);
+        // A failed operation other than a recurring monitor removes these lines.
+        return !monitors.isEmpty() && monitors.stream().allMatch(OperationRecord::asExpected);
+    }
+
+    private static List<OperationRecord> monitors(ResourceRecord record) {
+        return record.history().entrySet().stream()
                 .filter(line -> line.getValue().intervalMillis() > 0
                         && line.getKey().endsWith("_monitor_" + line.getValue().intervalMillis()))
                 .map(Map.Entry::getValue)
                 .toList();
-        // A failed operation other than a recurring monitor removes these lines.
-        return !monitors.isEmpty() && monitors.stream().allMatch(OperationRecord::asExpected);
     }
 
     /** Whether it serves clients, who may need the promoted role. */

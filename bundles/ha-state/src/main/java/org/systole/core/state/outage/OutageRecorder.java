@@ -141,6 +141,11 @@ public final class OutageRecorder {
                 .map(Element::id)
                 .filter(id -> !id.isBlank())
                 .forEach(id -> affected.put(id, new ArrayList<>()));
+        if (!changed.isEmpty()) {
+            Stream.of(before, after)
+                    .flatMap(state -> ServiceDefinition.composites(state).stream())
+                    .forEach(id -> affected.put(id, new ArrayList<>()));
+        }
     }
 
     private boolean affectsAllServices(List<Element> changed) {
@@ -215,8 +220,8 @@ public final class OutageRecorder {
     }
 
     private void add(Change change) {
-        ServiceDefinition.serviceOf(after.view(), change.resource())
-                .ifPresent(service -> affected.computeIfAbsent(service, name -> new ArrayList<>())
+        ServiceDefinition.servicesOf(after, change.resource())
+                .forEach(service -> affected.computeIfAbsent(service, name -> new ArrayList<>())
                         .add(change));
     }
 
@@ -239,6 +244,7 @@ public final class OutageRecorder {
         affected.values().stream()
                 .flatMap(List::stream)
                 .filter(change -> change.to() == InstanceActivity.FAILED)
+                .filter(change -> !InstanceActivity.isCheck(after, change.resource()))
                 .map(change -> change.after().node())
                 .distinct()
                 .forEach(node -> context = context.withDisturbance(node, stamp.millis()));

@@ -68,10 +68,32 @@ final class OutageRules {
             ServiceOutages enabled = closed(service, Outcome.RECOVERED, "");
             return node.isPresent() ? enabled : open(enabled, Cause.ENABLED, Status.CONFIRMED);
         }
+        if (definition.isComposite()) {
+            return nextOfComposite(service, definition, changes, node);
+        }
         if (node.isPresent()) {
             return closed(service, Outcome.RECOVERED, node.get().value());
         }
         return advanced(confirmedIfDown(service, definition, changes), changes);
+    }
+
+    /**
+     * The outage ends with the return of a part or a passed check, not when a failed check is forgotten. A check that
+     * fails during the outage is its consequence, so it changes neither the cause nor the phases.
+     */
+    private ServiceOutages nextOfComposite(
+            ServiceOutages service, ServiceDefinition definition, List<Change> all, Optional<NodeId> node) {
+        Optional<NodeId> recovered = all.stream()
+                .filter(change -> definition.isServedBy(change.to()))
+                .map(change -> change.after().node())
+                .findFirst();
+        if (node.isPresent() && (recovered.isPresent() || all.isEmpty())) {
+            return closed(service, Outcome.RECOVERED, recovered.orElse(node.get()).value());
+        }
+        List<Change> ofParts = all.stream()
+                .filter(change -> !definition.checks().contains(change.resource()))
+                .toList();
+        return advanced(confirmedIfDown(service, definition, ofParts), ofParts);
     }
 
     /** A service that has not begun to start has no record on its next node, which may be the one that is lost. */
@@ -131,7 +153,7 @@ final class OutageRules {
 
     private ServiceOutages opened(ServiceOutages service, ServiceDefinition definition, List<Change> changes) {
         for (Change change : changes) {
-            if (definition.isServedBy(change.from()) && !definition.isServedBy(change.to())) {
+            if (definition.isEndedBy(change, state)) {
                 OutageRecord outage = causes.outage(service.service(), change).aliveUntil(service.lastEnd());
                 boolean detected = change.to() != InstanceActivity.UNKNOWN
                         && (!outage.planned() || outage.cause() == Cause.FENCED);

@@ -3,6 +3,7 @@ package org.systole.core.state.outage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
@@ -15,22 +16,38 @@ import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
 import org.systole.cib.view.resource.TargetRole;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.outage.OutageRules.Change;
 
 /**
  * What must run for a service to be available: every enabled member of a group, and of a clone one instance, which is
- * promoted if the clone is promotable.
+ * promoted if the clone is promotable. A composite service needs all of its parts instead, enabled or not, and is
+ * also down while one of its own instances fails and none passes.
  *
  * @param members for each enabled primitive, the ids that its instances are recorded under; empty if it is disabled
+ * @param checks the ids of a composite service's own instances; empty for any other service
  */
-record ServiceDefinition(List<List<ResourceId>> members, boolean cloned, boolean needsPromotion) {
-    /** The top-level resource that contains this one; empty if it is not configured. */
-    static Optional<String> serviceOf(Configuration view, ResourceId resource) {
+record ServiceDefinition(
+        List<List<ResourceId>> members, boolean cloned, boolean needsPromotion, List<ResourceId> checks) {
+    /** The top-level resource that contains this one, and the composite services that need it. */
+    static List<String> servicesOf(ClusterState state, ResourceId resource) {
+        Configuration view = state.view();
         Optional<Resource> top = view.resource(resource);
+        List<String> services = new ArrayList<>();
+        top.filter(_ -> state.level() >= LogLevel.COMPOSITE_SERVICES)
+                .ifPresent(part -> services.addAll(view.composites().needing(part.id())));
         while (top.flatMap(Resource::parent).isPresent()) {
             top = top.flatMap(Resource::parent).flatMap(view::resource);
         }
-        return top.map(found -> found.id().value());
+        top.ifPresent(found -> services.add(found.id().value()));
+        return services;
+    }
+
+    static Set<String> composites(ClusterState state) {
+        return state.level() >= LogLevel.COMPOSITE_SERVICES
+                ? state.view().composites().ids()
+                : Set.of();
     }
 
     /** Empty if that is no service: not configured, a part of another one, or a fence device. */
@@ -63,7 +80,31 @@ record ServiceDefinition(List<List<ResourceId>> members, boolean cloned, boolean
             }
         }
         boolean wanted = instances > 0 && !state.options().stopAll();
-        return new ServiceDefinition(wanted ? members : List.of(), clone.isPresent(), promoted);
+        if (wanted && !members.isEmpty() && composites(state).contains(top.id().value())) {
+            return new ServiceDefinition(
+                    state.view().composites().partsOf(top.id().value()).stream()
+                            .map(part -> recordIds(part, state.nodes().size()))
+                            .toList(),
+                    false,
+                    false,
+                    members.stream().flatMap(List::stream).toList());
+        }
+        return new ServiceDefinition(wanted ? members : List.of(), clone.isPresent(), promoted, List.of());
+    }
+
+    boolean isComposite() {
+        return !checks.isEmpty();
+    }
+
+    /** Whether this change can begin an outage. A check that stops or is lost with its node says nothing. */
+    boolean isEndedBy(Change change, ClusterState state) {
+        return checks.contains(change.resource())
+                ? change.to() == InstanceActivity.FAILED && failsItsCheck(state)
+                : isServedBy(change.from()) && !isServedBy(change.to());
+    }
+
+    private boolean failsItsCheck(ClusterState state) {
+        return has(state, checks, InstanceActivity.FAILED::equals) && !has(state, checks, this::isServedBy);
     }
 
     private static List<ResourceId> recordIds(Primitive member, int instances) {
@@ -79,7 +120,7 @@ record ServiceDefinition(List<List<ResourceId>> members, boolean cloned, boolean
     }
 
     boolean needs(ResourceId resource) {
-        return members.stream().anyMatch(ids -> ids.contains(resource));
+        return checks.contains(resource) || members.stream().anyMatch(ids -> ids.contains(resource));
     }
 
     boolean isServedBy(InstanceActivity activity) {
@@ -94,8 +135,9 @@ record ServiceDefinition(List<List<ResourceId>> members, boolean cloned, boolean
                 .map(NodeRecord::node)
                 .findFirst();
         return first.filter(node -> members.stream()
-                .allMatch(ids ->
-                        has(state, state.node(node), ids, this::isServedBy) || has(state, ids, this::isServedBy)));
+                        .allMatch(ids -> has(state, state.node(node), ids, this::isServedBy)
+                                || has(state, ids, this::isServedBy)))
+                .filter(_ -> !isComposite() || !failsItsCheck(state));
     }
 
     /** Whether some part of it may be running without the cluster knowing. */
