@@ -100,7 +100,7 @@ final class ConfigReader {
         return Checked.of(server);
     }
 
-    private static Checked<FsConfig> load(String parameter, String path) throws InterruptedException {
+    static Checked<FsConfig> load(String parameter, String path) throws InterruptedException {
         return Bounded.run(READ_LIMIT, () -> content(parameter, path))
                 .orElseGet(() -> Checked.refused(
                         Status.GENERIC_ERROR,

@@ -74,6 +74,13 @@ final class FsConfig {
         return aliases;
     }
 
+    /** The names of the file systems. */
+    List<String> names() {
+        return configuration.fileSystems().stream()
+                .flatMap(section -> section.last("Name").stream())
+                .toList();
+    }
+
     /** The server of this alias; empty when the alias is not there or has no tcp address or no storage space. */
     Optional<ServerConfig> server(String name) {
         return configuration.alias(name).flatMap(alias -> server(alias, Pvfs2Configuration.EMPTY));

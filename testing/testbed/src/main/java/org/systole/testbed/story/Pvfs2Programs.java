@@ -71,6 +71,11 @@ public record Pvfs2Programs(boolean isReal, List<Path> directories) {
             for (Path program : List.of(
                     require(SERVER),
                     require("pvfs2-check-server"),
+                    require("pvfs2-cp"),
+                    require("pvfs2-statfs"),
+                    require("pvfs2-ls"),
+                    require("pvfs2-mkdir"),
+                    require("pvfs2-touch"),
                     workspace.tools().resolve("fence_relay"),
                     workspace.tools().resolve("fence_access"))) {
                 Files.copy(program, directory.resolve(program.getFileName()), StandardCopyOption.COPY_ATTRIBUTES)
