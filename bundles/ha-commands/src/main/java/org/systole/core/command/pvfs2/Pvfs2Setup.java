@@ -23,6 +23,7 @@ import org.systole.core.command.configuration.BatchCommand;
 import org.systole.core.command.operation.ConfigurationEdit;
 import org.systole.core.command.operation.DraftSubmitter;
 import org.systole.core.command.pvfs2.file.Pvfs2File;
+import org.systole.core.command.pvfs2.file.Pvfs2Services;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -33,7 +34,7 @@ import org.systole.core.model.NodeRanges;
 import org.systole.core.request.Verb;
 import org.systole.support.CommandLines;
 
-/** {@code systole pvfs2 setup}: creates a group for each server of a file system, in one change. */
+/** {@code systole pvfs2 setup}: creates a group for each server of a file system, and its service, in one change. */
 public record Pvfs2Setup(Session session, SubcommandTable table) {
     private static final int MAX_SERVERS = 1024;
     private static final int MAX_PRINTED_LINES = 40;
@@ -57,7 +58,10 @@ public record Pvfs2Setup(Session session, SubcommandTable table) {
         }
         Map<String, String> disks = disks(layout, expand(operands.subList(3, operands.size())));
         List<String> commands = commands(layout, disks, file.path());
-        Element after = BatchCommand.edit(session, table, before, "Generated command ", commands);
+        Element withServers = BatchCommand.edit(session, table, before, "Generated command ", commands);
+        List<String> services = new Pvfs2Services(withServers).commands(file);
+        Element after = BatchCommand.edit(session, table, withServers, "Generated command ", services);
+        commands.addAll(services);
         Optional<Pvfs2SetupRollout> rollout = Pvfs2SetupRollout.of(session, file, before, after);
         review.requireSafe(
                 after, rollout.map(Pvfs2SetupRollout::runningVersions).orElse(List.of()));
@@ -169,7 +173,7 @@ public record Pvfs2Setup(Session session, SubcommandTable table) {
                         disks.get(alias),
                         Optional.ofNullable(disks.get(alias + METADATA)),
                         session.words().has("create-storage")));
-            } else {
+            } else if (!configured.containsKey("")) { // up to PVFS2 2.6, a resource names no alias
                 throw new UsageError("the server " + alias + " has no disk; add ALIAS=DEVICE for each of: "
                         + NodeRanges.list(layout.aliases(), " "));
             }

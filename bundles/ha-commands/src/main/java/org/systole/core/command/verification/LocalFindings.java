@@ -13,6 +13,7 @@ import org.systole.cib.load.Loading;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.view.FenceDevices;
 import org.systole.core.command.pvfs2.file.Pvfs2Installation;
+import org.systole.core.command.pvfs2.file.Pvfs2Services;
 import org.systole.core.command.pvfs2.file.Pvfs2StartCheck;
 import org.systole.core.command.session.Session;
 import org.systole.support.CommandLines;
@@ -25,7 +26,12 @@ final class LocalFindings {
     private LocalFindings() {}
 
     static List<Finding> ofCluster(Session session) {
-        return new Pvfs2StartCheck(session.cib(), session.terminal(), Pvfs2Installation.local()).findings(false);
+        List<Finding> findings = new ArrayList<>(
+                new Pvfs2StartCheck(session.cib(), session.terminal(), Pvfs2Installation.local()).findings(false));
+        if (session.program().equals("systole")) { // a warning would make crm_verify fail for a working cluster
+            findings.addAll(new Pvfs2Services(session.cib()).findings());
+        }
+        return findings;
     }
 
     /** For a configuration that is not running. If it is a file, the commands in the remedies edit that file. */
