@@ -62,6 +62,7 @@ public final class Pvfs2Benchmark {
                 asExpected = countDamagedFiles("cached") > 0;
             }
             case "stall" -> measureStalls();
+            case "outage" -> asExpected = new FileSystemOutages(cluster, figures).measure();
             case "cost" -> measureCost();
             default -> throw new BedException("unknown part " + part);
         }
