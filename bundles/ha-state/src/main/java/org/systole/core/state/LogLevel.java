@@ -90,6 +90,9 @@ public final class LogLevel {
     /** Events are recorded with the outages, under the same numbers on all nodes. */
     public static final int EVENT_JOURNAL = 7;
 
+    /** The outage records of a service include those of the resources that are {@code part-of} it. */
+    public static final int COMPOSITE_SERVICES = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

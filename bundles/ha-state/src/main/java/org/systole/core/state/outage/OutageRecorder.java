@@ -144,6 +144,11 @@ public final class OutageRecorder {
                 .map(Element::id)
                 .filter(id -> !id.isBlank())
                 .forEach(id -> affected.put(id, new ArrayList<>()));
+        if (!changed.isEmpty()) {
+            Stream.of(before, after)
+                    .flatMap(state -> ServiceDefinition.composites(state).stream())
+                    .forEach(id -> affected.put(id, new ArrayList<>()));
+        }
     }
 
     private boolean affectsAllServices(List<Element> changed) {
@@ -221,8 +226,8 @@ public final class OutageRecorder {
         if (change.from() != change.to()) {
             changedInstances.add(change);
         }
-        ServiceDefinition.serviceOf(after.view(), change.resource())
-                .ifPresent(service -> affected.computeIfAbsent(service, name -> new ArrayList<>())
+        ServiceDefinition.servicesOf(after, change.resource())
+                .forEach(service -> affected.computeIfAbsent(service, name -> new ArrayList<>())
                         .add(change));
     }
 
@@ -245,6 +250,7 @@ public final class OutageRecorder {
         affected.values().stream()
                 .flatMap(List::stream)
                 .filter(change -> change.to() == InstanceActivity.FAILED)
+                .filter(change -> !InstanceActivity.isCheck(after, change.resource()))
                 .map(change -> change.after().node())
                 .distinct()
                 .forEach(node -> context = context.withDisturbance(node, stamp.millis()));
