@@ -38,6 +38,7 @@ class ProblemCodesIT {
      * {@link FailoverEvidenceIT} has the failed disk and the unfenced mount.
      */
     private static final List<String> NOT_PROVOKED = List.of(
+            "data-at-risk",
             "disk-failed",
             "diverged-logs",
             "duplicate-name",

@@ -163,6 +163,12 @@ public interface ResourceAgent {
      * @param steps what the agent did, in order, with the time each step took
      */
     record Result(Status status, String reason, List<Step> steps) {
+        /**
+         * Begins a reason, with any status, if stored data may have been damaged. The cluster then shows the problem
+         * {@code data-at-risk} until an operator acknowledges it, so the reason should say what to check.
+         */
+        public static final String DATA_AT_RISK = "data at risk: ";
+
         public Result {
             Objects.requireNonNull(status);
             Objects.requireNonNull(reason);

@@ -5,6 +5,7 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.systole.core.model.Problem;
+import org.systole.core.model.ProblemCode;
 
 /**
  * An operator's statement that a problem is intended. They are stored in a cluster option, separated by spaces.
@@ -33,8 +34,10 @@ public record Acknowledgement(String id, Instant until) {
         }
     }
 
+    /** A risk to data is an event, so it is not covered in advance: see {@link DataRisks}. */
     public boolean covers(Problem problem) {
         return problem.code().canBeAcknowledged()
+                && problem.code() != ProblemCode.DATA_AT_RISK
                 && (id.equals(problem.id()) || id.equals(problem.code().key()));
     }
 

@@ -170,6 +170,7 @@ public final class StatusModel {
         List<Problem> all = new ArrayList<>(ReportProblems.of(
                 report, input.votes(), configuration, input.time().instant()));
         all.addAll(input.reported());
+        all.addAll(new DataRisks(input.outages().failures(), acknowledgements).problems());
         live.ifPresent(readiness -> all.addAll(readiness.blockedResources()));
         live.ifPresent(readiness -> all.addAll(MissingSecrets.problems(readiness.state())));
         if (outage(all, unclean -> !WorkerDeclarations.registered(input.cib()).contains(unclean))

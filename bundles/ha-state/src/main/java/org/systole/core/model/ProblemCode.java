@@ -16,6 +16,7 @@ public enum ProblemCode {
     FENCING_BLOCKED(true, "For the attempts so far, run: systole fence history"),
     NODE_STALLED(true, "Check the CPU load, disk, network and log file of the node."),
     DISK_FAILED(true, "Repair the disk or file system of NODE. Its kernel log has the cause: dmesg"),
+    DATA_AT_RISK(true, "Check the data. Then run: systole acknowledge data-at-risk:RESOURCE"),
     DIVERGED_LOGS(true, "To list the changes, run on NODE: systole set-aside show"),
     RESOURCE_MULTIPLE_ACTIVE(true, "The cluster stops it there, unless it is unmanaged or has multiple-active=block."),
     RESOURCE_FAILED(true, "Fix the cause, and run: systole resource cleanup RESOURCE"),

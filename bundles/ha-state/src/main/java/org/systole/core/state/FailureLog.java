@@ -13,14 +13,21 @@ import org.systole.core.state.operation.OperationRecord;
 /**
  * The failed operations of the cluster, oldest first. Unlike {@link LastFailures}, they outlast a cleanup and their
  * node. Only displays read them.
+ *
+ * @param risks the latest report of each resource that its data may be damaged, oldest first. Failures do not displace
+ *     them, and their number is the index of their entry in the Raft log.
  */
-public record FailureLog(List<Failure> all) {
-    public static final FailureLog NONE = new FailureLog(List.of());
+public record FailureLog(List<Failure> all, List<Failure> risks) {
+    public static final FailureLog NONE = new FailureLog(List.of(), List.of());
     public static final int MAX_FAILURES = 200;
     public static final int MAX_REASON_CHARACTERS = 400;
 
+    /** Twice the servers of the largest supported file system. */
+    private static final int MAX_RISKS = 2048;
+
     public FailureLog {
         all = List.copyOf(all);
+        risks = List.copyOf(risks);
     }
 
     /**
@@ -42,10 +49,6 @@ public record FailureLog(List<Failure> all) {
 
         /** The node has masked the secrets in the reason before it submitted the result. */
         public static Failure of(NodeId node, ResourceId resource, OperationRecord line) {
-            String reason = line.reason();
-            if (reason.codePointCount(0, reason.length()) > MAX_REASON_CHARACTERS) {
-                reason = reason.substring(0, reason.offsetByCodePoints(0, MAX_REASON_CHARACTERS)) + "...";
-            }
             return new Failure(
                     line.call(),
                     line.at(),
@@ -55,7 +58,26 @@ public record FailureLog(List<Failure> all) {
                     line.status(),
                     line.rc(),
                     line.tookMillis(),
-                    reason);
+                    shortened(line.reason()));
+        }
+
+        public static Failure of(long index, Entry.Results entry, Entry.Result result) {
+            return new Failure(
+                    index,
+                    entry.at(),
+                    entry.node(),
+                    result.resource(),
+                    result.operation(),
+                    result.ended(),
+                    result.rc(),
+                    result.tookMillis(),
+                    shortened(result.reason()));
+        }
+
+        private static String shortened(String reason) {
+            return reason.codePointCount(0, reason.length()) > MAX_REASON_CHARACTERS
+                    ? reason.substring(0, reason.offsetByCodePoints(0, MAX_REASON_CHARACTERS)) + "..."
+                    : reason;
         }
     }
 
@@ -72,10 +94,18 @@ public record FailureLog(List<Failure> all) {
                     .findFirst()
                     .orElseThrow());
         }
-        return new FailureLog(next);
+        return new FailureLog(next, risks);
+    }
+
+    public FailureLog withRisk(Failure risk) {
+        List<Failure> next = new ArrayList<>(risks);
+        next.removeIf(earlier -> earlier.resource().equals(risk.resource()));
+        next.add(risk);
+        return new FailureLog(all, next.subList(Math.max(0, next.size() - MAX_RISKS), next.size()));
     }
 
     public FailureLog only(Predicate<Failure> kept) {
-        return new FailureLog(all.stream().filter(kept).toList());
+        return new FailureLog(
+                all.stream().filter(kept).toList(), risks.stream().filter(kept).toList());
     }
 }

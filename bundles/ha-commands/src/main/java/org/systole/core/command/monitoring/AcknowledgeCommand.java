@@ -18,6 +18,7 @@ import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.status.Acknowledgement;
+import org.systole.core.status.DataRisks;
 import org.systole.core.status.StatusModel;
 
 /** {@code systole acknowledge [PROBLEM [for=TIME]]} and {@code systole unacknowledge PROBLEM}. */
@@ -58,6 +59,9 @@ public final class AcknowledgeCommand {
                     ExitCode.UNSAFE,
                     key + " cannot be acknowledged, because it makes the rest of the status uncertain.");
         }
+        if (code == ProblemCode.DATA_AT_RISK) {
+            return store(session, withCheckedData(status, added));
+        }
         String subject = added.id().substring(Math.min(added.id().length(), key.length() + 1));
         if (!added.id().equals(key)
                 && (subject.isEmpty()
@@ -74,6 +78,16 @@ public final class AcknowledgeCommand {
         }
         session.effect().substitute(added.toString(), String.join(" ", operands));
         return store(session, Stream.concat(without(status, added.id()), Stream.of(added)));
+    }
+
+    private static Stream<Acknowledgement> withCheckedData(StatusModel status, Acknowledgement added) throws Refusal {
+        return new DataRisks(status.outages().failures(), status.acknowledgements())
+                        .acknowledge(added)
+                        .orElseThrow(() -> new Refusal(
+                                ExitCode.NO_SUCH_OBJECT,
+                                "The status has no problem " + added.id() + ", and it cannot be acknowledged in"
+                                        + " advance."))
+                        .stream();
     }
 
     public static ExitCode remove(Session session) throws Refusal, UsageError {

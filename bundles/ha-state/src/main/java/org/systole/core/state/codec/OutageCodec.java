@@ -66,28 +66,37 @@ final class OutageCodec {
         if (log.equals(base)) {
             return List.of();
         }
-        Set<FailureLog.Failure> now = Set.copyOf(log.all());
-        Set<FailureLog.Failure> was = Set.copyOf(base.all());
-        return Stream.concat(
-                        base.only(failure -> !now.contains(failure)).all().stream()
-                                .map(failure -> StoredXml.of("dropped-failure", "call", failure.call())),
-                        log.only(failure -> !was.contains(failure)).all().stream()
-                                .map(OutageCodec::write))
+        return Stream.concat(write("failure", log.all(), base.all()), write("risk", log.risks(), base.risks()))
                 .toList();
     }
 
-    private static FailureLog failures(Element root, FailureLog base) {
-        Set<Long> dropped = root.children("dropped-failure")
-                .map(e -> number(e, "call"))
-                .collect(Collectors.toCollection(TreeSet::new));
-        return new FailureLog(Stream.concat(
-                        base.only(failure -> !dropped.contains(failure.call())).all().stream(),
-                        root.children("failure").map(OutageCodec::failure))
-                .toList());
+    private static Stream<Element> write(String name, List<FailureLog.Failure> list, List<FailureLog.Failure> base) {
+        Set<FailureLog.Failure> now = Set.copyOf(list);
+        Set<FailureLog.Failure> was = Set.copyOf(base);
+        return Stream.concat(
+                base.stream()
+                        .filter(failure -> !now.contains(failure))
+                        .map(failure ->
+                                StoredXml.of("dropped-" + name, "call", failure.call(), "of", failure.resource())),
+                list.stream().filter(failure -> !was.contains(failure)).map(failure -> write(name, failure)));
     }
 
-    private static Element write(FailureLog.Failure failure) {
-        return StoredXml.of("failure", "call", failure.call(), "at", failure.at(), "node", failure.node())
+    private static FailureLog failures(Element root, FailureLog base) {
+        return new FailureLog(failures("failure", root, base.all()), failures("risk", root, base.risks()));
+    }
+
+    private static List<FailureLog.Failure> failures(String name, Element root, List<FailureLog.Failure> base) {
+        Set<String> dropped = root.children("dropped-" + name)
+                .map(e -> number(e, "call") + " " + need(e, "of"))
+                .collect(Collectors.toCollection(TreeSet::new));
+        return Stream.concat(
+                        base.stream().filter(failure -> !dropped.contains(failure.call() + " " + failure.resource())),
+                        root.children(name).map(OutageCodec::failure))
+                .toList();
+    }
+
+    private static Element write(String name, FailureLog.Failure failure) {
+        return StoredXml.of(name, "call", failure.call(), "at", failure.at(), "node", failure.node())
                 .with("resource", failure.resource().value())
                 .with("operation", failure.operation())
                 .with("status", failure.status().name())

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.systole.api.agent.ResourceAgent;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -65,17 +66,18 @@ public final class OutageRecorder {
     /** Takes the states before and after {@code Applier} has applied the entry. */
     public static ClusterState record(
             ClusterState before, ClusterState after, Position position, Entry entry, EntryStamp stamp) {
-        return after.withOutages(new OutageRecorder(before, after, entry, stamp).next(position.term()));
+        return after.withOutages(new OutageRecorder(before, after, entry, stamp).next(position));
     }
 
-    private OutageHistory next(long term) {
-        stamp.monotonicMillis().ifPresent(monotonic -> followClock(term, stamp.millis() - monotonic));
+    private OutageHistory next(Position position) {
+        stamp.monotonicMillis().ifPresent(monotonic -> followClock(position.term(), stamp.millis() - monotonic));
         if (!history.isRecording() || !after.resolvesLike(before)) {
             findReconfigured();
         }
         findChangedRecords();
         if (entry instanceof Entry.Results results && before.level() >= LogLevel.FAILURE_HISTORY) {
             recordFailures(results.node());
+            recordRisks(position.index(), results);
         }
         if (loss().isPresent()) {
             history.services().stream()
@@ -99,6 +101,14 @@ public final class OutageRecorder {
                 .sorted(Comparator.comparingLong(FailureLog.Failure::call))
                 .forEach(failure ->
                         history = history.withFailures(history.failures().with(failure)));
+    }
+
+    /** Also of a result that the state machine has dropped as outdated, because the damage remains. */
+    private void recordRisks(long index, Entry.Results entry) {
+        entry.results().stream()
+                .filter(result -> result.reason().startsWith(ResourceAgent.Result.DATA_AT_RISK))
+                .map(result -> FailureLog.Failure.of(index, entry, result))
+                .forEach(risk -> history = history.withFailures(history.failures().withRisk(risk)));
     }
 
     /** One term has one leader process, so its monotonic clock shows whether the cluster time has jumped. */

@@ -560,6 +560,25 @@ class OutageRecorderTest {
     }
 
     @Test
+    void theLatestRiskToDataOutlastsFailuresItsNodeAndASnapshot() {
+        story.monitor("web", "n2", 190, "data at risk: full").monitor("every", "n2", 190, "no data at risk: ");
+        WorkerView sent = new WorkerView(cluster.state(), N1, Optional.empty());
+        ClusterState copy = WorkerViewCodec.apply(ClusterState.empty(), WorkerViewCodec.encode(sent, Optional.empty()));
+        story.monitor("web", "n2", 0, "data at risk: error");
+        for (int crash = 0; crash < FailureLog.MAX_FAILURES + 5; crash++) {
+            story.monitor("web", "n2", 7).run("stop", "web", "n2", 100).run("start", "web", "n2", 100);
+        }
+        WorkerView next = new WorkerView(cluster.state(), N1, Optional.of(sent));
+        copy = WorkerViewCodec.apply(copy, WorkerViewCodec.encode(next, Optional.of(sent)));
+
+        cluster.joined("n2", life("n2", 2, 2)).restored();
+
+        List<FailureLog.Failure> risks = story.history().failures().risks();
+        assertThat(risks).map(FailureLog.Failure::reason).containsExactly("data at risk: error");
+        assertThat(copy.outages().failures().risks()).isEqualTo(risks);
+    }
+
+    @Test
     void aCrashLoopDisplacesOnlyItsOwnFailuresAlsoOnAWorker() {
         story.monitor("every", "n2", 7);
         WorkerView sent = new WorkerView(cluster.state(), N1, Optional.empty());

@@ -72,6 +72,10 @@ final class OutageStory {
     }
 
     OutageStory monitor(String resource, String node, int rc) {
+        return monitor(resource, node, rc, "");
+    }
+
+    OutageStory monitor(String resource, String node, int rc, String reason) {
         ResourceId id = new ResourceId(resource);
         NodeRecord record = cluster.node(node);
         Entry.Result result = new Entry.Result(
@@ -82,7 +86,7 @@ final class OutageStory {
                 false,
                 OperationRecord.Ended.DONE,
                 rc,
-                "",
+                reason,
                 "",
                 5);
         cluster.apply(new Entry.Results(record.node(), record.incarnation().orElseThrow(), List.of(result), 100));
