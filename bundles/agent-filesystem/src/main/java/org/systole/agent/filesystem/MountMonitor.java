@@ -124,11 +124,11 @@ final class MountMonitor {
         }
         Result result =
                 SanPaths.of(call, source).map(state -> judge(state, mount)).orElseGet(call.steps()::ok);
-        return warning.isPresent()
-                        && result.status() == Status.OK
-                        && !call.settings().request().probe()
-                ? call.steps().end(Status.DEGRADED, subject + warning.get())
-                : result;
+        if (result.status() != Status.OK || call.settings().request().probe()) {
+            return result;
+        }
+        warning = warning.isPresent() ? warning.map(subject::concat) : new IoQueueing(call).shortfall(source);
+        return warning.map(text -> call.steps().end(Status.DEGRADED, text)).orElse(result);
     }
 
     private boolean mustBeWritable(Mount mount) {

@@ -65,7 +65,7 @@ final class MountValidation {
             return call.steps().end(Status.NOT_INSTALLED, "the program mount is missing; install util-linux (mount)");
         }
         if (!ofHost) {
-            return call.steps().ok();
+            return source.isRefused() ? call.steps().ok() : queueing(call, source.value());
         }
         if (source.isRefused()) {
             return call.steps().refused(source);
@@ -74,8 +74,16 @@ final class MountValidation {
         if (missing.isPresent()) {
             return call.steps().end(Status.NOT_INSTALLED, missing.get());
         }
-        return source.value().kind() == Source.Kind.BLOCK
+        Result disk = source.value().kind() == Source.Kind.BLOCK
                 ? new DiskCheck(call, source.value()).check(table)
                 : call.steps().ok();
+        return disk.status() == Status.OK ? queueing(call, source.value()) : disk;
+    }
+
+    private static Result queueing(Call call, Source source) throws InterruptedException {
+        return new IoQueueing(call)
+                .shortfall(source)
+                .map(reason -> call.steps().end(Status.INVALID_PARAMETER, reason))
+                .orElseGet(call.steps()::ok);
     }
 }

@@ -17,6 +17,9 @@ import org.systole.support.Pvfs2Setting;
 
 /** Derives the resources of PVFS2 servers from the file system's configuration. */
 final class Pvfs2Layout {
+    /** By then the cluster has killed the server: the disk's monitor takes up to 80 s, and the server's stop 30 s. */
+    private static final int QUEUE_SECONDS = 120;
+
     private final String file;
     private final Pvfs2Configuration settings;
     private final ServerPlacement placement;
@@ -101,6 +104,7 @@ final class Pvfs2Layout {
         if (!createStorage && !disk.isForMetadata()) {
             arguments.add("options=sync");
         }
+        arguments.addAll(List.of("meta", "io-queue-seconds=" + QUEUE_SECONDS));
         return member(group, disk.isForMetadata() ? "metadata" : "disk", "ocf:heartbeat:Filesystem", arguments)
                 + " op monitor interval=20s timeout=60s OCF_CHECK_LEVEL=20";
     }

@@ -65,7 +65,7 @@ class Pvfs2LayoutTest {
                         "ip=10.0.0.102",
                         "directory=/san/b/fs ",
                         "san_paths=auto",
-                        "options=sync",
+                        "options=sync meta io-queue-seconds=120",
                         "OCF_CHECK_LEVEL=20",
                         "failure-timeout=120s",
                         "pvfs2-b prefers node2");

@@ -217,7 +217,10 @@ public final class LocalCheck implements NodeServices.Service, AutoCloseable {
             return Optional.empty();
         }
         // What the built-in agents would conclude from a clone's attributes is checked with the configuration.
-        Map<String, String> meta = new TreeMap<>(byProgram.test(question.agent()) ? question.meta() : Map.of());
+        Map<String, String> meta = new TreeMap<>(question.meta());
+        if (!byProgram.test(question.agent())) {
+            meta.keySet().removeIf(name -> name.startsWith("clone") || name.equals("globally_unique"));
+        }
         meta.put("name", Operation.VALIDATE.key());
         meta.put("interval", "0");
         meta.put("timeout", String.valueOf(left.toMillis()));
