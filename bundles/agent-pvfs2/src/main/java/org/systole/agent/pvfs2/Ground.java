@@ -38,9 +38,11 @@ final class Ground {
     }
 
     /** Why the server must not start; empty when it may, and its storage is there then. */
-    Optional<String> trouble(Command create, Deadline deadline) throws InterruptedException {
+    Optional<String> trouble(Command create, LmdbCheck lmdb, Deadline deadline) throws InterruptedException {
         Optional<String> address = steps.take("check the address", this::addressTrouble);
-        return address.isPresent() ? address : steps.take("check the storage", () -> storageTrouble(create, deadline));
+        return address.isPresent()
+                ? address
+                : steps.take("check the storage", () -> storageTrouble(create, lmdb, deadline));
     }
 
     private Optional<String> addressTrouble() throws InterruptedException {
@@ -64,7 +66,8 @@ final class Ground {
                         + " ordering and colocation constraints");
     }
 
-    private Optional<String> storageTrouble(Command create, Deadline deadline) throws InterruptedException {
+    private Optional<String> storageTrouble(Command create, LmdbCheck lmdb, Deadline deadline)
+            throws InterruptedException {
         Optional<String> unfinished =
                 onDisk(() -> new UnfinishedStorage(server).setAside(settings.mayCreateStorage()), deadline);
         if (unfinished.isPresent()) {
@@ -99,7 +102,7 @@ final class Ground {
         Optional<String> used = Bounded.run(deadline.within(LOOK_LIMIT).left(), () -> contents(storage))
                 .orElse(Optional.of("cannot tell in time whether the disk of " + server.data() + " is empty"));
         if (used.isEmpty() && settings.mayCreateStorage()) {
-            return create(create, deadline);
+            return create(create, lmdb, deadline);
         }
         return Optional.of("there is no storage space in " + server.data()
                 + used.map(reason -> ", and " + reason)
@@ -124,12 +127,17 @@ final class Ground {
     }
 
     /** The marker reaches the disk before the storage space does, and leaves it before the server starts. */
-    private Optional<String> create(Command create, Deadline deadline) throws InterruptedException {
+    private Optional<String> create(Command create, LmdbCheck lmdb, Deadline deadline) throws InterruptedException {
         UnfinishedStorage unfinished = new UnfinishedStorage(server);
-        Optional<String> trouble = onDisk(unfinished::mark, deadline);
+        String program = create.words().getFirst();
+        Optional<String> trouble = lmdb.refusal(program);
+        trouble = trouble.isPresent() ? trouble : onDisk(unfinished::mark, deadline);
         trouble = trouble.isPresent() ? trouble : flush(deadline, server.metadata());
         trouble = trouble.isPresent() ? trouble : runCreation(create, deadline);
-        trouble = trouble.isPresent() ? trouble : onDisk(unfinished::unmark, deadline);
+        Supplier<Optional<String>> complete = () -> lmdb.refusal(program, server)
+                .map(refusal -> unfinished.discard().orElse(refusal))
+                .or(unfinished::unmark);
+        trouble = trouble.isPresent() ? trouble : onDisk(complete, deadline);
         return trouble.isPresent() ? trouble : flush(deadline, server.metadata());
     }
 

@@ -3,21 +3,25 @@ package org.systole.agent.pvfs2;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
 import org.systole.agent.pvfs2.ProtocolCheck.Outcome;
 import org.systole.agent.pvfs2.ProtocolCheck.Verdict;
 import org.systole.agent.pvfs2.ServerFinder.Server;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.api.agent.SharedConfiguration;
+import org.systole.api.agent.ShowsLife;
 import org.systole.api.agent.Steps;
+import org.systole.api.linux.ProcessId;
 import org.systole.api.linux.ProcessTable.Stat;
 import org.systole.api.process.Command;
 import org.systole.api.process.Deadline;
@@ -29,7 +33,7 @@ import org.systole.support.Pvfs2Programs;
  * it completely. It takes the parameters of the founding project's script, and none of that script's shortcuts.
  */
 @Component(service = ResourceAgent.class, property = ResourceAgent.TYPE + "=ocf:external:PVFS2")
-public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
+public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration, ShowsLife {
     private static final String NO_SERVERCONFIG =
             "serverconfig is for PVFS2 up to 2.6, and the server on this node does not accept a second file; set"
                     + " alias to the server's Alias in fsconfig instead";
@@ -51,6 +55,9 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
 
     private final Machine machine;
 
+    /** Of the servers that run, by pid file. After an update of the bundle, the next monitor creates them again. */
+    private final Map<String, StorageGuard> guards = new ConcurrentHashMap<>();
+
     @Activate
     public Pvfs2Agent() {
         this(Machine.local());
@@ -58,6 +65,26 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
 
     Pvfs2Agent(Machine machine) {
         this.machine = machine;
+    }
+
+    @Deactivate
+    void deactivate() {
+        guards.values().forEach(StorageGuard::close);
+    }
+
+    /** A pause makes the monitor run, so that the status shows it at once. */
+    @Override
+    public BooleanSupplier signOfLife(Request request) {
+        StorageGuard guard = guards.get(Settings.lookingFor(request).pidFile());
+        return () -> guard == null || !guard.hasPaused();
+    }
+
+    private StorageGuard guard(Call call, ServerConfig config, ProcessId server) {
+        return guards.compute(
+                call.settings().pidFile(),
+                (_, known) -> known != null && known.guards(server)
+                        ? known
+                        : new StorageGuard(machine, call.settings(), config, server));
     }
 
     @Override
@@ -140,21 +167,30 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
             return noCheckProgram(settings);
         }
         Optional<String> trouble = new Ground(machine, settings, server, file.value(), call.addresses(), call.steps())
-                .trouble(create(program.get(), settings), call.deadline());
+                .trouble(create(program.get(), settings), new LmdbCheck(call.request()), call.deadline());
         trouble = trouble.or(() -> finder.portHolder()
                 .map(holder -> "port " + server.port() + " of " + server.host() + " is in use by " + holder
                         + "; stop it first"));
         if (trouble.isPresent()) {
             return call.steps().failed(trouble.get());
         }
-        if (new SynchronousWrites(machine, server, file.value(), call.request())
-                .enableIfEmpty(call.deadline().left().dividedBy(8))) {
-            call.steps().note("made the writes of file data synchronous");
-        }
+        Duration limit = call.deadline().left().dividedBy(4);
+        new SynchronousWrites(machine, server)
+                .ensure(call.request(), true, call.deadline().within(limit))
+                .ifPresent(call.steps()::note);
+        boolean atReserve = SpaceWatch.measure(server, SpaceLeft.configuredReserve(call.request()), limit).stream()
+                .anyMatch(SpaceLeft::isAtReserve);
         new LoadedConfiguration(settings).remove();
-        Result result = new ServerStart(machine, finder, check(call, server), server, pidFile(settings), call.steps())
-                .start(launch(program.get(), settings), call.deadline());
+        ServerStart start =
+                new ServerStart(machine, finder, check(call, server), server, pidFile(settings), call.steps());
+        Result result = atReserve
+                ? start.startPaused(launch(program.get(), settings), settings, call.deadline())
+                : start.start(launch(program.get(), settings), call.deadline());
         if (result.status() == Status.OK) {
+            pidFile(settings)
+                    .named()
+                    .flatMap(finder::at)
+                    .ifPresent(started -> guard(call, server, started.id()).beginWatching(call.request()));
             saveLoadedFile(settings, file.value(), finder);
         }
         return result;
@@ -188,8 +224,20 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
 
     private Result stop(Call call) throws InterruptedException {
         Settings settings = call.settings();
-        ServerFinder finder = finder(call, ConfigReader.find(settings, ConfigReader.current(settings)));
+        Checked<ServerConfig> config = ConfigReader.find(settings, ConfigReader.current(settings));
+        ServerFinder finder = finder(call, config);
         List<Server> servers = finder.find();
+        if (!servers.isEmpty() && !config.isRefused()) {
+            guard(call, config.value(), servers.getFirst().id());
+        }
+        Result result = end(call, finder, servers);
+        try (StorageGuard guard = guards.remove(settings.pidFile())) {
+            return guard == null ? result : guard.withLastErrors(result, call.deadline());
+        }
+    }
+
+    private Result end(Call call, ServerFinder finder, List<Server> servers) throws InterruptedException {
+        Settings settings = call.settings();
         if (!servers.isEmpty()) {
             Deadline endBy = call.deadline().earlierBy(call.deadline().left().dividedBy(20));
             Optional<String> remaining = new ServerEnd(machine.processes(), call.steps()).end(servers, endBy);
@@ -204,6 +252,7 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
             }
         }
         new LoadedConfiguration(settings).remove();
+        ServerPause.forget(settings);
         if (pidFile(settings).removeStale()) {
             call.steps().note("removed the stale pid file " + settings.pidFile());
         }
@@ -240,19 +289,9 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
                     .failed(settings.name() + " (process " + servers.get(0).id()
                             + ") is running, but cannot be checked: " + why.reason());
         }
-        Result answer = ask(call, check(call, config.value()), servers.get(0));
-        return answer.status() == Status.OK ? withWarnings(call, config.value(), file.value()) : answer;
-    }
-
-    private Result withWarnings(Call call, ServerConfig server, FsConfig file) throws InterruptedException {
-        Duration limit = call.deadline().left().dividedBy(5);
-        List<String> warnings = new ArrayList<>();
-        SpaceLeft.warning(server, call.settings().freePercentage(), limit).ifPresent(warnings::add);
-        LmdbCheck.warning(server, call.request(), limit).ifPresent(warnings::add);
-        new SynchronousWrites(machine, server, file, call.request())
-                .warning(limit)
-                .ifPresent(warnings::add);
-        return warnings.isEmpty() ? call.steps().ok() : call.steps().end(Status.DEGRADED, String.join(". ", warnings));
+        StorageGuard.Query query = () -> ask(call, check(call, config.value()), servers.get(0));
+        return guard(call, config.value(), servers.get(0).id())
+                .monitor(call.request(), file.value(), finder, query, call.steps(), call.deadline());
     }
 
     /** One refusal is not believed: connecting is tried for half a second only, which one lost packet can spoil. */
@@ -292,6 +331,14 @@ public final class Pvfs2Agent implements ResourceAgent, SharedConfiguration {
     }
 
     private Result validate(Call call) throws InterruptedException {
+        // The parameter create_storage does not tell that the storage is new.
+        Optional<String> lmdb = machine.programs()
+                .server(call.settings().serverPath())
+                .filter(_ -> Settings.initializes(call.request()))
+                .flatMap(new LmdbCheck(call.request())::refusal);
+        if (lmdb.isPresent()) {
+            return call.steps().end(Status.INVALID_PARAMETER, lmdb.get());
+        }
         Checked<ServerConfig> config = ConfigReader.read(call.settings(), ConfigReader.current(call.settings()));
         if (config.isRefused()) { // the file may be the one that is still to be corrected
             return call.steps()

@@ -81,7 +81,7 @@ record Settings(
                     "storage_free",
                     "5",
                     "the monitor reports degraded when less than this percentage of the storage's file system"
-                            + " is free; 0 disables the check"),
+                            + " is free above the reserve; 0 disables the warning"),
             Parameter.optional(
                     "fsconfig_version",
                     "",
@@ -104,13 +104,15 @@ record Settings(
                 request.parameter("fsname"),
                 request.parameter("server_path"),
                 request.parameter("check_path"),
-                Booleans.isTrue(request.meta().getOrDefault("pvfs2_initialize", ""))
-                        ? "yes"
-                        : request.parameter("create_storage"),
+                initializes(request) ? "yes" : request.parameter("create_storage"),
                 normal(request.parameter("storage_mount")),
                 normal(request.parameter("metadata_mount")),
                 request.parameter("storage_free"),
                 relativePaths);
+    }
+
+    static boolean initializes(Request request) {
+        return Booleans.isTrue(request.meta().getOrDefault("pvfs2_initialize", ""));
     }
 
     private static String normal(String path) {

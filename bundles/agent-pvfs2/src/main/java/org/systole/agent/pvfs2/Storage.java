@@ -135,6 +135,20 @@ record Storage(boolean data, boolean metadata, List<Path> places) {
                 .toList();
     }
 
+    /** The mount of a directory, unless the system uses the same file system. Blocks on the disk. */
+    static Optional<Mount> ownMount(String directory, MountTable table) {
+        return table.holding(real(Path.of(directory)).toString())
+                .filter(mount ->
+                        table.ofDevice(mount.device()).stream().noneMatch(other -> SYSTEM.contains(other.point())));
+    }
+
+    static List<Mount> ownMounts(ServerConfig server, MountTable table) {
+        return Stream.of(server.data(), server.metadata())
+                .flatMap(directory -> ownMount(directory, table).stream())
+                .distinct()
+                .toList();
+    }
+
     boolean isWhole() {
         return data && metadata;
     }

@@ -55,6 +55,24 @@ final class UnfinishedStorage {
         }
     }
 
+    /** Removes what has just been created, before any server has used it. */
+    Optional<String> discard() {
+        try {
+            for (Path directory : List.of(data, metadata)) {
+                for (Path entry : created(directory)) {
+                    try (Stream<Path> files = Files.walk(entry)) {
+                        for (Path file : files.toList().reversed()) {
+                            Files.delete(file);
+                        }
+                    }
+                }
+            }
+        } catch (IOException | UncheckedIOException e) {
+            return Optional.of("the refused storage space could not be removed: " + e);
+        }
+        return unmark();
+    }
+
     /** Moves the remains of an interrupted creation aside, so that it can be repeated. Nothing is deleted. */
     Optional<String> setAside(boolean mayCreate) {
         if (!Files.exists(marker)) {

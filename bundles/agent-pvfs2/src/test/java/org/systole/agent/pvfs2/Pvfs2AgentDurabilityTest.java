@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.process.Command;
@@ -16,98 +19,145 @@ import org.systole.api.process.CommandRunner;
 import org.systole.testkit.AgentCalls;
 import org.systole.testkit.NeedsRoot;
 
-/** The agent with a storage space on ext4. */
-@NeedsRoot
+/** What the agent does so that a storage space survives a power cut. */
+@NeedsRoot(programs = {"mkfs.ext4", "mkfs.xfs", "mkfs.btrfs"})
 class Pvfs2AgentDurabilityTest {
     @TempDir
     Path dir;
 
+    private ServerDisk disk;
     private StandIn server;
-    private Path fileData;
 
-    @BeforeEach
-    void mountADisk() throws Exception {
-        server = new StandIn(dir);
-        fileData = server.data().resolve("00001267/bstreams");
-        shell("mkdir san; truncate -s 32M disk; mkfs.ext4 -q disk; mount -o loop disk san");
+    private void mount(String type) throws Exception {
+        disk = new ServerDisk(dir, type);
+        server = disk.server;
     }
 
     @AfterEach
     void unmount() throws Exception {
-        server.close();
-        shell("umount -l san");
+        disk.remove();
     }
 
-    private String shell(String script) throws InterruptedException {
-        Command.Completed completed = Command.of("bash", "-ec", "cd \"$0\"; " + script, server.dir.toString())
-                .run(StandIn.LONG);
-        assertThat(completed.ok()).as(completed.summary()).isTrue();
-        return completed.out();
-    }
-
-    private AgentCalls calls() {
-        return server.calls()
-                .without("storage_mount")
-                .with("create_storage", "yes")
-                .withMeta("pvfs2_accept_cached_writes", "false");
-    }
-
-    private void startWithExistingData() throws Exception {
+    private void makeExistingData() throws Exception {
         server.makeStorage();
-        Files.createFile(fileData.resolve("00000000/old"));
-        assertThat(calls().start().reason()).isEmpty();
+        Files.createFile(disk.fileData.resolve("00000000/old"));
+    }
+
+    /** Whether a write has reached the disk when it returns: the kernel then has given the file its blocks. */
+    private boolean isSynchronous(String name) throws Exception {
+        Path file = Files.write(disk.fileData.resolve("00000000/" + name), new byte[300_000]);
+        return !disk.shell("filefrag -v " + file).contains("delalloc");
+    }
+
+    private boolean isMountedSynchronously() throws Exception {
+        return disk.shell("findmnt -no FS-OPTIONS san").matches("(?s).*\\bsync\\b.*");
+    }
+
+    private AgentCalls callsWhere(String program, int exit, boolean timedOut) {
+        Machine local = Machine.local();
+        CommandRunner commands = (command, limit) -> command.toString().startsWith(program)
+                ? new Command.Completed(List.of(program), exit, "", "", timedOut, limit)
+                : local.commands().run(command, limit);
+        return new AgentCalls(
+                new Pvfs2Agent(
+                        new Machine(local.processes(), local.mounts(), commands, local.programs(), local.ticker())),
+                disk.calls().parameters());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ext4, false", "xfs, false", "btrfs, true"})
+    void theFilesOfANewStorageSpaceAreSynchronous(String type, boolean needsMountOption) throws Exception {
+        mount(type);
+
+        assertThat(disk.calls().start().reason()).isEmpty();
+
+        assertThat(isSynchronous("new")).isTrue();
+        assertThat(isMountedSynchronously()).isEqualTo(needsMountOption);
+        assertThat(disk.calls().monitor().reason()).isEmpty();
+        assertThat(disk.fileData.resolve(".systole-probe")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ext4, true", "xfs, chattr +S san/data/*/bstreams", "btrfs, chattr -R +S san/data"})
+    void theMonitorMakesARunningServerSynchronous(String type, String earlierRemedy) throws Exception {
+        mount(type);
+        makeExistingData();
+        disk.shell(earlierRemedy);
+        AgentCalls accepting = disk.calls().withMeta("pvfs2_accept_cached_writes", "true");
+        assertThat(accepting.start().reason()).isEmpty();
+        assertThat(accepting.monitor().status()).isEqualTo(Status.OK);
+        assertThat(disk.calls().probe().reason()).contains("not written synchronously");
+        assertThat(isSynchronous("cached")).isFalse();
+        long pid = server.onlyPid();
+
+        assertThat(disk.calls().monitor().reason()).isEmpty();
+
+        assertThat(isSynchronous("old")).isTrue();
+        assertThat(isSynchronous("new")).isTrue();
+        assertThat(server.onlyPid()).isEqualTo(pid);
     }
 
     @Test
-    void theFilesOfANewStorageSpaceAreSynchronous() throws Exception {
-        assertThat(calls().start().reason()).isEmpty();
+    void existingFilesWithTheAttributeNeedNoMountOption() throws Exception {
+        mount("ext4");
+        makeExistingData();
+        disk.shell("chattr -R +S " + disk.fileData);
 
-        Path file = Files.createFile(fileData.resolve("00000000/new"));
+        assertThat(disk.calls().start().reason()).isEmpty();
 
-        assertThat(shell("lsattr " + file)).matches("\\S*S\\S* .*\n");
-        assertThat(calls().monitor().status()).isEqualTo(Status.OK);
-    }
-
-    @Test
-    void existingDataIsReportedUntilTheRemedyIsApplied() throws Exception {
-        startWithExistingData();
-
-        Result warned = calls().monitor();
-
-        assertThat(warned.status()).isEqualTo(Status.DEGRADED);
-        assertThat(calls().withMeta("pvfs2_accept_cached_writes", "true")
-                        .monitor()
-                        .status())
-                .isEqualTo(Status.OK);
-        shell("chattr +S " + fileData);
-        assertThat(calls().monitor().status()).as("after an interrupted remedy").isEqualTo(Status.DEGRADED);
-        shell(warned.reason().replaceFirst(".*on this node, run: ([^(]*).*", "$1"));
-        assertThat(calls().monitor().status()).isEqualTo(Status.OK);
-    }
-
-    @Test
-    void aSynchronousMountIsEnough() throws Exception {
-        startWithExistingData();
-
-        shell("mount -o remount,sync san");
-
-        assertThat(calls().monitor().status()).isEqualTo(Status.OK);
+        assertThat(isMountedSynchronously()).isFalse();
     }
 
     @Test
     void reportsEveryWarningAtOnce() throws Exception {
-        startWithExistingData();
-        shell("install -D /dev/null san/meta/keyval.db/data.mdb");
+        mount("ext4");
+        makeExistingData();
+        disk.shell("install -D /dev/null san/meta/keyval.db/data.mdb");
+        AgentCalls calls = callsWhere("mount", 32, false);
 
-        assertThat(calls().monitor().reason()).contains("LMDB", "chattr");
+        assertThat(calls.start().reason()).isEmpty();
+
+        assertThat(calls.monitor().reason()).contains("LMDB", "mount it with the option sync");
+    }
+
+    @Test
+    void aProgramWithLmdbCreatesNothingUnlessThatIsAccepted() throws Exception {
+        mount("ext4");
+        Path program = Files.copy(
+                StandIn.PROGRAMS.resolve("pvfs2-server"),
+                server.dir.resolve("pvfs2-server"),
+                StandardCopyOption.COPY_ATTRIBUTES);
+        Files.writeString(program, "# mdb_env_open\n", StandardOpenOption.APPEND);
+        AgentCalls calls = disk.calls().with("server_path", program.toString());
+
+        assertThat(calls.validate().status()).as("the storage may exist").isEqualTo(Status.OK);
+        assertThat(calls.withMeta("pvfs2_initialize", "true").validate().status())
+                .isEqualTo(Status.INVALID_PARAMETER);
+        assertThat(calls.start().reason()).contains("may not create", "pvfs2-accept-lmdb=true");
+        assertThat(disk.shell("ls san")).isEqualTo("lost+found\n");
+
+        assertThat(calls.withMeta("pvfs2_accept_lmdb", "true").start().reason()).isEmpty();
+    }
+
+    @Test
+    void lmdbBehindAScriptIsRefusedAndLeavesNoStorage() throws Exception {
+        mount("ext4");
+        server.fault("lmdb", "1");
+
+        assertThat(disk.calls().start().reason()).contains("may not create", "LMDB");
+
+        assertThat(disk.shell("find san -type f")).isEmpty();
+        server.fault("lmdb", "0");
+        assertThat(disk.calls().start().reason()).isEmpty();
     }
 
     @Test
     void doesNotHideAStorageSpaceInASubdirectory() throws Exception {
+        mount("ext4");
         server.makeStorage();
-        shell("mkdir san/san; mv san/data san/meta san/san");
+        disk.shell("mkdir san/san; mv san/data san/meta san/san");
 
-        Result result = calls().start();
+        Result result = disk.calls().start();
 
         assertThat(result.reason()).contains("is not empty").endsWith("mount the disk at " + server.dir);
         assertThat(server.data()).doesNotExist();
@@ -115,28 +165,23 @@ class Pvfs2AgentDurabilityTest {
 
     @Test
     void lostFileDataFailsTheStart() throws Exception {
+        mount("ext4");
         server.makeStorage();
-        shell("rm -r " + fileData);
+        disk.shell("rm -r " + disk.fileData);
 
-        assertThat(calls().start().reason()).contains("file data of the storage space is lost", fileData.toString());
+        assertThat(disk.calls().start().reason())
+                .contains("file data of the storage space is lost", disk.fileData.toString());
         assertThat(server.pids()).isEmpty();
     }
 
     @Test
-    void anAttributeThatCannotBeListedInTimeIsSetAndReported() throws Exception {
-        Machine local = Machine.local();
-        CommandRunner slow = (command, limit) -> command.toString().startsWith("lsattr")
-                ? new Command.Completed(List.of("lsattr"), Command.Completed.KILLED, "", "", true, limit)
-                : local.commands().run(command, limit);
-        AgentCalls calls = new AgentCalls(
-                        new Pvfs2Agent(
-                                new Machine(local.processes(), local.mounts(), slow, local.programs(), local.ticker())),
-                        calls().parameters())
-                .withMeta("pvfs2_accept_cached_writes", "false");
+    void anAttributeThatCannotBeListedInTimeIsReported() throws Exception {
+        mount("ext4");
+        AgentCalls calls = callsWhere("lsattr", Command.Completed.KILLED, true);
 
         assertThat(calls.start().reason()).isEmpty();
 
         assertThat(calls.monitor().reason()).contains("cannot tell whether file data is written synchronously");
-        assertThat(shell("lsattr -d " + fileData)).matches("\\S*S\\S* .*\n");
+        assertThat(isSynchronous("new")).isTrue();
     }
 }

@@ -25,7 +25,7 @@ import org.systole.testkit.AgentCalls;
  * name are in one whose name has spaces. */
 final class StandIn implements AutoCloseable {
     static final Duration LONG = Duration.ofSeconds(30);
-    private static final Path PROGRAMS =
+    static final Path PROGRAMS =
             Path.of("../../testing/testkit/pvfs2-standin").toAbsolutePath().normalize();
 
     final Path dir;
@@ -114,6 +114,7 @@ final class StandIn implements AutoCloseable {
                                                 .holding(dir.toString())
                                                 .orElseThrow()
                                                 .point())))
+                .withMeta("pvfs2_reserve_mib", "0") // the machine's own disk may be nearly full
                 .withMeta("pvfs2_accept_cached_writes", "true"); // not every file system has the attribute
     }
 

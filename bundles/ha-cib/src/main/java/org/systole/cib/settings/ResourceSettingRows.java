@@ -21,7 +21,9 @@ final class ResourceSettingRows {
             failover-check | boolean | true | TargetCheckerTest#leavesAloneWhatCannotFailOverToTheNode | Whether the nodes that may take the resource over validate it in advance.
             pvfs2-initialize | boolean | false | QuickstartPageIT#oneCommandSetsUpFourPvfs2Servers | Whether a PVFS2 server may create its storage on an empty disk.
             pvfs2-accept-cached-writes | boolean | false | Pvfs2PowerCutIT#acknowledgedFilesSurviveOnlyWithSynchronousWrites | Whether a PVFS2 server may cache the writes of file data without a warning.
-            pvfs2-accept-lmdb | boolean | false | QuickstartPageIT#oneCommandSetsUpFourPvfs2Servers | Whether a PVFS2 server may use LMDB without a warning.
+            pvfs2-accept-lmdb | boolean | false | QuickstartPageIT#oneCommandSetsUpFourPvfs2Servers | Whether a PVFS2 server may create and use storage with LMDB without a refusal or a warning.
+            pvfs2-reserve-mib | count |  | Pvfs2StorageFaultsIT#aServerIsPausedBeforeItsDiskIsFull | The free space in MiB at which a PVFS2 server is paused; by default a tenth of its disk, at most 4096.
+            io-queue-seconds | count | 0 | IoQueueingTest#aDeviceThatFailsAtOnceIsRefusedAndReportedButStillStarts | For how long the multipath device of a file system must queue I/O while it has no path.
             ordered | boolean |  | scenarios/clone-ordered-gap.txt | Whether the members of a group (by default) or the instances of a clone (not by default) start one after the other.
             collocated | boolean | true | scenarios/group-not-collocated.txt | Whether the members of a group run on one node.
             clone-max | count |  | scenarios/promotable-scores.txt | The number of instances; by default the number of nodes.
