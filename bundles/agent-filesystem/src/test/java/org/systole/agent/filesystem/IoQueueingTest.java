@@ -47,8 +47,8 @@ class IoQueueingTest {
         Files.createSymbolicLink(Files.createDirectories(dir.resolve("sys/dev/block")).resolve(number), block);
         Machine machine = new Machine(
                 ProcessTable.local(),
-                () -> MountTable.parse(
-                        "21 1 8:1 / / rw - ext4 /dev/root rw\n40 21 " + number + " / /san rw - ext4 " + device + " rw\n"),
+                () -> MountTable.parse("21 1 8:1 / / rw - ext4 /dev/root rw\n40 21 " + number + " / /san rw - ext4 "
+                        + device + " rw\n"),
                 (command, _) -> new Command.Completed(command.words(), 0, output(command), "", false, Duration.ZERO),
                 Ticker.system(),
                 dir.resolve("sys"),

@@ -91,7 +91,7 @@ class ChangeCheckTest {
             if (request.parameters().containsKey("undeclared")) {
                 return metadata().refusal(request).orElseThrow();
             }
-            String mode = request.parameter("mode");
+            String mode = request.meta().getOrDefault("test_mode", request.parameter("mode"));
             if (!List.of("", "on", "off").contains(mode)) {
                 return new Result(
                         Status.INVALID_PARAMETER,
@@ -375,6 +375,17 @@ class ChangeCheckTest {
                                 .singleElement()
                                 .asString()
                                 .endsWith("old: unchecked: no view"));
+    }
+
+    @Test
+    void aBuiltInAgentLearnsOfItsMetaAttributes() throws Exception {
+        String primitive = """
+                <primitive id="db" class="ocf" provider="test" type="Native">
+                <meta_attributes id="db-m"><nvpair id="db-t" name="test-mode" value="odd"/></meta_attributes>
+                </primitive>
+                """;
+
+        assertThat(change(Operation.CREATE, primitive, false)).asString().contains("Nothing was changed", "mode=odd");
     }
 
     @Test
