@@ -110,6 +110,7 @@ public final class Pvfs2Benchmark {
     private void measureCost() throws InterruptedException, IOException {
         byte[] large = new byte[LARGE_MB * 1_000_000];
         new Random(1).nextBytes(large);
+        cuts.cacheWrites(); // or the agent would remount the disks
         for (int round = 0; round < ROUNDS; round++) {
             for (Map.Entry<String, String> mode : WRITE_MODES) {
                 cuts.onEachDisk(mode.getValue() + "; sync -f .");
