@@ -174,6 +174,7 @@ public final class StatusModel {
         all.addAll(input.reported());
         live.ifPresent(readiness ->
                 all.addAll(CompositeProblems.of(readiness.state().view().composites(), report, input.outages())));
+        all.addAll(new DataRisks(input.outages().failures(), acknowledgements).problems());
         live.ifPresent(readiness -> all.addAll(readiness.blockedResources()));
         live.ifPresent(readiness -> all.addAll(MissingSecrets.problems(readiness.state())));
         if (outage(all, unclean -> !WorkerDeclarations.registered(input.cib()).contains(unclean))
