@@ -3,6 +3,7 @@ package org.systole.boot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public interface NodePlugins {
     enum Origin {
         /** A file directly in the node's {@code deploy} directory. */
         LOCAL,
-        /** Stored by {@link NodePlugins#activate}. */
+        /** Stored by {@link NodePlugins#change}. */
         CLUSTER,
         /** Part of the distribution. */
         SHIPPED
@@ -40,7 +41,7 @@ public interface NodePlugins {
         STARTING,
         /** Not in use because another file with the same symbolic name takes precedence. This is no problem. */
         OVERRIDDEN,
-        /** Needs a package or capability that nothing provides. Retried when another plug-in is activated. */
+        /** Needs a package or capability that nothing provides. Retried when another plug-in changes. */
         UNRESOLVED,
         /** Its activation failed or exceeded the time limit. */
         FAILED,
@@ -111,7 +112,7 @@ public interface NodePlugins {
 
     /**
      * Calls the listener after each change of {@link #list}, on a thread of the launcher. The listener must return
-     * quickly, and must not call {@link #activate} or {@link #remove}.
+     * quickly, and must not call {@link #change} or {@link #dryRun}.
      */
     void addListener(Runnable listener);
 
@@ -122,43 +123,48 @@ public interface NodePlugins {
     Inspection inspect(Path jar);
 
     /**
-     * Makes a jar the cluster's version of its plug-in on this node, also if its version is lower than the present one.
-     * Blocks for about {@link #activationLimit} at most, once the changes requested earlier are done.
+     * Changes the cluster's plug-ins on this node as one set, and blocks until that has ended. Each jar becomes the
+     * cluster's version of its plug-in, also if its version is lower. A removed plug-in gives way to a shipped one of
+     * its name; calls in progress in it may finish later.
      *
-     * <p>On success, a copy is stored under {@code var/plugins} in place of the previous one, and is activated at each
-     * start of the node. On failure, nothing is stored, the previous version stays active, and only the outcome reports
-     * the cause. Repeating the call for the active jar succeeds and changes nothing. If a local plug-in overrides the
-     * jar, it is stored without being tried, and the call succeeds. A jar whose activation the process did not survive
-     * fails as quarantined, until {@link #remove} is called for its name.
+     * <p>On success, the copies under {@code var/plugins} are replaced at once, and are activated at each start of the
+     * node. On failure, nothing changes, and only the outcome reports the cause. A jar that is active already changes
+     * nothing, and one that a local plug-in overrides is stored without being tried. The jars of a change that the
+     * process did not survive fail as quarantined, until their names are removed or their quarantine is lifted.
      *
-     * @param jar of any file name; the caller may delete it afterwards
+     * @param jars of any file names; the caller may delete them afterwards
+     * @param removed symbolic names, which need not be installed
      */
-    Outcome activate(Path jar) throws InterruptedException;
+    Outcome change(Collection<Path> jars, Collection<String> removed) throws InterruptedException;
 
     /**
-     * Removes the cluster's version of a plug-in from this node; a shipped plug-in of that name becomes active again.
-     * Succeeds if there is none. Calls in progress in the plug-in may finish after this method returns.
+     * Checks that every bundle that {@link #change} would start can be resolved. Runs none of their code.
+     *
+     * @return on success, the message lists the other plug-ins that would be started again, and may be empty
      */
-    Outcome remove(String symbolicName) throws InterruptedException;
+    Outcome dryRun(Collection<Path> jars, Collection<String> removed) throws InterruptedException;
+
+    /** Lets the cluster's jars of this name be tried again, although the process has died during a change of them. */
+    void liftQuarantine(String symbolicName);
 
     /** How long the activation of one bundle may take. */
     Duration activationLimit();
 
-    /** Decides whether a bundle that has been activated may take over. Runs the code of plug-ins. */
+    /** Decides whether the bundles of a change may take over. Runs the code of plug-ins. */
     interface UpdateCheck {
         /**
-         * Returns why the bundle must not take over.
+         * Returns why they must not take over.
          *
-         * @param previous what the version that it replaces provides
-         * @param candidates its own services, which the core does not see yet
+         * @param previous what the replaced versions provide, or did before they were stopped
+         * @param candidates their own services, which the core does not see yet
          */
         Optional<String> refusal(List<Service> previous, Map<Service, Object> candidates) throws InterruptedException;
     }
 
     /**
-     * Applies the check to all later activations, except those of shipped plug-ins.
+     * Applies the check to all later changes.
      *
-     * @param isReady whether the check knows the configuration; a jar that was replaced before the start waits for that
+     * @param isReady whether the check knows the configuration; an update from before the start waits for that
      */
     void checkUpdatesWith(UpdateCheck check, BooleanSupplier isReady);
 

@@ -26,6 +26,9 @@ import org.systole.core.request.Caller;
 
 /** The terminal and the files of whoever started this process. */
 final class LocalTerminal implements Terminal, FolderView {
+    private static final int PART_BYTES = 1 << 18;
+
+    private InputStream opened = InputStream.nullInputStream();
     private final OutputStream out;
     private final OutputStream err;
     private final InputStream in;
@@ -98,14 +101,33 @@ final class LocalTerminal implements Terminal, FolderView {
         if (path.equals("-") || path.equals(PASSWORD)) {
             return limited(in.readNBytes(Frame.MAX_FILE + 1), "the standard input");
         }
+        if (path.equals(MORE)) {
+            return opened.readNBytes(PART_BYTES);
+        }
+        if (path.startsWith(OPEN)) {
+            return openForParts(path.substring(OPEN.length())).getBytes(StandardCharsets.US_ASCII);
+        }
+        try (InputStream stream = stream(path)) {
+            return limited(stream.readNBytes(Frame.MAX_FILE + 1), path);
+        }
+    }
+
+    /** Returns the size of a regular file. */
+    private String openForParts(String path) throws IOException {
+        if (!opened.equals(in)) {
+            opened.close();
+        }
+        opened = path.equals("-") ? in : stream(path);
+        return !path.equals("-") && Files.isRegularFile(Path.of(path)) ? String.valueOf(Files.size(Path.of(path))) : "";
+    }
+
+    private InputStream stream(String path) throws IOException {
         Path file = Path.of(path);
         try {
             if (Files.isDirectory(file)) {
                 throw new IOException(path + " is a directory, not a file.");
             }
-            try (InputStream stream = Files.newInputStream(file)) {
-                return limited(stream.readNBytes(Frame.MAX_FILE + 1), path);
-            }
+            return Files.newInputStream(file);
         } catch (NoSuchFileException e) {
             throw new IOException("File not found: " + path + ".", e);
         } catch (AccessDeniedException e) {

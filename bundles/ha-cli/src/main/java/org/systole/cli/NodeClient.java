@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Terminal;
 import org.systole.core.command.socket.Conversation;
 import org.systole.core.command.socket.Frame;
 import org.systole.support.CommandLines;
@@ -77,7 +78,7 @@ final class NodeClient {
         try {
             return new Frame(Frame.Kind.CONTENT, terminal.read(path));
         } catch (IOException e) {
-            return Frame.of(Frame.Kind.FAILED, sentence(path, e));
+            return Frame.of(Frame.Kind.FAILED, sentence(path.replaceFirst("^" + Terminal.OPEN, ""), e));
         }
     }
 

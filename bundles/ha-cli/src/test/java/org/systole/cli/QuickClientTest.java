@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.systole.core.command.forecast.PlanForecast;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.session.Session;
+import org.systole.core.command.session.Terminal;
 import org.systole.core.command.socket.CommandServer;
 import org.systole.core.command.socket.Conversation;
 import org.systole.core.command.socket.Frame;
@@ -323,6 +324,32 @@ class QuickClientTest {
         });
 
         assertThat(ended).isEqualTo(new Ended(9, text(bytes), "\0\u00FF"));
+    }
+
+    @Test
+    void aFileAndTheStandardInputAreSentInParts() throws Exception {
+        byte[] bytes = "0123456789".repeat(60_000).getBytes(StandardCharsets.US_ASCII);
+        Path large = Files.write(directory.resolve("large"), bytes);
+
+        Ended ended = both(bytes, (_, conversation) -> {
+            conversation.receive();
+            for (String path : List.of(large.toString(), "-")) {
+                conversation.send(Frame.of(Kind.READ, Terminal.OPEN + path));
+                byte[] part = ("size " + conversation.receive().text() + ":").getBytes(StandardCharsets.US_ASCII);
+                while (part.length > 0) {
+                    conversation.send(new Frame(Kind.OUT, part));
+                    conversation.send(Frame.of(Kind.READ, Terminal.MORE));
+                    part = conversation.receive().content();
+                }
+            }
+            conversation.send(Frame.of(Kind.READ, Terminal.OPEN + "none"));
+            conversation.send(new Frame(Kind.ERR, conversation.receive().content()));
+            conversation.send(new Frame(Kind.EXIT, new byte[4]));
+        });
+
+        assertThat(ended)
+                .isEqualTo(new Ended(
+                        0, "size 600000:" + text(bytes) + "size :" + text(bytes), "File not found: none."));
     }
 
     @Test

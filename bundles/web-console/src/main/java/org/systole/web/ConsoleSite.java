@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.systole.core.console.Accounts.Account;
 import org.systole.core.console.ClusterView.NodeView;
@@ -197,13 +198,15 @@ final class ConsoleSite implements WebServer.Site {
     }
 
     private Response ordered(Request request, Account account) throws IOException {
-        Screens.Runner runner = (words, input) -> console.run(logins.withRole(
-                new Console.Call(words, account.name(), "web", request.from().getHostAddress(), input)));
+        BiFunction<List<String>, String, Console.Call> calls = (words, input) -> logins.withRole(
+                new Console.Call(words, account.name(), "web", request.from().getHostAddress(), input));
+        Screens.Runner runner = (words, input) -> console.run(calls.apply(words, input));
         if (request.path().equals("/api/order")) {
             return order(request.form(), runner);
         }
         if (request.path().equals(PluginUpload.PATH)) {
-            return Response.json(OK, PluginUpload.answer(request, account.role() == Role.ADMINISTRATOR, runner));
+            boolean allowed = account.role() == Role.ADMINISTRATOR;
+            return Response.json(OK, PluginUpload.answer(request, allowed, console, words -> calls.apply(words, "")));
         }
         if (!Screens.isOpenTo(account, request.path())) {
             return says(FORBIDDEN, Screens.CLOSED);

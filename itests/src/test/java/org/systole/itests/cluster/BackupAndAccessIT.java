@@ -250,7 +250,7 @@ class BackupAndAccessIT {
         assertThat(output("node1", "curl -s -w %{http_code} -H \"Cookie: a=$(printf %0100000d 1)\" $C/"))
                 .contains("000");
         require("node1", "truncate -s 300M $B/deploy/huge.cfg");
-        awaitOutput("node1", "systole status", "huge.cfg is not used: it exceeds the limit");
+        awaitOutput("node1", "systole status", "huge.cfg is refused: it exceeds the limit");
         require("node1", "rm $B/deploy/huge.cfg");
         assertThat(cluster.pid("node1", "java")).isEqualTo(pid);
         assertThat(cluster.fencings()).isEmpty();

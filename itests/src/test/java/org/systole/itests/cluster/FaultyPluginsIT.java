@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.DemoBundle;
+import org.systole.itests.platform.SampleBundles;
+import org.systole.itests.platform.SetBundles;
 
 /** A site's agent, fencing driver and notifier misbehave in turn, on one cluster of three nodes with fencing. */
 @Tag("cluster")
@@ -40,6 +42,11 @@ class FaultyPluginsIT {
               </instance_attributes><operations>
               <op id="strip-monitor" name="monitor" interval="2s" timeout="5s" on-fail="ignore"/>
               </operations></primitive>'
+            """;
+    private static final String USERS = """
+            cd /var/tmp; systole plugin install users-1.jar demo.users.cfg lib-1.jar
+            systole resource create users ocf:demo:Users op monitor interval=1s
+            systole stonith create gateway fence_users pcmk_host_map=unused:1 op monitor interval=1s
             """;
     private static final String ALERT = """
             <alert id='pager' path='faulty'><meta_attributes id='pager-meta'>
@@ -62,7 +69,24 @@ class FaultyPluginsIT {
         }));
         cluster.require("node1", OBJECTS);
         cluster.configure("alerts", ALERT);
+        provideSets();
+        cluster.require("node1", USERS);
         cluster.awaitSettled();
+    }
+
+    private static void provideSets() throws IOException {
+        Path first = SetBundles.library(work, "1.0.0");
+        Path second = SetBundles.library(work, "2.0.0");
+        Map<String, Path> jars = Map.of(
+                "lib-1.jar", first,
+                "lib-2.jar", second,
+                "lib-throws.jar", new SampleBundles(work).library("1.2.0", "throw new IllegalStateException();"),
+                "users-1.jar", SetBundles.users(work, "1.0.0", first),
+                "users-2.jar", SetBundles.users(work, "2.0.0", second));
+        for (Map.Entry<String, Path> jar : jars.entrySet()) {
+            Files.copy(jar.getValue(), cluster.bed().inside("node1", "/var/tmp/" + jar.getKey()));
+        }
+        Files.writeString(cluster.bed().inside("node1", "/var/tmp/demo.users.cfg"), SetBundles.SETTINGS);
     }
 
     @AfterAll
@@ -86,7 +110,7 @@ class FaultyPluginsIT {
     })
     void faultIsReportedAndDisturbsNothing(String call, String fault, String problem) throws IOException {
         Map<String, List<Long>> before = processes();
-        List<String> daemons = daemons();
+        List<String> daemons = starts("daemon");
         setFault(call, fault, true);
         try {
             causeEvents(call, 3);
@@ -97,7 +121,35 @@ class FaultyPluginsIT {
         }
         awaitResumed(call);
         assertThat(processes()).isEqualTo(before);
-        assertThat(daemons()).isNotEmpty().isEqualTo(daemons);
+        assertThat(starts("daemon")).isNotEmpty().isEqualTo(daemons);
+    }
+
+    /** Each row has the jars, a line that overrides the working settings, and the cause. */
+    @ParameterizedTest
+    @CsvSource({
+        "'', directory = /tmp, it would break resource users: its monitor returns NOT_RUNNING",
+        "'', gateway = mistyped, it would break fence device gateway: its monitor fails: cannot reach ${gateway}",
+        "'', tries = 5s, NumberFormatException",
+        "lib-throws.jar, '', it would break resource users",
+        "lib-2.jar, '', it needs the package demo.lib in version 1.0.0 or later",
+        "users-2.jar, '', it needs the package demo.lib in version 2.0.0 or later",
+        "users-2.jar lib-2.jar, directory = /tmp, it would break resource users"
+    })
+    void faultySettingsLibraryOrSetIsRolledBack(String jars, String setting, String cause) {
+        String rows = "systole plugin list | grep -E '^demo.(lib|users)'";
+        String before = cluster.require("node1", rows);
+        List<String> starts = starts("users");
+
+        String said = cluster.run("node1", """
+                        cd /var/tmp; mkdir -p new; { cat demo.users.cfg; echo '%s'; } > new/demo.users.cfg
+                        systole plugin install %s %s
+                        """.formatted(setting, jars, setting.isEmpty() ? "" : "new/demo.users.cfg"))
+                .text();
+
+        assertThat(said).contains("was rolled back", cause).doesNotContain("mistyped");
+        assertThat(cluster.require("node2", rows)).isEqualTo(before);
+        assertThat(status("node1")).doesNotContain("demo.users", "demo.lib", "of users", "of gateway");
+        assertThat(starts("users")).isNotEmpty().isEqualTo(starts);
     }
 
     @ParameterizedTest
@@ -253,11 +305,11 @@ class FaultyPluginsIT {
         return cluster.members().stream().collect(Collectors.toMap(node -> node, node -> cluster.pids(node, "java")));
     }
 
-    /** The identity of each start of the service's daemon. */
-    private static List<String> daemons() {
+    /** The identity of each start of a resource. */
+    private static List<String> starts(String resource) {
         return cluster.require("node1", "cibadmin -Q -o status")
                 .lines()
-                .filter(line -> line.contains("operation_key=\"daemon_start_0\""))
+                .filter(line -> line.contains("operation_key=\"" + resource + "_start_0\""))
                 .toList();
     }
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.itests.platform.RolloutBundles;
+import org.systole.itests.platform.SetBundles;
 import org.systole.testbed.Bed;
 import org.systole.testbed.Programs;
 
@@ -154,15 +155,65 @@ class PlugInRolloutIT {
         awaitOutput("node1", "systole status", "HEALTHY");
         isShownEverywhere(first);
 
-        assertThat(run("node1", "truncate -s 17M /var/tmp/big.jar; systole plugin install /var/tmp/big.jar")
+        assertThat(run("node1", "truncate -s 129M /var/tmp/big.jar; systole plugin install /var/tmp/big.jar")
                         .text())
-                .contains("16 MiB");
+                .contains("128 MiB");
         assertThat(run("node1", "systole plugin install /var/lib/systole/ha.cf").text())
                 .contains("not a jar");
         assertThat(run("node1", "systole plugin remove " + RolloutBundles.NAME).text())
                 .contains("resource r0", "--yes");
         cluster.require("node1", "systole plugin remove --yes " + RolloutBundles.NAME);
         assertThat(cluster.require("node1", SHOW)).containsPattern("(node\\d .* absent .*\n){3}");
+    }
+
+    private void awaitSet(String version) {
+        awaitOutput(
+                "node3",
+                "systole plugin list",
+                "(?m)^demo.lib +%1$s .* active +all.*\ndemo.users +%1$s .* active +all".formatted(version));
+    }
+
+    @Test
+    void aLargeSetWithAMajorUpdateOfItsLibraryIsOneChangeAndOneRollback() throws Exception {
+        start("rollout-set", 3);
+        Path files = Files.createDirectories(bed.inside("node2", "/var/tmp/1"));
+        Path first = Files.copy(SetBundles.library(work, "1.0.0"), files.resolve("z-library.jar"));
+        Files.copy(SetBundles.users(work, "1.0.0", first), files.resolve("agent.jar"));
+        Files.writeString(files.resolve("demo.users.cfg"), SetBundles.SETTINGS);
+        Path second = SetBundles.library(work, "2.0.0");
+        SetBundles.copyPadded(second, files.resolveSibling("library.jar"), 110);
+        Files.copy(SetBundles.users(work, "2.0.0", second), files.resolveSibling("agent.jar"));
+        Files.writeString(files.resolveSibling("demo.users.cfg"), SetBundles.SETTINGS + "password = XYZZY-1\n");
+
+        cluster.require("node2", "cp /var/tmp/1/* " + INBOX);
+        awaitSet("1.0.0");
+        cluster.require("node1", "systole resource create users ocf:demo:Users op monitor interval=1s --wait");
+        String starts = "cibadmin -Q -o status | grep users_start_0";
+        String started = cluster.require("node1", starts);
+
+        assertThat(run("node2", "systole plugin install --dry-run /var/tmp/library.jar")
+                        .text())
+                .contains("Nothing was changed", "demo.users 1.0.0", "below 2.0.0");
+        String install = "cd /var/tmp; systole plugin install agent.jar demo.users.cfg library.jar";
+        String preview = cluster.require("node2", install + " --dry-run");
+        long begin = System.nanoTime();
+        String done = bed.exec(SOON.multipliedBy(3), "node2", "bash", "-c", install).text();
+        System.out.printf("a set of 110 MiB on three nodes: %d ms%n", (System.nanoTime() - begin) / 1_000_000);
+        assertThat(done).contains("succeeded on node1, node2, node3");
+        assertThat(preview).contains(done.replaceFirst("(?s).*installation of (.*) succeeded.*", "$1"));
+        awaitSet("2.0.0");
+
+        cluster.require("node1", "systole plugin rollback demo.lib");
+        awaitSet("1.0.0");
+        assertThat(cluster.require("node1", "systole plugin inspect demo.users"))
+                .doesNotContain("password");
+        assertThat(cluster.require("node1", starts)).isEqualTo(started);
+        for (String node : bed.nodes()) {
+            assertThat(bed.inside(node, "/var/lib/systole/var/log/systole.log"))
+                    .content()
+                    .doesNotContain("XYZZY", "SY-1910", "OutOfMemory", " was lost");
+        }
+        awaitOutput("node1", "systole status", "HEALTHY");
     }
 
     private void isShownEverywhere(String checksum) throws Exception {

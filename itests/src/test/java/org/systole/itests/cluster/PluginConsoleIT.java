@@ -61,9 +61,9 @@ class PluginConsoleIT {
                 aViewerChangesNothing();
             }
             assertThat(cluster.require("node1", "systole history audit"))
-                    .containsPattern("demo .*plugin install --base64 -.*done")
+                    .containsPattern("demo .*plugin install demo.rollout-2.0.0.jar.*done")
                     .containsPattern("demo .*plugin rollback demo.rollout.*done")
-                    .containsPattern("vera .*plugin install --base64 -.*permission denied");
+                    .containsPattern("vera .*plugin install -.*permission denied");
         }
     }
 

@@ -190,17 +190,17 @@ class BadBundlesIT {
     @Test
     @Tag("slow")
     void aComponentOfARealNodeGetsItsSettingsAtTheStartAndWhenTheyChange() throws Exception {
-        Path file = node.base().resolve("deploy/demo.Sample.cfg");
+        Path file = node.base().resolve("deploy/chat.cfg");
         Files.writeString(file, "room=first");
         String members = "@Activate @Modified void set(Map<String, Object> settings) {"
                 + " System.out.println(\"room is \" + settings.get(\"room\")); }";
-        node.drop(bundles.notifier("chat", "1.0.0", "", members, Map.of()), "chat.jar");
+        node.drop(bundles.notifier("chat", "1.0.0", "configurationPid = \"chat\",", members, Map.of()), "chat.jar");
         startAndAwaitService();
         assertThat(node.printed()).containsOnlyOnce("room is").contains("room is first");
 
         Files.writeString(file, "room=second");
 
-        node.awaitPrinted("room is second");
-        assertThat(node.printed()).doesNotContain("SY-1905", "SY-1912", "Notifier chat was removed");
+        node.awaitPrinted("Removed demo.chat");
+        assertThat(node.printed()).containsOnlyOnce("room is second").doesNotContain("SY-1905", "SY-1912");
     }
 }

@@ -8,16 +8,20 @@ import static org.systole.itests.platform.SampleBundles.THROW;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.osgi.framework.Bundle;
 import org.systole.boot.NodePlugins;
 
@@ -93,7 +97,7 @@ class FaultyUpdatesIT {
 
     @Test
     @Tag("slow")
-    void theServiceOfAHangingUpdateIsNeverUsedAndOtherBundlesDoNotWait() throws IOException {
+    void theServiceOfAHangingUpdateIsNeverUsedAndOtherBundlesFollowAtItsLimit() throws IOException {
         String outrank = "context.registerService(Notifier.class, this,"
                 + " new Hashtable<>(Map.of(Notifier.TYPE, \"chat\", \"service.ranking\", 9)));";
         Path hanging = bundles.activator("chat", "2.0.0", outrank + WAIT, "");
@@ -103,13 +107,14 @@ class FaultyUpdatesIT {
         platform.drop(hanging, "chat.jar");
         await().atMost(SOON).until(() -> platform.bundles("demo.chat").count() == 2);
         platform.drop(other, "other.jar");
-        platform.awaitNotifier("other", "1.0.0");
 
-        assertThat(platform.plugins().list())
-                .extracting(NodePlugins.Plugin::state)
-                .contains(NodePlugins.State.STARTING);
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(platform.plugins().list())
+                        .extracting(NodePlugins.Plugin::state)
+                        .contains(NodePlugins.State.STARTING));
         assertThat(platform.notifier("chat")).contains("1.0.0");
         platform.awaitProblem("did not finish within 4 s", "demo.Sample.start");
+        platform.awaitNotifier("other", "1.0.0");
         await().atMost(SOON).until(() -> platform.bundles("demo.chat").count() == 1);
     }
 
@@ -172,6 +177,193 @@ class FaultyUpdatesIT {
         platform.awaitNotifier("chat", "1.0.0");
         platform.awaitProblem("hangs.jar", "did not finish its activation within 4 s");
         assertThat(platform.notifier("hangs")).isEmpty();
+    }
+
+    private Path settings(String name, String text) throws IOException {
+        byte[] jar = platform.plugins().packageSettings(name, text.getBytes(StandardCharsets.UTF_8));
+        return Files.write(Files.createTempFile(work, "settings", ""), jar);
+    }
+
+    private NodePlugins.Outcome install(Path... files) throws InterruptedException {
+        return platform.plugins().change(List.of(files), List.of());
+    }
+
+    /** A notifier that says its version, what its library says, and its port. */
+    private Path user(String version, Path library) {
+        String members = """
+                @Activate @Modified void set(Map<String, String> s) {
+                    text = "%s " + demo.lib.Library.get() + " " + Integer.parseInt(s.get("port"));
+                }
+                """;
+        return new SampleBundles(work, library).notifier("chat", version, "", members.formatted(version), Map.of());
+    }
+
+    /** The trial refuses a notifier that says "wrong" or the port 13, and records what the core uses meanwhile. */
+    private List<String> observeTrials() {
+        List<String> used = new CopyOnWriteArrayList<>();
+        platform.plugins()
+                .checkUpdatesWith(
+                        (_, candidates) -> {
+                            used.add(platform.notifier("chat").orElse("none"));
+                            return candidates.values().stream()
+                                    .map(Object::toString)
+                                    .filter(text -> text.contains("wrong") || text.endsWith(" 13"))
+                                    .findFirst()
+                                    .map(text -> "it says " + text);
+                        },
+                        () -> true);
+        return used;
+    }
+
+    @Test
+    @Tag("slow")
+    void faultySettingsLibrariesAndSetsChangeNothingNotEvenAfterARestart() throws Throwable {
+        record Case(String cause, Path... files) {}
+        String cfg = "demo.Sample.cfg";
+        Path first = bundles.library("1.0.0", "return \"one\";");
+        Path major = bundles.library("2.0.0", "return \"two\";");
+        Path second = user("2.0.0", major);
+        assertThat(install(user("1.0.0", first), settings(cfg, "port=1"), first).succeeded())
+                .isTrue();
+        List<String> used = observeTrials();
+
+        for (Case faulty : List.of(
+                new Case("NumberFormatException", settings(cfg, "port=5s")),
+                new Case("it says 1.0.0 one 13", settings(cfg, "port=13")),
+                new Case("no license file", bundles.library("1.1.0", THROW + " return null;")),
+                new Case("it says 1.0.0 wrong 1", bundles.library("1.2.0", "return \"wrong\";")),
+                new Case("did not finish", bundles.library("1.3.0", "try {" + WAIT + "} finally { return null; }")),
+                new Case("below 2.0.0, but this node has version 2.0.0", major),
+                new Case("below 3.0.0, but this node has version 1.0.0", second),
+                new Case("it says 2.0.0 two 13", major, second, settings(cfg, "port=13")),
+                new Case("no license file", major, second, bundles.constructor("other", "1.0.0", THROW)))) {
+            NodePlugins.Outcome outcome = install(faulty.files());
+            assertThat(outcome.message()).contains(faulty.cause());
+            assertThat(outcome.succeeded()).isFalse();
+            assertThat(platform.notifier("chat")).contains("1.0.0 one 1");
+            assertThat(platform.problems()).isEmpty();
+        }
+        assertThat(used).hasSize(3).containsOnly("1.0.0 one 1");
+        platform.restart(() -> {});
+        assertThat(platform.notifier("chat")).contains("1.0.0 one 1");
+
+        assertThat(install(second, settings(cfg, "port=2"), major).succeeded()).isTrue();
+        platform.awaitNotifier("chat", "2.0.0 two 2");
+        await().atMost(SOON).until(() -> platform.bundles("demo.lib").count() == 1);
+        platform.restart(() -> {});
+        assertThat(platform.notifier("chat")).contains("2.0.0 two 2");
+    }
+
+    @Test
+    @Tag("slow")
+    void localSettingsAreUsedOnlyAfterTheirTrialAlsoIfTheyChangedWhileTheNodeWasStopped() throws Throwable {
+        Path cfg = platform.deploy().resolve("demo.Sample.cfg");
+        Path library = bundles.library("1.0.0", "return \"one\";");
+        Path user = user("1.0.0", library);
+        platform.restart(() -> {
+            platform.drop(user, "chat.jar");
+            platform.drop(library, "z.jar");
+            Files.writeString(cfg, "port=1");
+        });
+        assertThat(platform.notifier("chat")).contains("1.0.0 one 1");
+
+        Files.writeString(cfg, "port=5s\n");
+        platform.awaitProblem("deploy/demo.Sample.cfg is refused, so the previous version stays", "NumberFormat");
+        platform.restart(() -> Files.writeString(cfg, "port=13"));
+        assertThat(platform.notifier("chat")).contains("1.0.0 one 1");
+
+        observeTrials();
+        platform.awaitProblem("demo.Sample.cfg.refused", "it says 1.0.0 one 13");
+        assertThat(cfg).hasContent("port=1");
+        Files.writeString(cfg, "port=22");
+        platform.awaitNotifier("chat", "1.0.0 one 22");
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(booleans = {true, false})
+    void aBundleThatCannotRunTwiceIsStoppedFirstAndReturnsIfItsUpdateFails(boolean byHeader) throws Exception {
+        String lock = work.resolve("lock").toString();
+        String members = """
+                private final java.io.File lock = new java.io.File("%s");
+                @Activate void on() { if (!lock.mkdir()) throw new IllegalStateException("address in use"); }
+                @Deactivate void off() { lock.delete(); }
+                """.formatted(lock);
+        Map<String, String> header = byHeader ? Map.of("Systole-Update", "stop-first") : Map.of();
+        install(bundles.notifier("chat", "1.0.0", "", members, Map.of()));
+        assertThat(install(bundles.notifier("chat", "2.0.0", "", members, Map.of()))
+                        .message())
+                .contains("address in use");
+        if (!byHeader) {
+            install(settings("systole.plugins.cfg", "stop-first = demo.other, demo.chat"));
+        }
+        List<String> used = observeTrials();
+
+        assertThat(install(bundles.notifier("chat", "3.0.0.wrong", "", members, header))
+                        .message())
+                .contains("it says 3.0.0.wrong");
+        assertThat(platform.notifier("chat")).contains("1.0.0");
+        install(bundles.notifier("chat", "4.0.0", "", members, header));
+
+        assertThat(platform.notifier("chat")).contains("4.0.0");
+        assertThat(used).containsExactly("none", "none");
+        assertThat(platform.problems()).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
+    void aPlugInIsTriedWithTheNewVersionOfAServiceThatItUses() throws Exception {
+        String supplier = """
+                @Component public class Sample implements java.util.function.Supplier<String> {
+                    private final String room;
+                    @Activate public Sample(Map<String, String> s) { room = s.getOrDefault("room", "lobby"); }
+                    public String get() { return room; }
+                }
+                """;
+        String members = "@Reference(policyOption = ReferencePolicyOption.GREEDY)"
+                + " void set(java.util.function.Supplier<String> room) { text = room.get(); }";
+        install(
+                bundles.notifier("chat", "1.0.0", "configurationPid = \"chat\",", members, Map.of()),
+                bundles.of("rooms", "1.0.0", supplier, Map.of()));
+        List<String> used = observeTrials();
+
+        assertThat(install(settings("demo.Sample.cfg", "room=wrong\nservice.ranking=9"))
+                        .message())
+                .contains("it says wrong");
+        install(settings("demo.Sample.cfg", "room=attic"));
+
+        platform.awaitNotifier("chat", "attic");
+        assertThat(used).containsExactly("lobby", "lobby");
+    }
+
+    @Test
+    @Tag("slow")
+    void aManagedServiceIsStoppedBeforeItCouldGetUntriedSettings() throws Exception {
+        String source = """
+                public class Sample implements BundleActivator, org.osgi.service.cm.ManagedService, Notifier {
+                    private volatile String text = "";
+                    public void start(BundleContext context) {
+                        context.registerService(Notifier.class, this, new Hashtable<>(Map.of(Notifier.TYPE, "chat")));
+                        context.registerService(org.osgi.service.cm.ManagedService.class, this,
+                                new Hashtable<>(Map.of("service.pid", "chat")));
+                    }
+                    public void stop(BundleContext context) {}
+                    public void updated(Dictionary<String, ?> s) { text = s == null ? "lobby" : "" + s.get("room"); }
+                    public String toString() { return text; }
+                    public List<ResourceAgent.Parameter> parameters() { return List.of(); }
+                    public Delivery deliver(Request request) { return new Delivery.Delivered(); }
+                }
+                """;
+        install(new SampleBundles(work, Shipped.home().resolve("bundle/10-framework/org.apache.felix.configadmin.jar"))
+                .of("chat", "1.0.0", source, Map.of("Bundle-Activator", "demo.Sample")));
+        List<String> used = observeTrials();
+
+        assertThat(install(settings("chat.cfg", "room=wrong")).message()).contains("it says wrong");
+        assertThat(platform.notifier("chat")).contains("lobby");
+        install(settings("chat.cfg", "room=attic"));
+
+        assertThat(platform.notifier("chat")).contains("attic");
+        assertThat(used).containsExactly("none", "none");
     }
 
     @Test

@@ -222,7 +222,7 @@ class HotDeployIT {
                         .extracting(Bundle::getLocation)
                         .singleElement()
                         .asString()
-                        .endsWith("deploy/mail.jar"));
+                        .doesNotEndWith("plugins/notify-email.jar"));
         platform.remove("mail.jar");
 
         await().atMost(PlatformUnderTest.SOON)

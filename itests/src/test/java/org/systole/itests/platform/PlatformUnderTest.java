@@ -16,12 +16,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.function.Executable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 import org.systole.boot.NodePlugins;
 import org.systole.launcher.Levels;
 import org.systole.launcher.Platform;
+import org.systole.launcher.Refusal;
 import org.systole.launcher.deploy.Deployer;
 import org.systole.launcher.deploy.PlugInDirectories;
 
@@ -33,6 +35,8 @@ import org.systole.launcher.deploy.PlugInDirectories;
 final class PlatformUnderTest implements BeforeEachCallback, AfterEachCallback {
     /** Generous, because the machine may be busy; where time matters it is measured. */
     static final Duration SOON = Duration.ofSeconds(60);
+
+    private static final Duration QUIET = Duration.ofMillis(50);
 
     private static final String CORE = "org.systole.ha-core";
 
@@ -54,11 +58,23 @@ final class PlatformUnderTest implements BeforeEachCallback, AfterEachCallback {
     public void beforeEach(ExtensionContext test) throws Exception {
         directory = Files.createTempDirectory("platform");
         Files.createDirectory(deploy());
+        start();
+    }
+
+    private void start() throws Refusal {
         platform = Platform.start(directory.resolve("cache"));
         platform.startBundles(Levels.of(Shipped.home().resolve("bundle")));
         deployer = new Deployer(
-                context(), PlugInDirectories.ofNode(directory, Shipped.home().resolve("plugins")), limit);
+                context(), PlugInDirectories.ofNode(directory, Shipped.home().resolve("plugins")), limit, QUIET);
         deployer.start();
+    }
+
+    /** Starts again in the same directory, after the change of its files. */
+    void restart(Executable whileStopped) throws Throwable {
+        deployer.close();
+        platform.close();
+        whileStopped.execute();
+        start();
     }
 
     @Override

@@ -42,6 +42,16 @@ public final class SampleBundles {
         return builder.build("demo." + name, version, "demo/Sample.java", IMPORTS + source, instructions);
     }
 
+    /** The bundle {@code demo.lib}, which exports {@code demo.lib.Library.get()} with these statements. */
+    public Path library(String version, String statements) {
+        return builder.build(
+                "demo.lib",
+                version,
+                "demo/lib/Library.java",
+                "package demo.lib; public class Library { public static String get() { " + statements + " } }",
+                Map.of("Private-Package", "", "Export-Package", "demo.lib;version=" + version));
+    }
+
     /** A notifier of the type NAME whose {@code toString()} is its version. */
     public Path notifier(String name, String version) {
         return notifier(name, version, "", "", Map.of());

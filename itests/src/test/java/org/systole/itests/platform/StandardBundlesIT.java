@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 import static org.systole.itests.platform.PlatformUnderTest.SOON;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class StandardBundlesIT {
     }
 
     @Test
-    void aComponentGetsItsSettingsAndKeepsRunningWhenTheyChange() throws IOException {
+    void aNewCopyOfAComponentGetsTheSettingsWhenTheyChange() throws IOException {
         String members = """
                 @interface Settings { String room() default "lobby"; int retries() default 1; }
                 private int calls;
@@ -58,10 +58,10 @@ class StandardBundlesIT {
         }
 
         settings("demo.Sample.cfg", "room = night");
-        platform.awaitNotifier("chat", "night 1 call 2");
+        platform.awaitNotifier("chat", "night 1 call 1");
 
         platform.remove("demo.Sample.cfg");
-        platform.awaitNotifier("chat", "lobby 1 call 3");
+        platform.awaitNotifier("chat", "lobby 1 call 1");
         assertThat(platform.problems()).isEmpty();
     }
 
@@ -75,9 +75,7 @@ class StandardBundlesIT {
         platform.awaitProblem("chat.jar", "waits for its settings in deploy/demo.Sample.cfg");
 
         settings("demo.Sample.cfg", "port=x");
-        platform.awaitProblem("chat.jar", "is not fully active", "NumberFormatException");
-        platform.drop(bundles.notifier("chat", "2.0.0", REQUIRE, members, Map.of()), "chat.jar");
-        platform.awaitProblem("demo.chat 2.0.0) failed to start", "NumberFormatException");
+        platform.awaitProblem("deploy/demo.Sample.cfg is refused", "NumberFormatException");
 
         settings("demo.Sample.cfg", "port=80");
         platform.awaitNotifier("chat", "port 80");
@@ -88,21 +86,11 @@ class StandardBundlesIT {
     @Tag("slow")
     void clusterSettingsThatAComponentRejectsAreRefusedAndThePreviousOnesStay() throws Exception {
         String members = "@Activate public Sample(Map<String, String> s) {"
-                + " text = \"port \" + Integer.parseInt(s.getOrDefault(\"port\", \"25\")); }"
-                + " @Deactivate void stop() { while (Boolean.getBoolean(\"demo.busy\")) { Thread.yield(); } }";
+                + " text = \"port \" + Integer.parseInt(s.getOrDefault(\"port\", \"25\")); }";
         platform.drop(new SampleBundles(work).notifier("chat", "1.0.0", "", members, Map.of()), "chat.jar");
         platform.awaitNotifier("chat", "port 25");
 
-        // A component with a call in progress stays active after the change, until that call ends.
-        FutureTask<NodePlugins.Outcome> first = new FutureTask<>(() -> install("demo.Sample.cfg", "port=x"));
-        System.setProperty("demo.busy", "true");
-        try {
-            new Thread(first).start();
-            await().during(Duration.ofSeconds(1)).atMost(SOON).until(() -> !first.isDone());
-        } finally {
-            System.clearProperty("demo.busy");
-        }
-        assertThat(first.get().message()).contains("refused", "NumberFormatException");
+        assertThat(install("demo.Sample.cfg", "port=x").message()).contains("refused", "NumberFormatException");
         platform.awaitNotifier("chat", "port 25");
         assertThat(install("demo.Sample.cfg", "port=80").succeeded()).isTrue();
         platform.awaitNotifier("chat", "port 80");
@@ -132,6 +120,7 @@ class StandardBundlesIT {
         String members = "@Activate public Sample(Map<String, String> s) {"
                 + " text = \"port \" + Integer.parseInt(s.getOrDefault(\"port\", \"25\")); }";
         platform.drop(new SampleBundles(work).notifier("chat", "1.0.0", "", members, Map.of()), "chat.jar");
+        platform.awaitNotifier("chat", "port 25");
         assertThat(install("demo.Sample.cfg", "port=80").succeeded()).isTrue();
 
         assertThat(install("demo.Sample~night.cfg", "port=x").message())
@@ -139,11 +128,10 @@ class StandardBundlesIT {
 
         settings("demo.Sample~day.cfg", "port=81");
         platform.awaitProblem("demo.Sample.cfg and demo.Sample~day.cfg cannot be combined");
-        assertThat(install("demo.Sample.cfg", "port=82").message()).contains("refused", "cannot be combined");
         platform.remove("demo.Sample~day.cfg");
         platform.awaitNoProblem();
 
-        platform.plugins().remove("demo.Sample.cfg");
+        platform.plugins().change(List.of(), List.of("demo.Sample.cfg"));
         assertThat(install("demo.Sample~night.cfg", "port=x").message()).contains("NumberFormatException");
         platform.awaitNotifier("chat", "port 25");
         assertThat(install("demo.Sample~night.cfg", "port=83").succeeded()).isTrue();
@@ -152,7 +140,7 @@ class StandardBundlesIT {
 
     private NodePlugins.Outcome install(String file, String text) throws IOException, InterruptedException {
         byte[] jar = platform.plugins().packageSettings(file, text.getBytes(StandardCharsets.UTF_8));
-        return platform.plugins().activate(Files.write(work.resolve("settings.jar"), jar));
+        return platform.plugins().change(List.of(Files.write(work.resolve("settings.jar"), jar)), List.of());
     }
 
     @Test

@@ -35,16 +35,15 @@ final class ActivePlugIn {
         return Installed.services(installed.references().stream().filter(runtime.gate()::isVisible));
     }
 
-    /** Whether a library bundle that it uses was updated or removed. */
-    boolean isStale() {
-        return activation.isPresent() && runtime.isolation().isStale(installed.bundle());
+    Bundle bundle() {
+        return installed.bundle();
     }
 
-    Removal remove() {
-        return Removal.ofActive(runtime, installed, activation);
+    Optional<Activation> activation() {
+        return activation;
     }
 
-    /** Reports a finding only when two checks in a row have made it, because components restart with new settings. */
+    /** Reports a finding only when two checks in a row have made it, because a component may be restarting. */
     void check() {
         Optional<String> finding = find();
         if (finding.isEmpty() || finding.equals(lastFinding)) {
@@ -70,6 +69,7 @@ final class ActivePlugIn {
         ComponentStates components = ComponentStates.of(runtime.context(), bundle);
         return Stream.concat(components.failed().stream(), components.waiting().stream())
                 .findFirst()
+                .or(() -> activation.flatMap(Activation::lateFailure).map(Failure::cause))
                 .map(cause -> "is not fully active: " + cause)
                 .or(() -> refusedAttempt(bundle));
     }

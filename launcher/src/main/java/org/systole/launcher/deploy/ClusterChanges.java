@@ -1,191 +1,137 @@
 package org.systole.launcher.deploy;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.systole.boot.NodePlugins.Origin;
 import org.systole.boot.NodePlugins.Outcome;
 
-/** Queues the requests to activate or remove a plug-in of the cluster, and executes them on the deployer's thread. */
+/** Passes a request to change the cluster's plug-ins to the deployer's thread, and words its outcome. */
 final class ClusterChanges {
     private static final Outcome STOPPING = new Outcome(false, "the node is stopping");
+    private static final int SHOWN_FILES = 4;
+
+    /** @param files staged in the store, unless it is a dry run; an empty value is a removal */
+    private record Request(
+            SortedMap<String, Optional<Source>> files, boolean dryRun, CompletableFuture<Outcome> outcome) {}
 
     private final Deployment deployment;
-    private final ClusterStore store;
-    private final Quarantine quarantine;
-    private final ConfigurationFiles settings;
-    private final ConfigAdmin configAdmin;
-    private final SettingsReaders readers;
-    /** Each returns false if it has to wait. */
-    private final Queue<BooleanSupplier> requests = new ConcurrentLinkedQueue<>();
-
+    private final PlugInStore store;
     private final List<Runnable> replies = new ArrayList<>();
-    private final CompletableFuture<Outcome> closed = new CompletableFuture<>();
-    private volatile CompletableFuture<Outcome> latest = closed;
+    private volatile Optional<Request> waiting = Optional.empty();
+    private CompletableFuture<Outcome> latest = new CompletableFuture<>();
+    private boolean closed;
 
-    /** That of the request in progress. */
-    private Optional<SettingsTrial> trial = Optional.empty();
-
-    ClusterChanges(
-            Deployment deployment,
-            ClusterStore store,
-            Quarantine quarantine,
-            ConfigurationFiles settings,
-            ConfigAdmin configAdmin,
-            SettingsReaders readers) {
-        this.settings = settings;
-        this.configAdmin = configAdmin;
-        this.readers = readers;
+    ClusterChanges(Deployment deployment, PlugInStore store) {
         this.deployment = deployment;
         this.store = store;
-        this.quarantine = quarantine;
     }
 
     /** The caller makes one request at a time. */
-    CompletableFuture<Outcome> activate(PlugInFile staged) {
-        CompletableFuture<Outcome> outcome = open();
-        requests.add(() -> tryActivate(staged, outcome));
-        return outcome;
-    }
-
-    CompletableFuture<Outcome> remove(String symbolicName) {
-        CompletableFuture<Outcome> outcome = open();
-        requests.add(() -> tryRemove(symbolicName, outcome));
-        return outcome;
-    }
-
-    private synchronized CompletableFuture<Outcome> open() {
-        latest = closed.isDone() ? closed : new CompletableFuture<>();
-        return latest;
+    synchronized CompletableFuture<Outcome> submit(SortedMap<String, Optional<Source>> files, boolean dryRun) {
+        if (!closed) {
+            latest = new CompletableFuture<>();
+            waiting = Optional.of(new Request(files, dryRun, latest));
+        }
+        return closed ? CompletableFuture.completedFuture(STOPPING) : latest;
     }
 
     synchronized void close() {
-        closed.complete(STOPPING);
+        closed = true;
         latest.complete(STOPPING);
     }
 
-    void execute() {
-        requests.removeIf(BooleanSupplier::getAsBoolean);
+    /** Begins the change that was requested, if there is one. */
+    void begin() {
+        waiting.ifPresent(request -> {
+            SortedMap<String, Optional<Source>> effect = deployment.effectOf(Origin.CLUSTER, request.files());
+            Set<String> unchanged = request.files().keySet().stream()
+                    .filter(name -> isInUse(name, request.files().get(name)))
+                    .collect(Collectors.toSet());
+            effect.keySet().removeAll(unchanged);
+            deployment.begin(
+                    new Change.Request(
+                            request.dryRun() ? Change.Mode.DRY_RUN : Change.Mode.CLUSTER,
+                            effect,
+                            Map.of(),
+                            Set.of(),
+                            _ -> {
+                                for (String name : unchanged) {
+                                    store.unstage(store.pathOf(name));
+                                }
+                                store.commit();
+                            }),
+                    result -> {
+                        Outcome outcome = outcome(request, unchanged, result);
+                        replies.add(() -> request.outcome().complete(outcome));
+                    });
+            waiting = Optional.empty();
+        });
     }
 
-    /** Whether a request waits for something that does not wake the deployer. */
-    boolean isWaiting() {
-        return trial.isPresent();
+    private boolean isInUse(String name, Optional<Source> source) {
+        return source.isPresent()
+                && deployment
+                        .inUse(name)
+                        .filter(file -> file.origin() == Origin.CLUSTER
+                                && file.sha256().equals(source.get().file().sha256())
+                                && Checksums.orEmpty(file.path()).equals(file.sha256()))
+                        .isPresent();
     }
 
-    /** Answers the callers. Called after the inventory is published, so that they find their change in it. */
+    private Outcome outcome(Request request, Set<String> unchanged, Change.Result result) {
+        if (result.refusal().isPresent()) {
+            List<String> names = List.copyOf(
+                    result.failures().isEmpty()
+                            ? request.files().keySet()
+                            : result.failures().keySet());
+            String subject = names.size() == 1 ? subject(request, names.getFirst()) : "the set";
+            boolean stays = names.stream().anyMatch(name -> deployment.inUse(name).isPresent());
+            return new Outcome(false, result.refusal().get().problem(subject, stays));
+        }
+        if (request.dryRun()) {
+            return new Outcome(true, String.join(", ", result.affected()));
+        }
+        String more = request.files().size() > SHOWN_FILES ? ", ..." : "";
+        return new Outcome(
+                true,
+                request.files().keySet().stream()
+                                .limit(SHOWN_FILES)
+                                .map(name -> done(request, name, unchanged))
+                                .collect(Collectors.joining(", "))
+                        + more);
+    }
+
+    private static String subject(Request request, String name) {
+        return request.files()
+                .get(name)
+                .map(source -> source.file().nameAndVersion())
+                .orElse("the removal of " + name);
+    }
+
+    private String done(Request request, String name, Set<String> unchanged) {
+        if (request.files().get(name).isEmpty()) {
+            return name + " is removed";
+        }
+        return subject(request, name)
+                + deployment
+                        .inUse(name)
+                        .filter(file -> file.origin() == Origin.LOCAL)
+                        .map(local -> " is stored, but " + local.label() + " takes precedence")
+                        .orElse(unchanged.contains(name) ? " is already active" : " is active");
+    }
+
+    boolean hasReply() {
+        return !replies.isEmpty();
+    }
+
     void reply() {
         replies.forEach(Runnable::run);
         replies.clear();
-    }
-
-    private void reply(CompletableFuture<Outcome> outcome, boolean succeeded, String message) {
-        replies.add(() -> outcome.complete(new Outcome(succeeded, message)));
-    }
-
-    private boolean tryActivate(PlugInFile staged, CompletableFuture<Outcome> outcome) {
-        if (!deployment.mayBegin(staged.symbolicName())) {
-            return false;
-        }
-        String subject = staged.nameAndVersion();
-        Optional<PlugInFile> active = deployment.active(staged.symbolicName()).map(ActivePlugIn::file);
-        Optional<Failure> objection = deployment.objection(staged);
-        if (objection.isPresent()) {
-            reply(outcome, false, objection.get().problem(subject, active.isPresent()));
-        } else if (active.filter(file -> file.origin() == Origin.LOCAL).isPresent()) {
-            storeOnly(staged, active.get(), outcome);
-        } else if (active.filter(file -> file.sha256().equals(staged.sha256()) && store.contains(file))
-                .isPresent()) {
-            reply(outcome, true, subject + " is already active");
-        } else if (SettingsJar.is(staged)
-                && settings.local().stream().noneMatch(it -> it.symbolicName().equals(staged.symbolicName()))) {
-            return trySettings(staged, outcome);
-        } else {
-            deployment.begin(staged, completion(subject, outcome, endTrial()));
-        }
-        return true;
-    }
-
-    private boolean trySettings(PlugInFile staged, CompletableFuture<Outcome> outcome) {
-        Optional<String> failure;
-        try {
-            if (trial.isEmpty()) {
-                String pid = SettingsJar.pid(store.pathOf(staged.symbolicName()));
-                Optional<String> conflict = SettingsReaders.conflict(pid, settings.pids());
-                if (conflict.isPresent() && settings.isPending()) {
-                    return false; // the other file may have just been removed
-                } else if (conflict.isPresent()) {
-                    throw new IllegalArgumentException(conflict.get());
-                }
-                SettingsText text = SettingsText.parse(pid, SettingsJar.content(staged.path()));
-                trial = Optional.of(new SettingsTrial(configAdmin, readers, pid, text.values()));
-            }
-            if (!trial.get().hasEnded()) {
-                return false;
-            }
-            failure = trial.get().failure();
-        } catch (IOException | IllegalArgumentException | IllegalStateException e) {
-            failure = Optional.of(RootCause.of(e));
-        }
-        Optional<SettingsTrial> ended = endTrial();
-        if (failure.isPresent()) {
-            reply(outcome, false, "the settings are refused, so the previous ones stay: " + failure.get());
-            ended.ifPresent(SettingsTrial::undo);
-        } else {
-            deployment.begin(staged, completion(staged.nameAndVersion(), outcome, ended));
-        }
-        return true;
-    }
-
-    private Optional<SettingsTrial> endTrial() {
-        Optional<SettingsTrial> ended = trial;
-        trial = Optional.empty();
-        return ended;
-    }
-
-    private void storeOnly(PlugInFile staged, PlugInFile local, CompletableFuture<Outcome> outcome) {
-        try {
-            store.commit(staged);
-            reply(outcome, true, staged.nameAndVersion() + " is stored, but " + local.label() + " takes precedence");
-        } catch (IOException e) {
-            reply(outcome, false, staged.nameAndVersion() + " cannot be stored: " + e);
-        }
-    }
-
-    private Deployment.Completion completion(
-            String subject, CompletableFuture<Outcome> outcome, Optional<SettingsTrial> tried) {
-        return new Deployment.Completion() {
-            @Override
-            public PlugInFile accept(PlugInFile file) throws IOException {
-                PlugInFile stored = store.commit(file);
-                reply(outcome, true, subject + " is active");
-                return stored;
-            }
-
-            @Override
-            public void failed(Failure failure, boolean previousStaysActive) {
-                reply(outcome, false, failure.problem(subject, previousStaysActive));
-                tried.ifPresent(SettingsTrial::undo);
-            }
-        };
-    }
-
-    private boolean tryRemove(String symbolicName, CompletableFuture<Outcome> outcome) {
-        if (deployment.isActivating(symbolicName)) {
-            return false;
-        }
-        try {
-            boolean existed = store.delete(symbolicName);
-            quarantine.releaseCluster(symbolicName);
-            reply(outcome, true, symbolicName + (existed ? " is removed" : " is not a cluster plug-in of this node"));
-        } catch (IOException e) {
-            reply(outcome, false, symbolicName + " cannot be removed: " + e);
-        }
-        return true;
     }
 }

@@ -80,7 +80,7 @@ record ComponentStates(List<String> failed, List<String> waiting) {
 
     static String missingSettings(Object component) {
         return "waits for its settings in deploy/" + ((String[]) field(component, "configurationPid"))[0]
-                + ConfigurationFiles.SUFFIX;
+                + SettingsFile.SUFFIX;
     }
 
     static String missingServices(Object component, Object instance) {

@@ -1,16 +1,14 @@
 package org.systole.launcher.deploy;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
@@ -22,14 +20,17 @@ import org.systole.boot.NodePlugins;
 import org.systole.boot.NodePlugins.Origin;
 
 /**
- * Keeps the active plug-ins and their settings equal to the files in the plug-in directories. One thread repeats a pass
- * over the directories and the {@link Deployment}; a change of a file, a request or a finished activation wakes it.
+ * Keeps the accepted bundles and settings in use, and has the changes in {@code deploy} and those of the cluster tried,
+ * one at a time. One thread repeats a pass; a change of a file, a request or the end of a {@link Change} wakes it.
  */
 public final class Deployer implements AutoCloseable {
     /** How long a bundle may take to start or to stop, unless the operator sets another limit. */
     public static final Duration DEFAULT_LIMIT = Duration.ofSeconds(20);
 
     private static final Logger log = LoggerFactory.getLogger(Deployer.class);
+
+    /** Files in {@code deploy} are one set until none has changed for this long. */
+    private static final Duration QUIET = Duration.ofMillis(500);
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -38,25 +39,23 @@ public final class Deployer implements AutoCloseable {
     private final Semaphore wakeUps = new Semaphore(0);
     private final PassInterval interval = new PassInterval(System::nanoTime);
     private final PlugInRuntime runtime;
-    private final List<Directory> directories = new ArrayList<>();
+    private final List<Directory> stores = new ArrayList<>();
     private final Optional<Directory> local;
     private final Quarantine quarantine;
-    private final ConfigurationFiles settings;
-    private final SettingsReaders readers;
+    private final AcceptedFiles accepted;
     private final Deployment deployment;
     private final Inventory inventory = new Inventory();
-    private final Optional<ClusterChanges> changes;
-    private final Optional<NodePlugins> service;
+    private final Optional<LocalChanges> localChanges;
+    private final Optional<ClusterChanges> clusterChanges;
+    private final Optional<PlugInService> service;
     private final List<Thread> threads = new ArrayList<>();
-    private final AcceptedJars acceptedJars;
-    private final Map<PlugInFile, Optional<PlugInFile>> substitutes = new HashMap<>();
-
-    /** Jars that were replaced before the start, with the versions that run until they can be tried. */
-    private Map<PlugInFile, PlugInFile> deferred;
-
-    private List<String> unreadSettings = List.of();
+    private List<String> problems = List.of();
     private long lastCheck = System.nanoTime();
     private long lastRetry = System.nanoTime();
+
+    /** While the node starts, a failure may only be due to the order, and is not reported. */
+    private boolean starting = true;
+
     private volatile boolean closed;
 
     /**
@@ -64,33 +63,54 @@ public final class Deployer implements AutoCloseable {
      * @param limit how long a bundle may take to start or to stop
      */
     public Deployer(BundleContext context, PlugInDirectories where, Duration limit) {
+        this(context, where, limit, QUIET);
+    }
+
+    /** The same with another time after which the files in {@code deploy} count as complete. */
+    public Deployer(BundleContext context, PlugInDirectories where, Duration limit, Duration quiet) {
         runtime = PlugInRuntime.of(context, limit, wakeUps::release);
         local = where.local().map(path -> new Directory(path, Origin.LOCAL, System::nanoTime));
-        local.ifPresent(directories::add);
-        where.cluster().ifPresent(path -> directories.add(new Directory(path, Origin.CLUSTER, System::nanoTime)));
-        directories.add(new Directory(where.shipped(), Origin.SHIPPED, System::nanoTime));
+        where.cluster().ifPresent(path -> stores.add(new Directory(path, Origin.CLUSTER, System::nanoTime)));
+        stores.add(new Directory(where.shipped(), Origin.SHIPPED, System::nanoTime));
         quarantine = new Quarantine(where.markers());
-        ConfigAdmin configAdmin = new ConfigAdmin(context);
-        settings = new ConfigurationFiles(configAdmin, System::nanoTime);
-        readers = new SettingsReaders(context);
         RefusedBundles refused = new RefusedBundles(
                 Stream.of(context.getBundles()).map(Bundle::getSymbolicName).collect(Collectors.toSet()));
-        acceptedJars = new AcceptedJars(where.markers().map(path -> path.resolveSibling("accepted-plugins")));
-        deployment = new Deployment(runtime, refused, quarantine, configAdmin, acceptedJars);
-        Optional<ClusterStore> store = where.cluster().map(ClusterStore::new);
-        changes = store.map(it -> new ClusterChanges(deployment, it, quarantine, settings, configAdmin, readers));
-        service = store.map(it -> new PlugInService(runtime, inventory, refused, it, changes.orElseThrow(), settings));
+        accepted = new AcceptedFiles(where.markers().map(path -> path.resolveSibling("accepted-plugins")));
+        deployment = new Deployment(
+                runtime, refused, quarantine, this::sourceOf, () -> retry(it -> it.retry() != Failure.Retry.NEVER));
+        localChanges = local.map(directory -> new LocalChanges(directory, accepted, deployment, quiet));
+        Optional<PlugInStore> store = where.cluster().map(PlugInStore::new);
+        clusterChanges = store.map(it -> new ClusterChanges(deployment, it));
+        service = store.map(
+                it -> new PlugInService(runtime, inventory, refused, it, clusterChanges.orElseThrow(), quarantine));
+        if (where.markers().isPresent()) { // any other process must not touch a running node's store
+            service.ifPresent(PlugInService::recoverStore);
+        } else {
+            runtime.checkReady().set(() -> true); // there is no configuration to wait for
+        }
+    }
+
+    private Source sourceOf(PlugInFile file) {
+        return accepted.get(file.symbolicName())
+                .filter(source -> source.file().equals(file))
+                .orElse(Source.of(file));
+    }
+
+    private void retry(Predicate<Failure> which) {
+        deployment.retry(which);
+        localChanges.ifPresent(changes -> changes.retry(which));
     }
 
     /** Deploys what is there, and returns when each plug-in is active or has failed. */
     public void deployAll() {
         try {
-            while (!closed && pass()) {
+            while (!closed && passOrLog()) {
                 sleep(interval.next(true));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        starting = false;
     }
 
     /** Deploys what is there, then goes on watching on daemon threads. */
@@ -114,7 +134,8 @@ public final class Deployer implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         quarantine.close(false);
-        changes.ifPresent(ClusterChanges::close);
+        clusterChanges.ifPresent(ClusterChanges::close);
+        deployment.interrupt();
         threads.forEach(Thread::interrupt);
     }
 
@@ -142,12 +163,11 @@ public final class Deployer implements AutoCloseable {
         boolean busy = false;
         try {
             while (!closed) {
-                sleep(interval.next(busy
-                        || settings.isPending()
-                        || changes.filter(ClusterChanges::isWaiting).isPresent()));
+                sleep(interval.next(
+                        busy || localChanges.filter(LocalChanges::isSettling).isPresent()));
                 if (System.nanoTime() - lastRetry > RETRY_INTERVAL.toNanos()) {
                     lastRetry = System.nanoTime();
-                    deployment.retryAfterExhaustion();
+                    retry(Failure::isExhaustion);
                 }
                 busy = passOrLog();
             }
@@ -159,7 +179,7 @@ public final class Deployer implements AutoCloseable {
     private boolean passOrLog() {
         try {
             return pass();
-        } catch (RuntimeException | OutOfMemoryError e) { // the latter if no thread can be started
+        } catch (RuntimeException | LinkageError | OutOfMemoryError e) { // the last if no thread can be started
             if (!closed) {
                 log.error("SY-1909 Deploying plug-ins failed unexpectedly; the node tries again.", e);
             }
@@ -174,97 +194,90 @@ public final class Deployer implements AutoCloseable {
         }
     }
 
-    /** Returns whether activations are in progress. */
+    /** Returns whether a change is in progress. */
     private boolean pass() {
         deployment.collect();
-        changes.ifPresent(ClusterChanges::execute);
-        List<String> problems = readDirectories();
-        List<PlugInFile> untrusted = local.map(Directory::untrustedPlugIns).orElse(List.of());
-        List<PlugInFile> all = withSubstitutes(
-                directories.stream().flatMap(d -> d.plugIns().stream()).toList(), untrusted);
-        deferUpdates(all);
-        Map<Path, Stamp> settingsFiles = new HashMap<>();
-        local.ifPresent(directory -> settingsFiles.putAll(directory.settings()));
-        all.stream().filter(SettingsJar::is).forEach(jar -> settingsFiles.put(jar.path(), jar.stamp()));
-        if (settings.update(settingsFiles)) {
-            deployment.onNewSettings();
+        if (!deployment.isBusy()) {
+            List<String> found = readDirectories();
+            localChanges.ifPresent(LocalChanges::compare);
+            if (found.isEmpty()) {
+                quarantine.retainLocal(Stream.concat(
+                                local.stream().flatMap(directory -> directory.plugIns().stream()), acceptedFiles())
+                        .toList());
+            }
+            restore();
+            if (!deployment.isBusy()) {
+                check(found);
+                beginChange();
+            }
         }
-        if (problems.isEmpty()) {
-            quarantine.retainLocal(
-                    Stream.concat(all.stream(), deferred.values().stream()).toList());
-            acceptedJars.retain(Stream.concat(
-                    Stream.concat(all.stream(), untrusted.stream()),
-                    deployment.allActive().stream().map(ActivePlugIn::file)));
+        if (!starting || !deployment.isBusy()) {
+            publish();
         }
-        SortedMap<String, List<PlugInFile>> files = Wanted.bySymbolicName(all.stream()
-                .map(file -> deferred.getOrDefault(file, file))
-                .distinct()
-                .toList());
-        boolean busy = deployment.reconcile(files, this::isUnreadable);
+        return deployment.isBusy();
+    }
+
+    private void restore() {
+        deployment.restore(
+                acceptedFiles().toList(),
+                file -> stores.stream().anyMatch(directory -> directory.isUnreadable(file)),
+                localChanges.map(LocalChanges::deleted).orElse(Set.of()),
+                localChanges.filter(_ -> starting).map(LocalChanges::upcoming).orElse(Set.of()));
+    }
+
+    private void check(List<String> found) {
         if (System.nanoTime() - lastCheck > CHECK_INTERVAL.toNanos()) {
             lastCheck = System.nanoTime();
             deployment.checkActive();
         }
-        if (!busy) {
-            unreadSettings = readers.unread(settings.pids());
+        found.addAll(deployment.settingsProblems());
+        problems = found;
+    }
+
+    private void beginChange() {
+        if (clusterChanges.filter(ClusterChanges::hasReply).isPresent()) {
+            publish(); // first, so that the caller finds its change in the inventory
+            clusterChanges.get().reply();
         }
-        problems.addAll(settings.problems());
-        problems.addAll(unreadSettings);
-        problems.addAll(deployment.removalProblems());
+        clusterChanges.ifPresent(ClusterChanges::begin);
+        if (!deployment.isBusy()) {
+            localChanges.ifPresent(
+                    changes -> changes.begin(runtime.checkReady().get().getAsBoolean()));
+        }
+    }
+
+    private Stream<PlugInFile> acceptedFiles() {
+        return Stream.concat(
+                accepted.all().stream().map(Source::file),
+                stores.stream().flatMap(directory -> directory.plugIns().stream()));
+    }
+
+    private void publish() {
         inventory.publish(
                 deployment,
-                files,
-                directories.stream().flatMap(d -> d.rejected().stream()).toList(),
-                problems);
-        changes.ifPresent(ClusterChanges::reply);
-        return busy;
+                Wanted.bySymbolicName(Stream.concat(acceptedFiles(), localChanges.stream().flatMap(LocalChanges::files))
+                        .distinct()
+                        .toList()),
+                file -> localChanges.flatMap(changes -> changes.failure(file)).or(() -> deployment.failure(file)),
+                directories().flatMap(directory -> directory.rejected().stream()).toList(),
+                Stream.concat(problems.stream(), deployment.removalProblems().stream())
+                        .toList());
     }
 
-    /** Adds the last working version of each untrusted jar, so that its resources keep their agent after a restart. */
-    private List<PlugInFile> withSubstitutes(List<PlugInFile> trusted, List<PlugInFile> untrusted) {
-        List<PlugInFile> all = new ArrayList<>(trusted);
-        for (PlugInFile file : untrusted) {
-            boolean provided = all.stream()
-                            .anyMatch(other -> other.origin() == file.origin()
-                                    && other.symbolicName().equals(file.symbolicName()))
-                    || deployment
-                            .active(file.symbolicName())
-                            .filter(active -> isUnreadable(active.file().path()))
-                            .isPresent();
-            if (!provided) {
-                substitutes.computeIfAbsent(file, acceptedJars::lastWorking).ifPresent(all::add);
-            }
-        }
-        substitutes.keySet().retainAll(untrusted);
-        return all;
-    }
-
-    private void deferUpdates(List<PlugInFile> files) {
-        if (deferred == null) {
-            deferred = acceptedJars.predecessors(files);
-        }
-        deferred.values()
-                .removeIf(previous -> deployment
-                                .failure(previous)
-                                .or(() -> deployment.objection(previous))
-                                .isPresent()
-                        || runtime.checkReady().get().getAsBoolean());
-    }
-
-    private boolean isUnreadable(Path file) {
-        return directories.stream().anyMatch(directory -> directory.isUnreadable(file));
+    private Stream<Directory> directories() {
+        return Stream.concat(local.stream(), stores.stream());
     }
 
     private List<String> readDirectories() {
-        List<String> problems = new ArrayList<>();
-        for (Directory directory : directories) {
+        List<String> unreadable = new ArrayList<>();
+        for (Directory directory : directories().toList()) {
             try {
                 directory.look();
             } catch (IOException e) {
-                problems.add("plug-in directory " + directory.path()
+                unreadable.add("plug-in directory " + directory.path()
                         + " cannot be read; its plug-ins remain unchanged: " + e);
             }
         }
-        return problems;
+        return unreadable;
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,8 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.osgi.framework.BundleException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,92 +27,104 @@ import org.systole.boot.NodePlugins.State;
 import org.systole.launcher.deploy.Failure.Retry;
 
 /**
- * Which plug-ins are active, starting and failed, and the transitions between these states. Used by one thread, which
+ * The bundles and settings in use, and the one {@link Change} of them that is in progress. Used by one thread, which
  * runs only the code of shipped plug-ins and never waits for any other.
  */
 final class Deployment {
     private static final Logger log = LoggerFactory.getLogger(Deployment.class);
-
-    /**
-     * The next activation begins when the previous one has ended or has run this long. A crash is thus usually blamed
-     * on one bundle only, and a bundle that hangs hardly delays the others.
-     */
-    private static final Duration HEAD_START = Duration.ofSeconds(1);
 
     private static final int SHOWN_SERVICES = 12;
 
     private final PlugInRuntime runtime;
     private final RefusedBundles refused;
     private final Quarantine quarantine;
-    private final ConfigAdmin configAdmin;
-    private final AcceptedJars acceptedJars;
+    private final SettingsReaders readers;
+    private final Function<PlugInFile, Source> sources;
+    private final Runnable onChanged;
     private final SortedMap<String, ActivePlugIn> active = new TreeMap<>();
-    private final SortedMap<String, Attempt> attempts = new TreeMap<>();
+    private final SortedMap<String, SettingsFile> settings = new TreeMap<>();
     private final Map<PlugInFile, Failure> failures = new HashMap<>();
     private final Set<PlugInFile> retries = new HashSet<>();
     private final List<Removal> removals = new ArrayList<>();
-    private final List<PlugInFile> due = new ArrayList<>();
-    /** The failures that the changes during an activation may have fixed, by symbolic name. */
-    private final Map<String, Predicate<Failure>> outdated = new HashMap<>();
 
+    /** The accepted files of each name, the preferred one first. */
+    private SortedMap<String, List<PlugInFile>> accepted = new TreeMap<>();
+
+    private volatile Optional<Attempt> attempt = Optional.empty();
     private boolean guarded;
 
-    /** Decides what becomes of the result of an activation. */
-    interface Completion {
-        /** Called when the bundle works. Returns the file that stands for it from now on, or throws to reject it. */
-        PlugInFile accept(PlugInFile file) throws IOException;
+    private record Attempt(
+            Change change,
+            Change.Request request,
+            ChangeScope scope,
+            Thread thread,
+            long begin,
+            CompletableFuture<Change.Result> result,
+            Consumer<Change.Result> completion) {}
 
-        void failed(Failure failure, boolean previousStaysActive);
-    }
-
-    private record Attempt(Activation activation, Completion completion) {}
-
+    /**
+     * @param sources finds the content of an accepted file
+     * @param onChanged called when other files are in use than before
+     */
     Deployment(
             PlugInRuntime runtime,
             RefusedBundles refused,
             Quarantine quarantine,
-            ConfigAdmin configAdmin,
-            AcceptedJars acceptedJars) {
-        this.acceptedJars = acceptedJars;
+            Function<PlugInFile, Source> sources,
+            Runnable onChanged) {
         this.runtime = runtime;
         this.refused = refused;
         this.quarantine = quarantine;
-        this.configAdmin = configAdmin;
+        this.readers = new SettingsReaders(runtime.context());
+        this.sources = sources;
+        this.onChanged = onChanged;
     }
 
-    /** Takes the results of the activations and removals that have ended or exceeded the limit. */
+    boolean isBusy() {
+        return attempt.isPresent();
+    }
+
+    /** Abandons the change in progress. Thread-safe. */
+    void interrupt() {
+        attempt.ifPresent(it -> it.thread().interrupt());
+    }
+
+    /** Takes the results of the change and the removals that have ended or exceeded the limit. */
     void collect() {
-        for (Attempt attempt : List.copyOf(attempts.values())) {
-            attempt.activation().poll().ifPresent(result -> finish(attempt, result));
-        }
+        attempt.filter(it -> it.result().isDone()).ifPresent(this::finish);
         removals.forEach(Removal::poll);
         removals.removeIf(Removal::isFinished);
     }
 
-    private void finish(Attempt attempt, Activation.Result result) {
-        Activation activation = attempt.activation();
-        String name = activation.file().symbolicName();
-        attempts.remove(name);
-        Optional<Predicate<Failure>> mayBeFixed = Optional.ofNullable(outdated.remove(name));
-        quarantine.end(activation.file());
-        Optional<Failure> failure = result.failure();
-        if (failure.isEmpty()) {
-            try {
-                Installed plugIn = new Installed(
-                        attempt.completion().accept(activation.file()),
-                        activation.installed().orElseThrow().bundle());
-                runtime.isolation().addActive(plugIn.bundle());
-                takeOver(new ActivePlugIn(runtime, plugIn, Optional.of(activation)), activation.age());
-                return;
-            } catch (IOException e) {
-                failure = Optional.of(Failure.of("it cannot be stored: " + e));
+    private void finish(Attempt ended) {
+        attempt = Optional.empty();
+        Change.Result result = ended.result().join();
+        removals.addAll(ended.change().removals());
+        List<PlugInFile> before = filesInUse().toList();
+        if (result.end() == Change.End.COMMITTED) {
+            Duration took = Duration.ofNanos(System.nanoTime() - ended.begin());
+            useSettings(ended.scope().settings());
+            ended.change().started().forEach(plugIn -> takeOver(plugIn, took));
+            active.values().removeAll(ended.scope().replaced());
+            if (!filesInUse().toList().equals(before)) {
+                onChanged.run();
             }
         }
-        removals.add(Removal.ofFailed(runtime, activation));
-        attempt.completion().failed(failure.get(), active.containsKey(name));
-        if (mayBeFixed.isPresent() && mayBeFixed.get().test(failure.get())) {
-            retries.add(activation.file());
-        }
+        active.values().removeAll(ended.change().stopped());
+        ended.completion().accept(result);
+        runtime.configAdmin().set(settings.values());
+    }
+
+    private void useSettings(SortedMap<String, SettingsFile> next) {
+        settings.values().stream()
+                .filter(file -> !next.containsKey(file.file().symbolicName()))
+                .forEach(file -> log.info("Removed the settings of {}.", file.file().shortName()));
+        next.values().stream()
+                .filter(file -> !settings.containsValue(file))
+                .forEach(file -> log.info("Applied the settings of {}.", file.file().shortName()));
+        settings.clear();
+        settings.putAll(next);
+        next.values().forEach(file -> failures.remove(file.file()));
     }
 
     private void takeOver(ActivePlugIn plugIn, Duration took) {
@@ -122,10 +138,6 @@ final class Deployment {
                 file.shortName(),
                 took.toMillis(),
                 summary(plugIn.services()));
-        if (previous != null) {
-            removals.add(previous.remove());
-        }
-        retry(failure -> failure.retry() == Retry.ON_NEW_SETTINGS_OR_PLUG_IN);
     }
 
     private static String summary(List<Service> services) {
@@ -137,19 +149,7 @@ final class Deployment {
                 : String.join(", ", services.stream().map(Service::name).toList());
     }
 
-    void onNewSettings() {
-        retry(failure -> failure.retry() != Retry.NEVER);
-    }
-
-    /** Felix reports a directory that it cannot create without the reason. */
-    void retryAfterExhaustion() {
-        retry(failure -> failure.retry() != Retry.NEVER
-                && (Exhaustion.explains(failure.cause())
-                        || failure.cause().matches(".*Unable to create .*directory.*")));
-    }
-
-    private void retry(Predicate<Failure> which) {
-        attempts.keySet().forEach(name -> outdated.merge(name, which, Predicate::or));
+    void retry(Predicate<Failure> which) {
         failures.forEach((file, failure) -> {
             if (which.test(failure)) {
                 retries.add(file);
@@ -158,53 +158,79 @@ final class Deployment {
     }
 
     /**
-     * Begins the changes that make the active plug-ins equal to the files.
+     * Begins to use the accepted files that are not in use: at the start, after a failure, or after a change has
+     * stopped them.
      *
      * @param unreadable whether a path is a file that is not a bundle
-     * @return whether changes are still in progress or have to wait
+     * @param deleted the names of bundles that start only if another one needs them
+     * @param upcoming the names for which a shipped plug-in would be replaced at once
      */
-    boolean reconcile(SortedMap<String, List<PlugInFile>> files, Predicate<Path> unreadable) {
-        List<PlugInFile> all = files.values().stream().flatMap(List::stream).toList();
-        Set<PlugInFile> known = new HashSet<>(all);
+    void restore(List<PlugInFile> files, Predicate<Path> unreadable, Set<String> deleted, Set<String> upcoming) {
+        accepted = Wanted.bySymbolicName(files);
+        Set<PlugInFile> known = new HashSet<>(files);
+        filesInUse().forEach(known::add);
         failures.keySet().retainAll(known);
         retries.retainAll(known);
-        for (PlugInFile file : all) {
-            if (!failures.containsKey(file)) {
-                objection(file).ifPresent(failure -> failures.put(file, failure));
+        files.stream()
+                .filter(file -> !failures.containsKey(file))
+                .forEach(file -> objection(file).ifPresent(failure -> failures.put(file, failure)));
+        SortedMap<String, Optional<Source>> due = new TreeMap<>();
+        known.stream().map(PlugInFile::symbolicName).distinct().forEach(name -> {
+            Optional<PlugInFile> wanted = wanted(name, unreadable);
+            if (!wanted.equals(inUse(name))) {
+                due.put(name, wanted.map(sources));
+            }
+        });
+        due.values().forEach(source -> source.ifPresent(it -> retries.remove(it.file())));
+        if (active.isEmpty() && !due.isEmpty()) {
+            applySettings(due);
+        }
+        for (Source source : due.values().stream().flatMap(Optional::stream).toList()) {
+            if (source.file().origin() == Origin.SHIPPED && !active.containsKey(source.name())) {
+                due.remove(source.name());
+                if (!upcoming.contains(source.name())) {
+                    startShipped(source.file());
+                }
             }
         }
-        Set<String> names = new TreeSet<>(files.keySet());
-        names.addAll(active.keySet());
-        names.removeAll(attempts.keySet());
-        boolean again = false;
-        due.clear();
-        for (String name : names) {
-            Optional<PlugInFile> wanted = wanted(name, files.getOrDefault(name, List.of()), unreadable);
-            if (wanted.isEmpty() && active.containsKey(name)) {
-                removals.add(active.remove(name).remove());
-                again = true; // plug-ins that use it have become stale
-            }
-            wanted.filter(file -> known.contains(file) && isDue(file)).ifPresent(due::add);
+        if (!deleted.containsAll(due.keySet())) {
+            begin(
+                    new Change.Request(Change.Mode.ACCEPTED, due, Map.of(), deleted, _ -> {}),
+                    result -> recordFailures(due, result));
         }
-        for (PlugInFile file : due) {
-            if (file.origin() == Origin.SHIPPED) {
-                startShipped(file);
-            }
-        }
-        due.stream()
-                .filter(file -> file.origin() != Origin.SHIPPED && mayBegin(file.symbolicName()))
-                .findFirst()
-                .ifPresent(file -> begin(file, recordFailureOf(file)));
-        if (again) {
-            runtime.onProgress().run();
-        }
-        return !attempts.isEmpty();
     }
 
-    private Optional<PlugInFile> wanted(String name, List<PlugInFile> files, Predicate<Path> unreadable) {
-        return active(name)
-                .map(ActivePlugIn::file)
-                .map(current -> Wanted.next(files, this::hasFailed, current, unreadable.test(current.path())))
+    /** Nothing reads them yet, and the shipped plug-ins start with them. */
+    private void applySettings(SortedMap<String, Optional<Source>> due) {
+        ChangeScope scope = new ChangeScope(due, active, settings, sources, readers);
+        for (Source source : due.values().stream().flatMap(Optional::stream).toList()) {
+            if (SettingsFile.is(source.file())) {
+                scope.read(source).ifPresent(failure -> failures.put(source.file(), failure));
+                due.remove(source.name());
+            }
+        }
+        useSettings(scope.settings());
+        runtime.configAdmin().set(settings.values());
+    }
+
+    private void recordFailures(SortedMap<String, Optional<Source>> files, Change.Result result) {
+        files.forEach((name, source) -> {
+            Optional<Failure> failure = result.failures().isEmpty()
+                    ? result.refusal()
+                    : Optional.ofNullable(result.failures().get(name));
+            failure.ifPresent(it -> source.map(Source::file).or(() -> inUse(name)).ifPresent(file -> {
+                failures.put(file, it);
+                retries.remove(file);
+            }));
+        });
+    }
+
+    /** The failure of a file that is in use is that of its removal. */
+    private Optional<PlugInFile> wanted(String name, Predicate<Path> unreadable) {
+        List<PlugInFile> files = accepted.getOrDefault(name, List.of());
+        return inUse(name)
+                .map(current -> Wanted.next(files, this::hasFailed, current, unreadable.test(current.path()))
+                        .or(() -> Optional.of(current).filter(this::hasFailed)))
                 .orElseGet(() -> Wanted.first(files, this::hasFailed));
     }
 
@@ -212,16 +238,27 @@ final class Deployment {
         return failures.containsKey(file) && !retries.contains(file);
     }
 
-    /** The active file is activated again when a library that it uses has changed. */
-    private boolean isDue(PlugInFile file) {
-        return !hasFailed(file)
-                && active(file.symbolicName())
-                        .map(current -> !current.file().equals(file) || current.isStale())
-                        .orElse(true);
+    /** What changes on this node if these files of one origin change. Files of a preferred origin stay in use. */
+    SortedMap<String, Optional<Source>> effectOf(Origin origin, SortedMap<String, Optional<Source>> files) {
+        SortedMap<String, Optional<Source>> effect = new TreeMap<>();
+        files.forEach((name, source) -> {
+            int rank = inUse(name).map(it -> it.origin().compareTo(origin)).orElse(1);
+            if (rank >= 0 && source.isPresent()) {
+                effect.put(name, source);
+            } else if (rank == 0) {
+                effect.put(
+                        name,
+                        Wanted.first(
+                                        accepted.getOrDefault(name, List.of()),
+                                        file -> file.origin().compareTo(origin) <= 0 || hasFailed(file))
+                                .map(sources));
+            }
+        });
+        return effect;
     }
 
     /** Why a file must not be tried. */
-    Optional<Failure> objection(PlugInFile file) {
+    private Optional<Failure> objection(PlugInFile file) {
         if (file.origin() == Origin.SHIPPED) {
             return Optional.empty();
         }
@@ -230,31 +267,9 @@ final class Deployment {
                 .or(() -> quarantine.failure(file));
     }
 
-    private Completion recordFailureOf(PlugInFile file) {
-        return new Completion() {
-            @Override
-            public PlugInFile accept(PlugInFile accepted) {
-                acceptedJars.keep(accepted);
-                return accepted;
-            }
-
-            @Override
-            public void failed(Failure failure, boolean previousStaysActive) {
-                failures.put(file, failure);
-                Optional<PlugInFile> working = active(file.symbolicName()).map(ActivePlugIn::file);
-                if (failure.state() == State.REFUSED
-                        && working.filter(it -> it.sha256().equals(file.sha256()))
-                                .isEmpty()) {
-                    acceptedJars.revert(file, failure.cause(), working);
-                }
-            }
-        };
-    }
-
     /** Shipped plug-ins are trusted, and every start of a node pays for what is done here. */
     private void startShipped(PlugInFile file) {
         long begin = System.nanoTime();
-        retries.remove(file);
         Optional<ActivePlugIn> plugIn = Optional.empty();
         try {
             Installed installed = Installed.install(runtime.context(), file);
@@ -262,59 +277,93 @@ final class Deployment {
             runtime.isolation().addShipped(installed.bundle());
             installed.bundle().start();
             takeOver(plugIn.get(), Duration.ofNanos(System.nanoTime() - begin));
-        } catch (BundleException | IOException e) {
+        } catch (BundleException | IOException | RuntimeException | LinkageError e) {
             failures.put(file, Failure.of(RootCause.of(e)));
-            plugIn.ifPresent(failed -> removals.add(failed.remove()));
+            removals.addAll(Removal.start(runtime, plugIn.stream().toList(), false));
         }
     }
 
-    boolean isActivating(String symbolicName) {
-        return attempts.containsKey(symbolicName);
-    }
-
-    boolean mayBegin(String symbolicName) {
-        return !isActivating(symbolicName)
-                && attempts.values().stream()
-                        .allMatch(attempt -> attempt.activation().age().compareTo(HEAD_START) > 0);
-    }
-
-    /** Begins an activation; the caller has checked {@link #mayBegin} and {@link #objection}. */
-    void begin(PlugInFile file, Completion completion) {
+    /** Begins a change while none is in progress. The completion is called on this thread. */
+    void begin(Change.Request wish, Consumer<Change.Result> completion) {
         if (!guarded) {
             // A node that has only shipped plug-ins does not pay for the hooks.
             guarded = true;
             runtime.isolation().register(runtime.context());
             runtime.gate().register();
-            configAdmin.start();
+            runtime.separation().register(runtime.context());
+            runtime.configAdmin().start();
         }
-        retries.remove(file);
-        quarantine.begin(file);
-        List<Service> previous =
-                active(file.symbolicName()).map(ActivePlugIn::services).orElse(List.of());
-        attempts.put(file.symbolicName(), new Attempt(Activation.start(runtime, file, previous), completion));
+        Map<String, Failure> objections = new HashMap<>(wish.objections());
+        wish.files().forEach((name, source) -> source.flatMap(it -> objection(it.file()))
+                .ifPresent(failure -> objections.put(name, failure)));
+        Change.Request request =
+                new Change.Request(wish.mode(), wish.files(), objections, wish.dispensable(), wish.commit());
+        ChangeScope scope = new ChangeScope(request.files(), active, settings, sources, readers);
+        Change change = new Change(runtime, quarantine, scope, request);
+        CompletableFuture<Change.Result> result = new CompletableFuture<>();
+        Thread thread = new Thread(() -> run(change, result), "systole-deploy-change");
+        thread.setDaemon(true);
+        thread.start();
+        attempt = Optional.of(new Attempt(change, request, scope, thread, System.nanoTime(), result, completion));
     }
 
-    /** Whether the file is being activated or waits for its turn. */
+    private void run(Change change, CompletableFuture<Change.Result> result) {
+        try {
+            result.complete(change.run());
+        } catch (InterruptedException e) {
+            log.debug("A change of plug-ins was abandoned, because the node is stopping.");
+        } catch (RuntimeException | OutOfMemoryError e) { // the latter if no thread can be started
+            result.complete(new Change.Result(
+                    Change.End.REFUSED, Map.of(), Optional.of(Failure.of(RootCause.of(e))), Set.of(), List.of()));
+        } finally {
+            runtime.onProgress().run();
+        }
+    }
+
+    /** Whether the file is a part of the change in progress. */
     boolean isStarting(PlugInFile file) {
-        Attempt attempt = attempts.get(file.symbolicName());
-        return due.contains(file)
-                || (attempt != null && attempt.activation().file().equals(file));
+        return attempt.map(it -> it.request().files().get(file.symbolicName()))
+                .flatMap(source -> source.filter(it -> it.file().equals(file)))
+                .isPresent();
     }
 
     void checkActive() {
         active.values().forEach(ActivePlugIn::check);
     }
 
-    Optional<ActivePlugIn> active(String symbolicName) {
-        return Optional.ofNullable(active.get(symbolicName));
+    /** The bundle or the settings of this name. */
+    Optional<PlugInFile> inUse(String name) {
+        return Optional.ofNullable(active.get(name))
+                .map(ActivePlugIn::file)
+                .or(() -> Optional.ofNullable(settings.get(name)).map(SettingsFile::file));
     }
 
-    List<ActivePlugIn> allActive() {
-        return List.copyOf(active.values());
+    Stream<PlugInFile> filesInUse() {
+        return Stream.concat(
+                active.values().stream().map(ActivePlugIn::file),
+                settings.values().stream().map(SettingsFile::file));
     }
 
+    Collection<ActivePlugIn> allActive() {
+        return active.values();
+    }
+
+    Collection<SettingsFile> allSettings() {
+        return settings.values();
+    }
+
+    /** Why an accepted file is not in use. */
     Optional<Failure> failure(PlugInFile file) {
         return Optional.ofNullable(failures.get(file));
+    }
+
+    /** One sentence for each settings file that is in use but has no effect, or not the expected one. */
+    List<String> settingsProblems() {
+        List<String> pids = settings.values().stream().map(SettingsFile::pid).toList();
+        return Stream.concat(
+                        pids.stream().flatMap(pid -> SettingsReaders.conflict(pid, pids).stream()),
+                        readers.unread(pids).stream())
+                .toList();
     }
 
     /** What removed bundles have left behind. */

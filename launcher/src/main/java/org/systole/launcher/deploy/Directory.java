@@ -7,7 +7,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +26,10 @@ import org.systole.support.TrustedWriters;
  */
 final class Directory {
     private static final Duration LEFT_ALONE = Duration.ofSeconds(1);
+
+    /** A file that keeps changing delays the others for this long at most. */
+    private static final Duration LONGEST_ARRIVAL = Duration.ofMinutes(1);
+
     private static final Pattern UNFINISHED = Pattern.compile(".*(\\.tmp|\\.part|\\.new|~)");
 
     /** The subdirectory from which the cluster installs jars on all nodes. */
@@ -36,7 +39,12 @@ final class Directory {
     private final Origin origin;
     private final LongSupplier nanos;
     private final SortedMap<Path, Seen> seen = new TreeMap<>();
-    private final SortedMap<Path, Stamp> settings = new TreeMap<>();
+
+    /** All files, also unfinished ones, and when they began and ceased to change. Null until it has been read. */
+    private Map<Path, Stamp> listing;
+
+    private long firstChange;
+    private long lastChange;
 
     /** The files that another user could have written, with the reason. */
     private final SortedMap<Path, String> untrusted = new TreeMap<>();
@@ -61,18 +69,13 @@ final class Directory {
      */
     void look() throws IOException {
         SortedMap<Path, Stamp> present = present();
+        noteChanges(present);
+        present.keySet().removeIf(file -> !meant(file));
         Map<Path, String> previous = Map.copyOf(untrusted);
         untrusted.clear();
-        settings.keySet().retainAll(present.keySet());
         seen.keySet().retainAll(present.keySet());
         present.forEach((file, stamp) -> {
             violation(file).ifPresent(reason -> untrusted.put(file, reason));
-            if (isSettings(file) && !untrusted.containsKey(file)) {
-                settings.put(file, stamp);
-                seen.remove(file);
-                return;
-            }
-            // Untrusted settings keep their previous stamp, so they are not read again.
             Seen before = seen.get(file);
             if (before == null
                     || !before.stamp().equals(stamp)
@@ -82,8 +85,38 @@ final class Directory {
         });
     }
 
+    private void noteChanges(Map<Path, Stamp> present) {
+        if (!present.equals(listing)) {
+            long now = nanos.getAsLong();
+            if (listing == null || now - lastChange > 2 * LEFT_ALONE.toNanos()) {
+                firstChange = now;
+            }
+            lastChange = now;
+            listing = Map.copyOf(present);
+        }
+    }
+
+    /** Whether the directory has been read. */
+    boolean isKnown() {
+        return listing != null;
+    }
+
+    /** Whether no file has changed for this long, or for longer if a jar is incomplete. */
+    boolean isSettled(Duration quiet) {
+        long now = nanos.getAsLong();
+        return now - lastChange >= quiet.plus(hasDamagedJar() ? LEFT_ALONE : Duration.ZERO).toNanos()
+                || now - firstChange >= LONGEST_ARRIVAL.toNanos();
+    }
+
+    /** Whether a jar is there whose symbolic name is unknown. */
+    boolean hasDamagedJar() {
+        return seen.entrySet().stream()
+                .anyMatch(entry ->
+                        entry.getValue().file() == null && entry.getKey().toString().endsWith(".jar"));
+    }
+
     private boolean isSettings(Path file) {
-        return origin == Origin.LOCAL && file.toString().endsWith(ConfigurationFiles.SUFFIX);
+        return origin == Origin.LOCAL && file.toString().endsWith(SettingsFile.SUFFIX);
     }
 
     /** Shipped plug-ins are as trustworthy as the code that would check them. */
@@ -100,11 +133,11 @@ final class Directory {
         if (origin == Origin.CLUSTER && seen.isEmpty() && Files.notExists(path)) {
             return present; // created with the first plug-in of the cluster
         }
-        if (origin == Origin.LOCAL && seen.isEmpty() && settings.isEmpty() && Files.notExists(path)) {
+        if (origin == Origin.LOCAL && seen.isEmpty() && Files.notExists(path)) {
             return present; // a read-only boot image need not have it
         }
         try (Stream<Path> entries = Files.list(path)) {
-            for (Path file : entries.filter(this::meant).toList()) {
+            for (Path file : entries.filter(entry -> !isInbox(entry)).toList()) {
                 try {
                     present.put(file, Stamp.of(file));
                 } catch (NoSuchFileException e) {
@@ -117,11 +150,13 @@ final class Directory {
         return present;
     }
 
-    private boolean meant(Path file) {
+    private static boolean meant(Path file) {
         String name = file.getFileName().toString();
-        return !name.startsWith(".")
-                && !UNFINISHED.matcher(name).matches()
-                && !(name.equals(CLUSTER_INBOX) && Files.isDirectory(file));
+        return !name.startsWith(".") && !UNFINISHED.matcher(name).matches();
+    }
+
+    private static boolean isInbox(Path file) {
+        return file.endsWith(CLUSTER_INBOX) && Files.isDirectory(file);
     }
 
     private Seen read(Path file, Stamp stamp) {
@@ -129,12 +164,15 @@ final class Directory {
             String reason = "is not trusted, because " + untrusted.get(file);
             return new Seen(stamp, nanos.getAsLong(), bundle(file, stamp).orElse(null), reason);
         }
+        if (isSettings(file)) {
+            return new Seen(stamp, nanos.getAsLong(), SettingsFile.describe(file, stamp), null);
+        }
         if (!file.toString().endsWith(".jar")) {
             return new Seen(
                     stamp,
                     nanos.getAsLong(),
                     null,
-                    AcceptedJars.reason(file).orElse("is not named *.jar or *" + ConfigurationFiles.SUFFIX));
+                    AcceptedFiles.reason(file).orElse("is not named *.jar or *" + SettingsFile.SUFFIX));
         }
         try {
             return new Seen(stamp, nanos.getAsLong(), PlugInFile.read(file, stamp, origin), null);
@@ -144,6 +182,9 @@ final class Directory {
     }
 
     private Optional<PlugInFile> bundle(Path file, Stamp stamp) {
+        if (isSettings(file)) {
+            return Optional.of(SettingsFile.describe(file, stamp));
+        }
         try {
             return file.toString().endsWith(".jar")
                     ? Optional.of(PlugInFile.read(file, stamp, origin))
@@ -153,7 +194,7 @@ final class Directory {
         }
     }
 
-    /** The files that can be deployed. */
+    /** The bundles and settings that can be deployed. */
     List<PlugInFile> plugIns() {
         return bundles(true);
     }
@@ -168,11 +209,6 @@ final class Directory {
                 .filter(look -> look.file() != null && trusted == (look.reason() == null))
                 .map(Seen::file)
                 .toList();
-    }
-
-    /** The {@code .cfg} files. */
-    SortedMap<Path, Stamp> settings() {
-        return Collections.unmodifiableSortedMap(settings);
     }
 
     /** A file that is not a bundle, or is not trusted. Only the latter has a symbolic name. */

@@ -11,9 +11,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.osgi.framework.Bundle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.boot.NodePlugins.Origin;
 import org.systole.boot.NodePlugins.Plugin;
 import org.systole.boot.NodePlugins.Service;
 import org.systole.boot.NodePlugins.State;
@@ -35,6 +38,7 @@ final class Inventory {
     private volatile List<Entry> entries = List.of();
     private volatile List<String> problems = List.of();
     private volatile List<Installed> bundles = List.of();
+    private volatile List<Plugin> localSettings = List.of();
 
     private record Content(Path path, Stamp stamp) {}
 
@@ -48,17 +52,20 @@ final class Inventory {
     /**
      * Called by the deployer's thread.
      *
+     * @param failures why a file is not in use, or why one that was removed still is
      * @param others problems that concern no plug-in file
      */
     void publish(
             Deployment deployment,
             SortedMap<String, List<PlugInFile>> files,
+            Function<PlugInFile, Optional<Failure>> failures,
             List<Directory.Rejected> rejected,
             List<String> others) {
         List<Entry> now = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        deployment.allActive().forEach(plugIn -> now.add(activeEntry(deployment, plugIn)));
-        files.values().forEach(ofOneName -> addInactive(deployment, ofOneName, now, notes));
+        deployment.allActive().forEach(it -> now.add(inUse(it.file(), it.services(), it.problem(), failures)));
+        deployment.allSettings().forEach(it -> now.add(inUse(it.file(), List.of(), it.problem(), failures)));
+        files.values().forEach(ofOneName -> addInactive(deployment, ofOneName, failures, now, notes));
         rejected.forEach(file -> now.add(rejectedEntry(deployment, file)));
         now.sort(ORDER);
         List<String> all = Stream.concat(now.stream().flatMap(e -> e.plugin().problem().stream()), others.stream())
@@ -70,6 +77,13 @@ final class Inventory {
         logged.addAll(notes);
         problems = all;
         bundles = deployment.allActive().stream().map(ActivePlugIn::installed).toList();
+        localSettings = deployment.allSettings().stream()
+                .filter(settings -> SettingsFile.isLocal(settings.file()))
+                .map(SettingsFile::asLocalPlugin)
+                .toList();
+        // The checksum of such a file would allow guessing its secrets.
+        now.removeIf(entry -> entry.plugin().origin() == Origin.LOCAL
+                && entry.plugin().file().toString().endsWith(SettingsFile.SUFFIX));
         if (!now.equals(entries)) {
             entries = List.copyOf(now);
             checksums.keySet().retainAll(now.stream().map(Entry::content).toList());
@@ -85,28 +99,33 @@ final class Inventory {
         }
     }
 
-    private static Entry activeEntry(Deployment deployment, ActivePlugIn plugIn) {
-        Optional<String> problem = deployment
-                .failure(plugIn.file())
-                .map(failure -> plugIn.file().label() + " still uses a library that was updated or removed, and will"
-                        + " not start again: " + failure.cause())
-                .or(plugIn::problem);
-        return entry(plugIn.file(), State.ACTIVE, plugIn.services(), problem);
+    private static Entry inUse(
+            PlugInFile file,
+            List<Service> services,
+            Optional<String> problem,
+            Function<PlugInFile, Optional<Failure>> failures) {
+        Optional<String> stays = failures.apply(file)
+                .map(failure -> file.label() + " was removed, but stays in use: " + failure.cause());
+        return entry(file, State.ACTIVE, services, stays.or(() -> problem));
     }
 
-    private static void addInactive(Deployment deployment, List<PlugInFile> files, List<Entry> to, List<String> notes) {
-        Optional<PlugInFile> active =
-                deployment.active(files.get(0).symbolicName()).map(ActivePlugIn::file);
+    private static void addInactive(
+            Deployment deployment,
+            List<PlugInFile> files,
+            Function<PlugInFile, Optional<Failure>> failures,
+            List<Entry> to,
+            List<String> notes) {
+        Optional<PlugInFile> active = deployment.inUse(files.get(0).symbolicName());
         Optional<PlugInFile> preferred = Optional.empty();
         for (PlugInFile file : files) {
-            Optional<Failure> failure = deployment.failure(file);
+            Optional<Failure> failure = failures.apply(file);
             if (active.filter(file::equals).isPresent()) {
                 preferred = preferred.or(() -> active);
-            } else if (failure.isPresent() && preferred.isEmpty()) {
+            } else if (failure.isPresent() && (preferred.isEmpty() || isUpdate(file, active))) {
                 String problem = failure.get().problem(file.label(), active.isPresent());
                 to.add(entry(file, failure.get().state(), List.of(), Optional.of(problem)));
-            } else if (preferred.isEmpty() && deployment.isStarting(file)) {
-                preferred = Optional.of(file);
+            } else if (deployment.isStarting(file)) {
+                preferred = preferred.or(() -> Optional.of(file));
                 to.add(entry(file, State.STARTING, List.of(), Optional.empty()));
             } else {
                 to.add(entry(file, State.OVERRIDDEN, List.of(), Optional.empty()));
@@ -118,9 +137,13 @@ final class Inventory {
         }
     }
 
+    private static boolean isUpdate(PlugInFile file, Optional<PlugInFile> active) {
+        return active.filter(it -> it.origin() == file.origin()).isPresent();
+    }
+
     private static Entry rejectedEntry(Deployment deployment, Directory.Rejected file) {
-        String stays = deployment.allActive().stream()
-                .map(ActivePlugIn::file)
+        String stays = deployment
+                .filesInUse()
                 .filter(active -> active.path().equals(file.path())
                         || (active.origin() == file.origin()
                                 && file.symbolicName().equals(Optional.of(active.symbolicName()))))
@@ -170,7 +193,12 @@ final class Inventory {
     Optional<Installed> active(String symbolicName) {
         return bundles.stream()
                 .filter(plugIn -> plugIn.file().symbolicName().equals(symbolicName))
+                .filter(plugIn -> plugIn.bundle().getState() != Bundle.UNINSTALLED)
                 .findFirst();
+    }
+
+    List<Plugin> localSettings() {
+        return localSettings;
     }
 
     List<String> problems() {

@@ -12,7 +12,7 @@ import org.osgi.framework.Version;
 import org.systole.boot.NodePlugins.Origin;
 
 /**
- * A file that contains a bundle.
+ * A file that contains a bundle, or {@linkplain SettingsFile settings}.
  *
  * @param symbolicName one bundle of a name is active at a time
  * @param sha256 empty for a shipped file, whose checksum is computed only on demand
@@ -68,12 +68,17 @@ record PlugInFile(Path path, Stamp stamp, Origin origin, String symbolicName, Ve
         return (origin == Origin.CLUSTER ? "var/" : "") + path.getParent().getFileName() + "/" + path.getFileName();
     }
 
+    /** The same content in another place. */
+    PlugInFile at(Path other) {
+        return new PlugInFile(other, stamp, origin, symbolicName, version, sha256);
+    }
+
     String nameAndVersion() {
-        return symbolicName + " " + version;
+        return SettingsFile.is(this) ? SettingsJar.pid(path) + SettingsFile.SUFFIX : symbolicName + " " + version;
     }
 
     /** The subject of a problem: {@code deploy/a.jar (org.example.a 1.0.0)}. */
     String label() {
-        return shortName() + " (" + nameAndVersion() + ")";
+        return SettingsFile.is(this) ? shortName() : shortName() + " (" + nameAndVersion() + ")";
     }
 }

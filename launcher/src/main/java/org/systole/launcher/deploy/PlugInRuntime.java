@@ -15,12 +15,14 @@ import org.systole.boot.NodePlugins;
  *
  * @param context of the system bundle
  * @param limit how long a bundle may take to start or to stop
- * @param onProgress called on any thread when an activation or a removal has ended
+ * @param onProgress called on any thread when a change or a removal has ended
  */
 record PlugInRuntime(
         BundleContext context,
         BundleIsolation isolation,
         ServiceGate gate,
+        VersionSeparation separation,
+        ConfigAdmin configAdmin,
         Duration limit,
         Runnable onProgress,
         AtomicReference<NodePlugins.UpdateCheck> updateCheck,
@@ -37,6 +39,8 @@ record PlugInRuntime(
                 context,
                 new BundleIsolation(platform),
                 gate,
+                new VersionSeparation(),
+                new ConfigAdmin(context),
                 limit,
                 onProgress,
                 new AtomicReference<>((previous, candidates) -> Optional.empty()),

@@ -1,11 +1,14 @@
 package org.systole.launcher.deploy;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -22,9 +25,9 @@ final class PlugInService implements NodePlugins {
     private final PlugInRuntime runtime;
     private final Inventory inventory;
     private final RefusedBundles refused;
-    private final ClusterStore store;
+    private final PlugInStore store;
     private final ClusterChanges changes;
-    private final ConfigurationFiles settings;
+    private final Quarantine quarantine;
     /** Held until a change has ended, even if its caller was interrupted. */
     private final Semaphore oneAtATime = new Semaphore(1, true);
 
@@ -32,10 +35,10 @@ final class PlugInService implements NodePlugins {
             PlugInRuntime runtime,
             Inventory inventory,
             RefusedBundles refused,
-            ClusterStore store,
+            PlugInStore store,
             ClusterChanges changes,
-            ConfigurationFiles settings) {
-        this.settings = settings;
+            Quarantine quarantine) {
+        this.quarantine = quarantine;
         this.runtime = runtime;
         this.inventory = inventory;
         this.refused = refused;
@@ -76,7 +79,7 @@ final class PlugInService implements NodePlugins {
 
     @Override
     public List<Plugin> localSettings() {
-        return settings.local();
+        return inventory.localSettings();
     }
 
     @Override
@@ -103,21 +106,57 @@ final class PlugInService implements NodePlugins {
     }
 
     private Optional<String> refusal(PlugInFile file) {
-        return ClusterStore.isValidName(file.symbolicName())
+        return PlugInStore.isValidName(file.symbolicName())
                 ? refused.reason(file.symbolicName())
                 : Optional.of("has an invalid Bundle-SymbolicName; use at most 200 letters, digits, '_', '-' and '.'");
     }
 
     @Override
-    public Outcome activate(Path jar) throws InterruptedException {
-        oneAtATime.acquire();
-        return await(request(jar));
+    public Outcome change(Collection<Path> jars, Collection<String> removed) throws InterruptedException {
+        return await(jars, removed, false);
     }
 
-    private CompletableFuture<Outcome> request(Path jar) {
+    @Override
+    public Outcome dryRun(Collection<Path> jars, Collection<String> removed) throws InterruptedException {
+        return await(jars, removed, true);
+    }
+
+    @Override
+    public void liftQuarantine(String symbolicName) {
+        quarantine.releaseCluster(symbolicName);
+    }
+
+    private Outcome await(Collection<Path> jars, Collection<String> removed, boolean dryRun)
+            throws InterruptedException {
+        oneAtATime.acquire();
+        CompletableFuture<Outcome> cleaned = request(jars, removed, dryRun).whenComplete((_, _) -> {
+            recoverStore();
+            oneAtATime.release();
+        });
+        runtime.onProgress().run();
         try {
-            PlugInFile staged = read(Files.isRegularFile(jar) ? store.stage(jar) : jar);
-            return refusal(staged).map(PlugInService::refuse).orElseGet(() -> changes.activate(staged));
+            return cleaned.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a change of plug-ins ended without an outcome", e);
+        }
+    }
+
+    private CompletableFuture<Outcome> request(Collection<Path> jars, Collection<String> removed, boolean dryRun) {
+        SortedMap<String, Optional<Source>> files = new TreeMap<>();
+        try {
+            store.recover();
+            for (String name : removed) {
+                files.put(name, Optional.empty());
+                if (!dryRun && PlugInStore.isValidName(name)) {
+                    store.stageRemoval(store.pathOf(name));
+                    liftQuarantine(name);
+                }
+            }
+            for (Path jar : jars) {
+                Source source = source(jar, dryRun);
+                files.put(source.name(), Optional.of(source));
+            }
+            return changes.submit(files, dryRun);
         } catch (PlugInFile.NotABundle e) {
             return refuse(e.getMessage());
         } catch (IOException | RuntimeException e) {
@@ -125,33 +164,32 @@ final class PlugInService implements NodePlugins {
         }
     }
 
+    /** Describes the jar as the store will after the commit. */
+    private Source source(Path jar, boolean dryRun) throws PlugInFile.NotABundle, IOException {
+        PlugInFile file = read(jar);
+        Optional<String> refusal = refusal(file);
+        if (refusal.isPresent()) {
+            throw new PlugInFile.NotABundle(refusal.get());
+        }
+        Path stored = store.pathOf(file.symbolicName());
+        if (dryRun) {
+            return new Source(file.at(stored), jar);
+        }
+        String mode = SettingsJar.is(file) ? "rw-------" : "rw-r--r--";
+        Path staged = store.stage(jar, stored, PosixFilePermissions.fromString(mode));
+        return new Source(read(staged).at(stored), staged);
+    }
+
     private static CompletableFuture<Outcome> refuse(String reason) {
         return CompletableFuture.completedFuture(new Outcome(false, "the file " + reason));
     }
 
-    @Override
-    public Outcome remove(String symbolicName) throws InterruptedException {
-        oneAtATime.acquire();
-        return await(changes.remove(symbolicName));
-    }
-
-    private Outcome await(CompletableFuture<Outcome> outcome) throws InterruptedException {
-        CompletableFuture<Outcome> cleaned = outcome.whenComplete((result, failure) -> endChange());
-        runtime.onProgress().run();
+    /** Completes or discards the last change of the store. */
+    void recoverStore() {
         try {
-            return cleaned.get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a change of a plug-in ended without an outcome", e);
-        }
-    }
-
-    private void endChange() {
-        try {
-            store.discardStaged();
+            store.recover();
         } catch (IOException e) {
-            log.debug("The staged jar was not deleted; the next change replaces it.", e);
-        } finally {
-            oneAtATime.release();
+            log.debug("The last change of {} is not cleaned up; the next one does that.", store.directory(), e);
         }
     }
 }

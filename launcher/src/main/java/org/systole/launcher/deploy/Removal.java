@@ -1,8 +1,11 @@
 package org.systole.launcher.deploy;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.osgi.framework.BundleException;
 import org.slf4j.Logger;
@@ -25,48 +28,52 @@ final class Removal {
     private final PlugInFile file;
     private final Optional<Activation> activation;
     private final Thread thread;
-    private final Optional<Installed> installed;
+    private final Installed installed;
+    private final boolean wasActive;
+    private final List<Removal> users;
+    private final CountDownLatch over = new CountDownLatch(1);
     private long since = System.nanoTime();
     private boolean ended;
     private boolean forced;
     private boolean finished;
     private Optional<String> problem = Optional.empty();
 
-    private Removal(PlugInRuntime runtime, PlugInFile file, Optional<Installed> bundle, Optional<Activation> origin) {
+    private Removal(PlugInRuntime runtime, ActivePlugIn plugIn, boolean wasActive, List<Removal> users) {
         this.runtime = runtime;
-        this.file = file;
-        this.installed = bundle;
-        this.activation = origin;
+        this.file = plugIn.file();
+        this.installed = plugIn.installed();
+        this.activation = plugIn.activation();
+        this.wasActive = wasActive;
+        this.users = users;
         this.thread = new Thread(this::run, "systole-undeploy-" + file.symbolicName());
         thread.setDaemon(true);
     }
 
-    /** Removes a version that was active; a shipped one has no activation. */
-    static Removal ofActive(PlugInRuntime runtime, Installed plugIn, Optional<Activation> activation) {
-        runtime.isolation().remove(plugIn.bundle());
-        return new Removal(runtime, plugIn.file(), Optional.of(plugIn), activation).start();
-    }
-
-    /** Removes what a failed activation has installed, once its thread has ended. */
-    static Removal ofFailed(PlugInRuntime runtime, Activation activation) {
-        return new Removal(runtime, activation.file(), Optional.empty(), Optional.of(activation)).start();
-    }
-
-    private Removal start() {
-        bundle().ifPresent(plugIn -> runtime.gate().close(plugIn.bundle()));
-        thread.start();
-        return this;
-    }
-
-    private Optional<Installed> bundle() {
-        return installed.or(() -> activation.flatMap(Activation::installed));
+    /** Begins to remove the bundles. A library is stopped after those that use it. */
+    static List<Removal> start(PlugInRuntime runtime, Collection<ActivePlugIn> plugIns, boolean wereActive) {
+        List<Removal> all = new ArrayList<>();
+        for (ActivePlugIn plugIn :
+                Dependencies.providersFirst(plugIns, ActivePlugIn::bundle).reversed()) {
+            runtime.isolation().remove(plugIn.bundle());
+            runtime.gate().close(plugIn.bundle());
+            List<Removal> users = all.stream()
+                    .filter(user -> Dependencies.isWired(user.installed.bundle(), plugIn.bundle()))
+                    .toList();
+            all.add(new Removal(runtime, plugIn, wereActive, users));
+        }
+        all.forEach(removal -> removal.thread.start());
+        return all;
     }
 
     private void run() {
         long begin = System.nanoTime();
-        activation.ifPresent(Removal::awaitEnd);
-        bundle().ifPresent(this::uninstall);
-        if (installed.isPresent()) {
+        try {
+            awaitTurn();
+            uninstall(installed);
+        } finally {
+            over.countDown();
+        }
+        if (wasActive) {
             log.info(
                     "Removed {} after {} ms.",
                     file.nameAndVersion(),
@@ -75,17 +82,25 @@ final class Removal {
         runtime.onProgress().run();
     }
 
-    private static void awaitEnd(Activation activation) {
+    private void awaitTurn() {
         while (true) {
             try {
-                activation.join();
+                for (Removal user : users) {
+                    user.over.await();
+                }
+                if (activation.isPresent()) {
+                    activation.get().join();
+                }
                 return;
             } catch (InterruptedException e) {
-                log.debug(
-                        "Still waiting for the activation of {}.",
-                        activation.file().label());
+                log.debug("Still waiting for the activation of {}.", file.label());
             }
         }
+    }
+
+    /** Whether the bundle has stopped, or has exceeded its limit. */
+    boolean isOver() {
+        return over.getCount() == 0;
     }
 
     private void uninstall(Installed plugIn) {
@@ -99,13 +114,14 @@ final class Removal {
                 plugIn.bundle().uninstall();
                 runtime.gate().forget(plugIn.bundle());
                 runtime.isolation().prune();
+                runtime.separation().prune();
             }
         } catch (BundleException | IllegalStateException e) {
             log.warn("SY-1911 Bundle {} was not removed cleanly.", file.symbolicName(), e);
         }
     }
 
-    /** Enforces the time limit, and updates {@link #problem} and {@link #isFinished}. Called by one thread. */
+    /** Enforces the time limit, and updates {@link #problem} and {@link #isFinished}. One thread at a time. */
     void poll() {
         long now = System.nanoTime();
         if (thread.isAlive()) {
@@ -126,12 +142,13 @@ final class Removal {
         if (forced) {
             return;
         }
-        if (waitsForCalls()) {
+        if (waitsForCalls() || !users.stream().allMatch(Removal::isOver)) {
             since = now;
         } else if (now - since > runtime.limit().toNanos()) {
             forced = true;
             thread.interrupt();
-            bundle().ifPresent(runtime.gate()::withdraw);
+            runtime.gate().withdraw(installed);
+            over.countDown();
             problem = Optional.of(file.label() + " did not stop within "
                     + runtime.limit().toSeconds()
                     + " s. Its services are not used; restart the node to end its thread");

@@ -2,17 +2,21 @@ package org.systole.launcher.deploy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.Arrays;
-import java.util.Map;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.systole.boot.NodePlugins;
+import org.systole.support.Hmac;
 
 /** A {@code .cfg} file as a bundle without code, so that it is distributed and rolled back like any plug-in. */
 final class SettingsJar {
@@ -28,7 +32,7 @@ final class SettingsJar {
 
     /** A symbolic name cannot contain the tilde of a factory configuration. */
     static String symbolicName(String pid) {
-        return pid.replace("~", "--") + ConfigurationFiles.SUFFIX;
+        return pid.replace("~", "--") + SettingsFile.SUFFIX;
     }
 
     /** The PID of a settings file or of such a jar. */
@@ -48,7 +52,7 @@ final class SettingsJar {
     }
 
     /** Returns the stored jar if that has the same content, so that repeating an installation changes nothing. */
-    static byte[] create(String fileName, byte[] content, ClusterStore store) throws IOException {
+    static byte[] create(String fileName, byte[] content, PlugInStore store) throws IOException {
         String pid = pid(Path.of(fileName));
         validate(pid, content);
         Path stored = store.pathOf(symbolicName(pid));
@@ -56,30 +60,38 @@ final class SettingsJar {
             return Files.readAllBytes(stored);
         }
         Manifest manifest = new Manifest();
-        Map.of(
-                        "Manifest-Version",
-                        "1.0",
-                        "Bundle-ManifestVersion",
-                        "2",
-                        "Bundle-SymbolicName",
-                        symbolicName(pid),
-                        "Bundle-Version",
-                        VERSION)
-                .forEach(manifest.getMainAttributes()::putValue);
+        Attributes headers = manifest.getMainAttributes();
+        headers.putValue("Manifest-Version", "1.0");
+        headers.putValue("Bundle-ManifestVersion", "2");
+        headers.putValue("Bundle-SymbolicName", symbolicName(pid));
+        headers.putValue("Bundle-Version", VERSION);
         // Viewers see the checksum, and could otherwise test guesses of a secret against it.
-        manifest.getMainAttributes().putValue("Systole-Salt", UUID.randomUUID().toString());
+        headers.putValue("Systole-Salt", HexFormat.of().formatHex(Hmac.sha256(SaltKey.BYTES, content)));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JarOutputStream jar = new JarOutputStream(bytes, manifest)) {
-            jar.putNextEntry(new JarEntry(ENTRY));
+        try (JarOutputStream jar = new JarOutputStream(bytes)) {
+            jar.putNextEntry(undated(JarFile.MANIFEST_NAME));
+            manifest.write(jar);
+            jar.putNextEntry(undated(ENTRY));
             jar.write(content);
         }
         return bytes.toByteArray();
     }
 
+    private static JarEntry undated(String name) {
+        JarEntry entry = new JarEntry(name);
+        entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
+        return entry;
+    }
+
+    /** It stays in this process, so that a dry run and the installation after it get the same checksum. */
+    private static final class SaltKey {
+        static final byte[] BYTES = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
     private static void validate(String pid, byte[] content) throws IOException {
         Optional<String> fault;
         try {
-            fault = SettingsText.parse(pid, content).ambiguity();
+            fault = SettingsFile.parse(pid, content).ambiguity();
         } catch (IllegalArgumentException e) {
             fault = Optional.of(e.getMessage());
         }

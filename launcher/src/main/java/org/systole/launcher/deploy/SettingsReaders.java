@@ -16,22 +16,39 @@ import org.osgi.framework.Constants;
 final class SettingsReaders {
     private final BundleContext context;
 
-    /** A component's description and those of its instances. */
-    record Reader(Object component, Collection<?> instances) {}
-
     SettingsReaders(BundleContext context) {
         this.context = context;
     }
 
-    /** The enabled components that read this PID, which may be that of a factory configuration. */
-    List<Reader> of(String pid) {
-        return ForeignService.find(context, ComponentStates.RUNTIME).stream()
-                .flatMap(runtime -> components(runtime)
-                        .filter(component -> pids(component).anyMatch(factoryPid(pid)::equals))
-                        .filter(component -> Boolean.TRUE.equals(runtime.call("isComponentEnabled", component)))
-                        .map(component -> new Reader(
-                                component, (Collection<?>) runtime.call("getComponentConfigurationDTOs", component))))
-                .toList();
+    /** Whether a component or a managed service of the plug-in reads one of these PIDs. */
+    boolean reads(Installed plugIn, Collection<String> pids) {
+        return !pids.isEmpty()
+                && (isManaged(plugIn, pids)
+                        || ForeignService.find(context, ComponentStates.RUNTIME).stream()
+                                .flatMap(runtime -> components(runtime, Stream.of(plugIn.bundle())))
+                                .flatMap(SettingsReaders::pids)
+                                .anyMatch(read -> containsFactoryPid(pids, read)));
+    }
+
+    /** Whether Config Admin itself gives one of these settings to the plug-in, as soon as they change. */
+    static boolean isManaged(Installed plugIn, Collection<String> pids) {
+        return managedPids(plugIn).anyMatch(read -> containsFactoryPid(pids, read));
+    }
+
+    static Stream<String> managedPids(Installed plugIn) {
+        return plugIn.references().stream()
+                .filter(service -> Stream.of((String[]) service.getProperty(Constants.OBJECTCLASS))
+                        .anyMatch(type -> type.startsWith(ConfigAdmin.MANAGED_SERVICE)))
+                .flatMap(service -> switch (service.getProperty(Constants.SERVICE_PID)) {
+                    case String[] many -> Stream.of(many);
+                    case Collection<?> many -> many.stream().map(String::valueOf);
+                    case null, default -> Stream.ofNullable(service.getProperty(Constants.SERVICE_PID))
+                            .map(String::valueOf);
+                });
+    }
+
+    private static boolean containsFactoryPid(Collection<String> pids, String read) {
+        return pids.stream().anyMatch(pid -> factoryPid(pid).equals(read));
     }
 
     /** One sentence for each of these PIDs that no plug-in reads. */
@@ -39,13 +56,13 @@ final class SettingsReaders {
         if (applied.isEmpty() || plugIns().anyMatch(SettingsReaders::usesConfigAdmin)) {
             return List.of();
         }
-        Set<String> read = new HashSet<>();
+        Set<String> read = new HashSet<>(Set.of(SettingsFile.OWN_PID));
         ForeignService.find(context, ComponentStates.RUNTIME)
                 .ifPresent(runtime ->
-                        components(runtime).flatMap(SettingsReaders::pids).forEach(read::add));
+                        components(runtime, plugIns()).flatMap(SettingsReaders::pids).forEach(read::add));
         return applied.stream()
                 .filter(pid -> !read.contains(factoryPid(pid)))
-                .map(pid -> "no active plug-in reads the settings " + pid + ConfigurationFiles.SUFFIX
+                .map(pid -> "no active plug-in reads the settings " + pid + SettingsFile.SUFFIX
                         + "; name the file after the PID of a component, deploy its plug-in, or remove the file")
                 .toList();
     }
@@ -58,8 +75,8 @@ final class SettingsReaders {
         return others.stream()
                 .filter(other -> factoryPid(other).equals(factoryPid(pid)) && other.contains("~") != pid.contains("~"))
                 .findFirst()
-                .map(other -> factoryPid(pid) + ConfigurationFiles.SUFFIX + " and " + (pid.contains("~") ? pid : other)
-                        + ConfigurationFiles.SUFFIX + " cannot be combined; remove one of them");
+                .map(other -> factoryPid(pid) + SettingsFile.SUFFIX + " and " + (pid.contains("~") ? pid : other)
+                        + SettingsFile.SUFFIX + " cannot be combined; remove one of them");
     }
 
     /** Such a plug-in can read any PID without declaring it. */
@@ -72,8 +89,8 @@ final class SettingsReaders {
         return Stream.of(context.getBundles()).filter(Installed::isPlugIn);
     }
 
-    private Stream<?> components(ForeignService runtime) {
-        Bundle[] bundles = plugIns().toArray(Bundle[]::new);
+    private static Stream<?> components(ForeignService runtime, Stream<Bundle> plugIns) {
+        Bundle[] bundles = plugIns.toArray(Bundle[]::new);
         return bundles.length == 0
                 ? Stream.empty()
                 : ((Collection<?>) runtime.call("getComponentDescriptionDTOs", (Object) bundles)).stream();

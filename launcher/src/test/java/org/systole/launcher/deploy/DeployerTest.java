@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,6 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +42,7 @@ class DeployerTest {
     @TempDir
     Path base;
 
+    private final List<String> reported = new CopyOnWriteArrayList<>();
     private Platform platform;
     private Deployer deployer;
     private NodePlugins plugins;
@@ -57,9 +62,11 @@ class DeployerTest {
     private void start() throws Refusal {
         platform = Platform.start(base.resolve("cache"));
         platform.startBundles(new TreeMap<>(Map.of(20, List.of(base.resolve("core.jar")))));
-        deployer = new Deployer(platform.context(), PlugInDirectories.ofNode(base, base.resolve("plugins")), SOON);
-        deployer.start();
+        PlugInDirectories where = PlugInDirectories.ofNode(base, base.resolve("plugins"));
+        deployer = new Deployer(platform.context(), where, SOON, Duration.ofMillis(100));
         plugins = deployer.service();
+        plugins.addListener(() -> reported.addAll(deployer.problems()));
+        deployer.start();
     }
 
     @AfterEach
@@ -73,6 +80,14 @@ class DeployerTest {
 
     private Path jar(String path, String name, String version, String... headers) throws IOException {
         return TestJars.write(base.resolve(path), name, version, headers);
+    }
+
+    private Outcome install(Path... jars) throws InterruptedException {
+        return plugins.change(List.of(jars), List.of());
+    }
+
+    private Outcome remove(String... names) throws InterruptedException {
+        return plugins.change(List.of(), List.of(names));
     }
 
     private List<String> listed(String name) {
@@ -116,17 +131,17 @@ class DeployerTest {
         plugins.addListener(changes::incrementAndGet);
         Path upload = jar("upload", "s", "2");
 
-        assertThat(plugins.activate(upload)).isEqualTo(new Outcome(true, "s 2.0.0 is active"));
+        assertThat(install(upload)).isEqualTo(new Outcome(true, "s 2.0.0 is active"));
         assertThat(listed("s")).containsExactly("CLUSTER 2.0.0 ACTIVE", "SHIPPED 9.0.0 OVERRIDDEN");
         assertThat(changes).hasPositiveValue();
-        assertThat(plugins.activate(upload)).isEqualTo(new Outcome(true, "s 2.0.0 is already active"));
+        assertThat(install(upload)).isEqualTo(new Outcome(true, "s 2.0.0 is already active"));
 
         Files.delete(upload);
         stop();
         start();
         assertThat(listed("s")).containsExactly("CLUSTER 2.0.0 ACTIVE", "SHIPPED 9.0.0 OVERRIDDEN");
 
-        assertThat(plugins.remove("s").succeeded()).isTrue();
+        assertThat(remove("s").succeeded()).isTrue();
         assertThat(listed("s")).containsExactly("SHIPPED 9.0.0 ACTIVE");
         assertThat(base.resolve("var/plugins")).isEmptyDirectory();
     }
@@ -134,10 +149,10 @@ class DeployerTest {
     @Test
     void aFailedClusterUpdateChangesNothingAndALowerVersionIsAccepted() throws Exception {
         start();
-        plugins.activate(jar("upload", "a", "2"));
+        install(jar("upload", "a", "2"));
         byte[] stored = Files.readAllBytes(base.resolve("var/plugins/a.jar"));
 
-        Outcome outcome = plugins.activate(jar("upload", "a", "3", "Import-Package: lib"));
+        Outcome outcome = install(jar("upload", "a", "3", "Import-Package: lib"));
 
         assertThat(outcome.succeeded()).isFalse();
         assertThat(outcome.message())
@@ -146,7 +161,7 @@ class DeployerTest {
         assertThat(deployer.problems()).isEmpty();
         assertThat(base.resolve("var/plugins/a.jar")).hasBinaryContent(stored);
 
-        plugins.activate(jar("upload", "a", "1"));
+        install(jar("upload", "a", "1"));
         assertThat(listed("a")).containsExactly("CLUSTER 1.0.0 ACTIVE");
     }
 
@@ -155,7 +170,7 @@ class DeployerTest {
         jar("deploy/a.jar", "a", "1");
         start();
 
-        assertThat(plugins.activate(jar("upload", "a", "2")))
+        assertThat(install(jar("upload", "a", "2")))
                 .isEqualTo(new Outcome(true, "a 2.0.0 is stored, but deploy/a.jar (a 1.0.0) takes precedence"));
         assertThat(listed("a")).containsExactly("LOCAL 1.0.0 ACTIVE", "CLUSTER 2.0.0 OVERRIDDEN");
 
@@ -182,13 +197,13 @@ class DeployerTest {
 
         for (Map.Entry<Path, String> file : reasons.entrySet()) {
             assertThat(plugins.inspect(file.getKey()).refusal().orElseThrow()).contains(file.getValue());
-            Outcome outcome = plugins.activate(file.getKey());
+            Outcome outcome = install(file.getKey());
             assertThat(outcome.succeeded()).isFalse();
             assertThat(outcome.message()).contains(file.getValue());
         }
-        plugins.remove("../../core");
+        remove("../../core");
         assertThat(base.resolve("core.jar")).exists();
-        assertThat(base.resolve("var/plugins")).isEmptyDirectory();
+        assertThat(base.resolve("var/plugins")).doesNotExist();
     }
 
     @Test
@@ -198,10 +213,10 @@ class DeployerTest {
                 .begin(PlugInFile.read(upload, Stamp.of(upload), NodePlugins.Origin.CLUSTER));
         start();
 
-        assertThat(plugins.activate(upload).message()).startsWith("a 1.0.0 is quarantined: the node's process ended");
+        assertThat(install(upload).message()).startsWith("a 1.0.0 is quarantined: the node's process ended");
 
-        plugins.remove("a");
-        assertThat(plugins.activate(upload).succeeded()).isTrue();
+        remove("a");
+        assertThat(install(upload).succeeded()).isTrue();
     }
 
     @Test
@@ -209,7 +224,7 @@ class DeployerTest {
         start();
         deployer.close();
 
-        assertThat(plugins.activate(jar("upload", "a", "1"))).isEqualTo(new Outcome(false, "the node is stopping"));
+        assertThat(install(jar("upload", "a", "1"))).isEqualTo(new Outcome(false, "the node is stopping"));
     }
 
     @ParameterizedTest
@@ -242,12 +257,163 @@ class DeployerTest {
         await().atMost(SOON).ignoreExceptions().until(() -> providers("a").equals(List.of("z 2.0.0")));
 
         Files.delete(base.resolve("deploy/z.jar"));
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(deployer.problems())
-                        .singleElement()
-                        .asString()
-                        .contains("deploy/a.jar (a 1.0.0) still uses a library", "it needs the package lib"));
+        awaitProblem("deploy/z.jar (z 2.0.0) was removed, but stays in use", "a 1.0.0", "it needs the package lib");
+        stop();
+        start();
+        assertThat(providers("a")).containsExactly("z 2.0.0");
+
+        Files.delete(base.resolve("deploy/a.jar"));
+        awaitListed("z");
+        assertThat(deployer.problems()).isEmpty();
+    }
+
+    private Path library(String directory, int version) throws IOException {
+        return jar(directory + "/z.jar", "z", version + "", "Export-Package: lib;version=" + version);
+    }
+
+    private Path user(String directory, int version) throws IOException {
+        String range = "Import-Package: lib;version=\"[" + version + "," + (version + 1) + ")\"";
+        return jar(directory + "/a.jar", "a", version + "", range);
+    }
+
+    @Test
+    void aMajorUpdateOfALibraryPassesOnlyTogetherWithItsUser() throws Exception {
+        start();
+        assertThat(install(user("one", 1), library("one", 1)).succeeded()).isTrue();
+
+        assertThat(plugins.dryRun(List.of(library("two", 2)), List.of()).message())
+                .startsWith("z 2.0.0 is refused, so the previous version stays active: with this change, a 1.0.0")
+                .endsWith("in version 1.0.0 or later, below 2.0.0, but this node has version 2.0.0");
+        assertThat(install(library("two", 2)).succeeded()).isFalse();
+        assertThat(install(user("two", 2)).succeeded()).isFalse();
+        assertThat(remove("z").message()).contains("the removal of z is refused", "needs the package lib");
+        assertThat(plugins.dryRun(List.of(jar("z.jar", "z", "1.1", "Export-Package: lib;version=1.1")), List.of()))
+                .isEqualTo(new Outcome(true, "a"));
+        assertThat(listed("z")).containsExactly("CLUSTER 1.0.0 ACTIVE");
+
+        assertThat(install(user("two", 2), library("two", 2)).succeeded()).isTrue();
+        stop();
+        start();
+        assertThat(providers("a")).containsExactly("z 2.0.0");
+        assertThat(remove("z", "a").succeeded()).isTrue();
+    }
+
+    @Test
+    void aStartReportsNoFailureThatIsOnlyDueToTheOrder() throws Exception {
+        user("var/plugins", 1);
+        library("deploy", 1);
+
+        start();
+
+        assertThat(providers("a")).containsExactly("z 1.0.0");
+        assertThat(reported).isEmpty();
+    }
+
+    @Test
+    void thePartsOfASetMayArriveInDeployOneAfterTheOther() throws Exception {
+        jar("deploy/junk.jar", "junk", "1", "Import-Package: nothing");
+        user("deploy", 1);
+        library("deploy", 1);
+        start();
+
+        library("deploy", 2);
+        awaitProblem("deploy/z.jar (z 2.0.0) is refused, so the previous version stays active");
+        user("deploy", 2);
+
+        awaitListed("a", "LOCAL 2.0.0 ACTIVE");
+        assertThat(providers("a")).containsExactly("z 2.0.0");
+        await().atMost(SOON).until(() -> deployer.problems().size() == 1);
+    }
+
+    @Test
+    void aNodeThatEndsInTheMiddleOfATrialStartsWithWhatItRanBefore() throws Exception {
+        user("deploy", 1);
+        library("deploy", 1);
+        start();
+        stop();
+        user("deploy", 2);
+        library("deploy", 2);
+        start();
+        CountDownLatch trying = new CountDownLatch(1);
+        Semaphore end = new Semaphore(0);
+        plugins.checkUpdatesWith(
+                (_, _) -> {
+                    trying.countDown();
+                    end.acquire();
+                    return Optional.empty();
+                },
+                () -> true);
+        trying.await();
+
+        deployer.blameActivations();
+        stop();
+        end.release();
+        start();
+
+        assertThat(providers("a")).containsExactly("z 1.0.0");
         assertThat(listed("a")).containsExactly("LOCAL 1.0.0 ACTIVE");
+        plugins.checkUpdatesWith((_, _) -> Optional.empty(), () -> true);
+        awaitProblem("(a 2.0.0) is quarantined, so the previous version stays active");
+        assertThat(listed("z")).contains("LOCAL 1.0.0 ACTIVE");
+    }
+
+    @Test
+    void aCommitThatWasInterruptedIsCompletedAndAStagedChangeIsNot() throws Exception {
+        user("var/plugins", 2);
+        library("var/plugins", 1);
+        library("var/plugins/.committed", 2);
+        jar("var/plugins/old.jar", "old", "1");
+        Files.createFile(base.resolve("var/plugins/.committed/old.jar.removed"));
+        user("var/plugins/.change", 3);
+
+        start();
+
+        assertThat(providers("a")).containsExactly("z 2.0.0");
+        assertThat(base.resolve("var/plugins").toFile().list()).containsExactlyInAnyOrder("a.jar", "z.jar");
+    }
+
+    @Test
+    void aBundleThatWasDeletedWhileTheNodeWasStoppedDoesNotRunAgain() throws Exception {
+        jar("deploy/a.jar", "a", "1");
+        start();
+        stop();
+        Files.delete(base.resolve("deploy/a.jar"));
+
+        start();
+
+        assertThat(platform.context().installBundle("next", Files.newInputStream(jar("next", "next", "1"))))
+                .as("after the core and the shipped plug-in")
+                .extracting(Bundle::getBundleId)
+                .isEqualTo(3L);
+        assertThat(base.resolve("var/accepted-plugins/a.jar")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "org.systole.core.node.SystoleNode.cfg, x=1, own components",
+        "a b.cfg, x=1, its name is not",
+        "a.cfg, 'x=1\nX=2', differ only in case",
+        "a.cfg, token=hunter2\\uZZZZ, Malformed",
+        "systole.plugins.cfg, stop=a, unknown key"
+    })
+    void invalidSettingsAreRefusedWithTheReasonAndWithoutTheirValues(String name, String text, String reason)
+            throws Exception {
+        Files.writeString(base.resolve("deploy").resolve(name), text);
+        start();
+
+        assertThat(deployer.problems())
+                .singleElement()
+                .asString()
+                .contains("deploy/" + name + " is refused", reason)
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void theSameSettingsAreTheSameJar() throws Exception {
+        start();
+        byte[] text = "token=1".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(plugins.packageSettings("a.cfg", text)).isEqualTo(plugins.packageSettings("a.cfg", text));
     }
 
     @Test
@@ -322,14 +488,10 @@ class DeployerTest {
     @Test
     void theWorkingJarIsPutBackIfThatTrialFails() throws Exception {
         replaceWhileStopped();
-        AtomicInteger trials = new AtomicInteger();
 
-        plugins.checkUpdatesWith(
-                (previous, candidates) ->
-                        Optional.of("it would break web").filter(any -> trials.getAndIncrement() == 0),
-                () -> true);
+        plugins.checkUpdatesWith((previous, candidates) -> Optional.of("it would break web"), () -> true);
 
-        await().atMost(SOON).until(() -> trials.get() == 2);
+        awaitProblem("a.jar.refused is not used", "it would break web");
         awaitListed("a", "LOCAL 1.0.0 ACTIVE");
         assertThat(plugins.inspect(base.resolve("deploy/a.jar")).version()).isEqualTo("1.0.0");
         assertThat(base.resolve("deploy/a.jar.refused")).exists();

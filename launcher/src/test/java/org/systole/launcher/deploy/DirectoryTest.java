@@ -8,7 +8,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Map;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
@@ -80,7 +80,22 @@ class DirectoryTest {
     }
 
     @Test
-    void separatesSettingsAndIgnoresTheInboxOfTheCluster() throws IOException {
+    void aFileThatIsStillArrivingUnderAnotherNameKeepsTheDirectoryUnsettled() throws IOException {
+        bundle("a.jar", "a");
+        for (int i = 0; i < 3; i++) {
+            Files.write(path.resolve(".b.jar.x7"), new byte[i]);
+            now.addAndGet(SECOND);
+            directory.look();
+            assertThat(directory.isSettled(Duration.ofSeconds(1))).isFalse();
+        }
+        now.addAndGet(SECOND);
+        directory.look();
+
+        assertThat(directory.isSettled(Duration.ofSeconds(1))).isTrue();
+    }
+
+    @Test
+    void findsSettingsAndIgnoresTheInboxOfTheCluster() throws IOException {
         Files.createDirectory(path.resolve("cluster"));
         bundle("cluster/x.jar", "a");
         Files.writeString(path.resolve("org.example.cfg"), "a=b");
@@ -88,8 +103,7 @@ class DirectoryTest {
         directory.look();
         now.addAndGet(2 * SECOND);
 
-        assertThat(directory.settings()).containsOnlyKeys(path.resolve("org.example.cfg"));
-        assertThat(directory.plugIns()).isEmpty();
+        assertThat(directory.plugIns()).extracting(PlugInFile::symbolicName).containsExactly("org.example.cfg");
         assertThat(directory.rejected()).isEmpty();
     }
 
@@ -141,10 +155,9 @@ class DirectoryTest {
     }
 
     @Test
-    void settingsThatOthersCanModifyAreNeitherNewNorChanged() throws IOException {
+    void settingsThatOthersCanModifyAreNotUsed() throws IOException {
         Path applied = Files.writeString(path.resolve("a.cfg"), "x=1");
         directory.look();
-        Map<Path, Stamp> before = Map.copyOf(directory.settings());
 
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxrwxrwx"));
         Files.writeString(applied, "x=22");
@@ -152,7 +165,7 @@ class DirectoryTest {
         directory.look();
         now.addAndGet(SECOND);
 
-        assertThat(directory.settings()).isEqualTo(before);
+        assertThat(directory.plugIns()).isEmpty();
         assertThat(directory.rejected())
                 .hasSize(2)
                 .allMatch(file -> file.problem().contains("chmod go-w " + path));

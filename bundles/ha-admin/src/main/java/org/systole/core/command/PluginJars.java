@@ -1,24 +1,51 @@
 package org.systole.core.command;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 
-/** Gets the jar of a plug-in onto the nodes' disks, which must precede the request to install it. */
+/** Gets the jars of a set onto the nodes' disks, which must precede the request to install it. */
 public interface PluginJars {
     /**
-     * A jar that can be installed.
-     *
-     * @param name its symbolic name
+     * The files of one set on their way into this node. None of their code runs. The message of an exception names the
+     * file, and says why the set cannot be installed.
      */
-    record Inspected(String name, PluginJar jar) {}
+    interface Upload extends AutoCloseable {
+        /**
+         * Reads a jar, a {@code .cfg} file or a zip archive of them.
+         *
+         * @param size if it is known beforehand
+         * @return the entries of an archive that were ignored
+         */
+        List<String> add(String fileName, InputStream content, OptionalLong size) throws IOException;
+
+        /** The files that were added; there must be at least one. */
+        PluginSet set();
+
+        /**
+         * Checks that this node could resolve everything that a set of added or stored jars affects.
+         *
+         * @return the names of the other plug-ins that would be started again; may be empty
+         */
+        String dryRun(PluginSet set) throws IOException, InterruptedException;
+
+        /** Stores the files on this node, for {@link #distribute}. */
+        void keep() throws IOException;
+
+        /** Deletes what was not kept. */
+        @Override
+        void close();
+    }
 
     /**
-     * Which nodes have a jar on disk.
+     * Which nodes have all jars of a set on disk.
      *
      * @param failures why others do not, one sentence each
      */
@@ -29,19 +56,10 @@ public interface PluginJars {
         }
     }
 
-    /**
-     * Checks a jar without running its code.
-     *
-     * @param keep whether to store it on this node, for {@link #distribute}
-     * @throws IOException if it cannot be installed; the message follows the file's name: "is not a jar file"
-     */
-    Inspected inspect(byte[] content, boolean keep) throws IOException;
+    Upload upload();
 
-    /** Wraps a {@code .cfg} file in a jar. Fails like {@link #inspect}. */
-    byte[] packageSettings(String fileName, byte[] content) throws IOException;
-
-    /** Asks all nodes to fetch a jar that some node has. Returns when a majority has it, or all have answered. */
-    Stored distribute(PluginJar jar) throws InterruptedException;
+    /** Asks all nodes to fetch jars that some node has. Returns when a majority has them, or all have answered. */
+    Stored distribute(List<PluginJar> jars) throws InterruptedException;
 
     /**
      * Asks a node for the inside of one of its plug-ins, with the secrets masked.

@@ -1,5 +1,7 @@
 package org.systole.core.console;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +23,11 @@ public interface Console {
      * wait. Files are not at hand here, and a command that needs one refuses; {@code -} is the call's input.
      */
     Reply run(Call call);
+
+    /** The same for a command that reads one large file, whatever it calls it. The caller deletes the file. */
+    default Reply runWithFile(Call call, Path file) {
+        return run(call);
+    }
 
     /**
      * A command line.

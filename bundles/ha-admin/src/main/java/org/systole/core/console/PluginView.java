@@ -51,17 +51,31 @@ public record PluginView(
      *
      * @param installed the cluster-wide version
      * @param previous the version that a rollback returns to
+     * @param changedWith the other plug-ins of the set in which it changed last; a rollback includes them
      * @param consistent whether the online nodes agree with each other and with the cluster-wide version
      */
     public record Plugin(
             String name,
             Optional<Jar> installed,
             Optional<Jar> previous,
+            List<String> changedWith,
             boolean consistent,
             List<Copy> copies,
             Dependents dependents) {
         public Plugin {
+            changedWith = List.copyOf(changedWith);
             copies = List.copyOf(copies);
+        }
+
+        /** A plug-in that was changed alone. */
+        public Plugin(
+                String name,
+                Optional<Jar> installed,
+                Optional<Jar> previous,
+                boolean consistent,
+                List<Copy> copies,
+                Dependents dependents) {
+            this(name, installed, previous, List.of(), consistent, copies, dependents);
         }
     }
 

@@ -15,6 +15,7 @@ final class PluginRollouts {
     static final long TURN_LIMIT_MILLIS = 120_000;
 
     private static final int UNSAFE = 107;
+    private static final int SHOWN_MEMBERS = 5;
 
     private final Knowledge known;
     private Optional<Rollout> watched = Optional.empty();
@@ -25,7 +26,7 @@ final class PluginRollouts {
     }
 
     void start(long ticket, Verb.ChangePlugin request) {
-        if (request.jar().isPresent() && !known.layout().isMajority(request.holders()::contains)) {
+        if (!request.set().jars().isEmpty() && !known.layout().isMajority(request.holders()::contains)) {
             known.effect(NodeController.refuse(
                     ticket,
                     UNSAFE,
@@ -34,11 +35,9 @@ final class PluginRollouts {
                             + " have it; check the other nodes and their disks, then retry"));
             return;
         }
-        String sentence = request.jar()
-                .map(jar -> "installing " + request.name() + " " + jar)
-                .orElse("removing " + request.name());
+        String sentence = request.set().describe("installing ", "removing ", SHOWN_MEMBERS);
         known.submit(
-                new Entry.Plugins(new PluginChange.Start(request.id(), request.name(), request.jar()), known.at()),
+                new Entry.Plugins(new PluginChange.Start(request.id(), request.set()), known.at()),
                 submission -> known.effect(
                         new Effect.Reply(ticket, Requests.answer(submission, sentence + ", one node at a time"))));
     }

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
@@ -18,7 +19,10 @@ class PluginRolloutsTest {
 
     private static Verb install(NodeId... holders) {
         return new Verb.ChangePlugin(
-                "id", "demo", Optional.of(new PluginJar("1", "a".repeat(64))), List.of(holders), "ana test");
+                "id",
+                PluginSet.of("demo", Optional.of(new PluginJar("1", "a".repeat(64)))),
+                List.of(holders),
+                "ana test");
     }
 
     private NodeId turnAfter(long millis) {

@@ -27,6 +27,7 @@ import org.systole.core.model.Position;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.rpc.VerbCodec;
 import org.systole.core.plugin.PluginChange;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
@@ -124,7 +125,7 @@ class WorkerRightsTest {
                 new Entry.FenceResult(WORKER, new IntentId(1, 0), WORKER, Fencing.Outcome.CONFIRMED, "", NOW),
                 new Entry.Secret(DB, "password", Optional.of("x"), NOW),
                 new Entry.Voters(1, new TreeSet<>(List.of(WORKER)), NOW),
-                new Entry.Plugins(new PluginChange.Start("id", "name", Optional.empty()), NOW))) {
+                new Entry.Plugins(new PluginChange.Start("id", PluginSet.of("name", Optional.empty())), NOW))) {
             assertThat(ask(Dispatch.ENTRY, EntryCodec.encode(entry))).contains("permission denied");
         }
         assertThat(forwarded).isEmpty();

@@ -42,7 +42,7 @@ public interface PluginsMXBean {
             @Description("text, json or xml") String format);
 
     @Description("Installs a bundle on all nodes and waits for the result; administrators only")
-    String install(@Description("the jar, in Base64") String jar);
+    String install(@Description("a jar, or a zip archive of jars and .cfg files, in Base64") String jar);
 
     @Description("Removes a cluster-wide plug-in from all nodes; administrators only")
     String remove(

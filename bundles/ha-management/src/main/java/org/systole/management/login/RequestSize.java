@@ -8,7 +8,7 @@ public final class RequestSize {
     public static final int BEFORE_LOGIN = 16 << 10;
     public static final int ORDINARY = 512 << 10;
 
-    /** For administrators, one request at a time. It fits a jar of the largest size in Base64. */
+    /** For administrators, one request at a time. It fits a jar of 16 MiB in Base64. */
     public static final int LARGE = 24 << 20;
 
     private static final Semaphore LARGE_REQUEST = new Semaphore(1);

@@ -1,5 +1,6 @@
 package org.systole.core.plugin;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +33,14 @@ public record ClusterPlugins(
      *
      * @param current empty after a removal
      * @param previous what a rollback returns to
+     * @param set the ID of the rollout that changed it together with others; empty if it was changed alone
      */
-    public record Installed(Optional<PluginJar> current, Optional<PluginJar> previous) {}
+    public record Installed(Optional<PluginJar> current, Optional<PluginJar> previous, Optional<String> set) {
+        /** A plug-in that was changed alone. */
+        public Installed(Optional<PluginJar> current, Optional<PluginJar> previous) {
+            this(current, previous, Optional.empty());
+        }
+    }
 
     /** The plug-in files of a node in one incarnation. */
     public record Inventory(Incarnation incarnation, List<PluginFile> files) {
@@ -53,6 +60,23 @@ public record ClusterPlugins(
         return Optional.ofNullable(installed.get(name)).flatMap(Installed::current);
     }
 
+    /** The same for several plug-ins. */
+    public PluginSet current(Collection<String> names) {
+        SortedMap<String, Optional<PluginJar>> targets = new TreeMap<>();
+        names.forEach(name -> targets.put(name, current(name)));
+        return new PluginSet(targets);
+    }
+
+    /** The other plug-ins that were changed together with this one, unless they have changed again since. */
+    public List<String> changedWith(String name) {
+        Optional<String> set = Optional.ofNullable(installed.get(name)).flatMap(Installed::set);
+        return installed.keySet().stream()
+                .filter(other -> set.isPresent()
+                        && !other.equals(name)
+                        && installed.get(other).set().equals(set))
+                .toList();
+    }
+
     /** Whether a plug-in is installed or being installed. */
     public boolean inUse() {
         return rollout.isPresent()
@@ -62,9 +86,10 @@ public record ClusterPlugins(
     /** The checksums of the jars that a node may still need. */
     public SortedSet<String> checksums() {
         return Stream.concat(
-                        rollout.stream().map(Rollout::target),
-                        installed.values().stream().flatMap(i -> Stream.of(i.current(), i.previous())))
-                .flatMap(Optional::stream)
+                        rollout.stream().flatMap(it -> it.set().jars().stream()),
+                        installed.values().stream()
+                                .flatMap(i -> Stream.of(i.current(), i.previous()))
+                                .flatMap(Optional::stream))
                 .map(PluginJar::sha256)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

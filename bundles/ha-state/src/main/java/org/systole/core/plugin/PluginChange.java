@@ -1,6 +1,5 @@
 package org.systole.core.plugin;
 
-import java.util.Optional;
 import org.systole.api.model.NodeId;
 
 /** The content of a log entry about plug-ins. */
@@ -8,12 +7,8 @@ public sealed interface PluginChange {
     /** A node reports its plug-in files. */
     record Publish(NodeId node, ClusterPlugins.Inventory inventory) implements PluginChange {}
 
-    /**
-     * Starts a rollout.
-     *
-     * @param target empty for a removal
-     */
-    record Start(String id, String name, Optional<PluginJar> target) implements PluginChange {}
+    /** Starts a rollout. */
+    record Start(String id, PluginSet set) implements PluginChange {}
 
     /**
      * An event in one turn of a rollout.

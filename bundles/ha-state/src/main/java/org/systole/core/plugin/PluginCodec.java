@@ -23,7 +23,7 @@ public final class PluginCodec {
             return write(publish.node(), publish.inventory());
         }
         if (change instanceof PluginChange.Start start) {
-            return withJar(Element.of("start", "id", start.id(), "name", start.name()), "jar", start.target());
+            return withMembers(Element.of("start", "id", start.id()), start.set());
         }
         PluginChange.Progress progress = (PluginChange.Progress) change;
         return Element.of("progress", "id", progress.id(), "turn", String.valueOf(progress.turn()))
@@ -35,7 +35,7 @@ public final class PluginCodec {
     public static PluginChange change(Element e) {
         return switch (e.name()) {
             case "inventory" -> new PluginChange.Publish(node(e), inventory(e));
-            case "start" -> new PluginChange.Start(need(e, "id"), need(e, "name"), jar(e, "jar"));
+            case "start" -> new PluginChange.Start(need(e, "id"), set(e));
             case "progress" ->
                 new PluginChange.Progress(
                         need(e, "id"),
@@ -50,7 +50,9 @@ public final class PluginCodec {
     public static Stream<Element> write(ClusterPlugins plugins) {
         List<Element> children = new ArrayList<>();
         plugins.installed().forEach((name, installed) -> {
-            Element current = withJar(Element.of("installed", "name", name), "current", installed.current());
+            Element named = Element.of("installed", "name", name);
+            Element current = withJar(
+                    installed.set().map(id -> named.with("set", id)).orElse(named), "current", installed.current());
             children.add(withJar(current, "previous", installed.previous()));
         });
         plugins.rollout().ifPresent(rollout -> children.add(write(rollout)));
@@ -68,7 +70,8 @@ public final class PluginCodec {
         SortedMap<String, ClusterPlugins.Installed> installed = new TreeMap<>();
         e.children("installed")
                 .forEach(i -> installed.put(
-                        need(i, "name"), new ClusterPlugins.Installed(jar(i, "current"), jar(i, "previous"))));
+                        need(i, "name"),
+                        new ClusterPlugins.Installed(jar(i, "current"), jar(i, "previous"), i.attribute("set"))));
         SortedMap<NodeId, ClusterPlugins.Inventory> inventories = new TreeMap<>();
         e.children("inventory").forEach(i -> inventories.put(node(i), inventory(i)));
         List<RolloutResult> results = e.children("result")
@@ -77,33 +80,49 @@ public final class PluginCodec {
         return new ClusterPlugins(installed, e.child("rollout").map(PluginCodec::rollout), results, inventories);
     }
 
-    /** Adds the jar as a child of the given name, if there is one. */
-    public static Element withJar(Element parent, String name, Optional<PluginJar> jar) {
+    /** Adds a set to an element. A set of one has the form that release 0.3.0 reads. */
+    public static Element withMembers(Element parent, PluginSet set) {
+        Element result = set.isSingle() ? parent.with("name", set.targets().firstKey()) : parent;
+        for (String name : set.names()) {
+            Optional<PluginJar> target = set.targets().get(name);
+            result = set.isSingle()
+                    ? withJar(result, "jar", target)
+                    : result.and(withJar(Element.of("member", "name", name), "jar", target));
+        }
+        return result;
+    }
+
+    /** Reads what {@link #withMembers} added. */
+    public static PluginSet set(Element parent) {
+        SortedMap<String, Optional<PluginJar>> targets = new TreeMap<>();
+        parent.children("member").forEach(member -> targets.put(need(member, "name"), jar(member, "jar")));
+        return targets.isEmpty() ? PluginSet.of(need(parent, "name"), jar(parent, "jar")) : new PluginSet(targets);
+    }
+
+    private static Element withJar(Element parent, String name, Optional<PluginJar> jar) {
         return jar.map(j -> parent.and(Element.of(name, "version", j.version(), "sha256", j.sha256())))
                 .orElse(parent);
     }
 
-    /** Reads what {@link #withJar} added. */
-    public static Optional<PluginJar> jar(Element parent, String name) {
+    private static Optional<PluginJar> jar(Element parent, String name) {
         return parent.child(name).map(j -> new PluginJar(need(j, "version"), need(j, "sha256")));
     }
 
     private static Element write(Rollout r) {
-        Element e = Element.of("rollout", "id", r.id(), "name", r.name())
+        Element e = Element.of("rollout", "id", r.id(), "name", r.set().targets().firstKey())
                 .with("turn", String.valueOf(r.turn().number()))
                 .with("node", r.turn().node().value())
                 .with("activating", String.valueOf(r.turn().activating()))
                 .with("lost-while-activating", String.valueOf(r.lostWhileActivating()))
                 .withChildren(Stream.concat(names("changed", r.changed()), names("skipped", r.skipped()))
                         .toList());
-        return withJar(r.failure().map(reason -> e.with("failure", reason)).orElse(e), "jar", r.target());
+        return withMembers(r.failure().map(reason -> e.with("failure", reason)).orElse(e), r.set());
     }
 
     private static Rollout rollout(Element e) {
         return new Rollout(
                 need(e, "id"),
-                need(e, "name"),
-                jar(e, "jar"),
+                set(e),
                 nodes(e, "changed"),
                 nodes(e, "skipped"),
                 new Rollout.Turn(Integer.parseInt(need(e, "turn")), node(e), flag(e, "activating")),

@@ -8,9 +8,6 @@ import java.util.Objects;
  * @param sha256 of the jar, in lower-case hexadecimal
  */
 public record PluginJar(String version, String sha256) {
-    /** The size limit of a jar that is installed on all nodes. */
-    public static final int MAX_BYTES = 16 << 20;
-
     public PluginJar {
         Objects.requireNonNull(version);
         requireChecksum(sha256);

@@ -31,8 +31,10 @@ public final class RolloutRules {
         if (plugins.rollout().isPresent()) {
             return Optional.of(plugins.rollout().get().describe() + " is in progress; retry when it has ended");
         }
-        if (start.target().isEmpty() && plugins.current(start.name()).isEmpty()) {
-            return Optional.of(start.name() + " is not installed cluster-wide");
+        for (String name : start.set().removed()) {
+            if (plugins.current(name).isEmpty()) {
+                return Optional.of(name + " is not installed cluster-wide");
+            }
         }
         return online.isEmpty() ? Optional.of("no node is online yet; retry in a moment") : Optional.empty();
     }
@@ -41,8 +43,7 @@ public final class RolloutRules {
     public ClusterPlugins start(PluginChange.Start start) {
         return plugins.withRollout(new Rollout(
                 start.id(),
-                start.name(),
-                start.target(),
+                start.set(),
                 new TreeSet<>(),
                 new TreeSet<>(),
                 new Rollout.Turn(1, online.first(), false),
@@ -93,7 +94,7 @@ public final class RolloutRules {
             return rollout;
         }
         boolean suspect =
-                rollout.target().isPresent() && (rollout.changed().isEmpty() || rollout.lostWhileActivating());
+                !rollout.set().jars().isEmpty() && (rollout.changed().isEmpty() || rollout.lostWhileActivating());
         return suspect
                 ? fail(rollout, node + " was lost while it activated the plug-in")
                 : rollout.withSkipped(node, true);
@@ -117,7 +118,7 @@ public final class RolloutRules {
                         .orElse(" succeeded on "
                                 + rollout.changed().stream().map(NodeId::value).collect(Collectors.joining(", ")));
         List<RolloutResult> results = new ArrayList<>(plugins.results());
-        results.add(new RolloutResult(rollout.id(), rollout.name(), failure.isEmpty(), message));
+        results.add(new RolloutResult(rollout.id(), rollout.set().targets().firstKey(), failure.isEmpty(), message));
         return new ClusterPlugins(
                 failure.isEmpty() ? installedAfter(rollout) : plugins.installed(),
                 Optional.empty(),
@@ -127,14 +128,16 @@ public final class RolloutRules {
 
     private SortedMap<String, ClusterPlugins.Installed> installedAfter(Rollout rollout) {
         SortedMap<String, ClusterPlugins.Installed> installed = new TreeMap<>(plugins.installed());
-        Optional<PluginJar> before = plugins.current(rollout.name());
-        if (rollout.target().isEmpty()) {
+        if (!rollout.set().removed().isEmpty()) {
             // Only the latest removal can be undone, so that the jars of removed plug-ins do not accumulate.
             installed.values().removeIf(other -> other.current().isEmpty());
         }
-        if (!before.equals(rollout.target())) {
-            installed.put(rollout.name(), new ClusterPlugins.Installed(rollout.target(), before));
-        }
+        Optional<String> set = Optional.of(rollout.id()).filter(_ -> !rollout.set().isSingle());
+        rollout.set().targets().forEach((name, target) -> {
+            if (!plugins.current(name).equals(target)) {
+                installed.put(name, new ClusterPlugins.Installed(target, plugins.current(name), set));
+            }
+        });
         return installed;
     }
 }

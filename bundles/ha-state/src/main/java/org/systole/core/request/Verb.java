@@ -10,7 +10,7 @@ import org.systole.cib.change.Increment;
 import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
-import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LoginUpdate;
 
@@ -279,14 +279,12 @@ public sealed interface Verb {
     }
 
     /**
-     * Starts to install or remove a plug-in on all nodes.
+     * Starts to install or remove a set of plug-ins on all nodes.
      *
      * @param id unique; the result of the rollout is stored under it
-     * @param jar empty for a removal
-     * @param holders the nodes that have confirmed that the jar is on their disk
+     * @param holders the nodes that have confirmed that all its jars are on their disk
      */
-    record ChangePlugin(String id, String name, Optional<PluginJar> jar, List<NodeId> holders, String origin)
-            implements Verb {
+    record ChangePlugin(String id, PluginSet set, List<NodeId> holders, String origin) implements Verb {
         public ChangePlugin {
             holders = List.copyOf(holders);
         }

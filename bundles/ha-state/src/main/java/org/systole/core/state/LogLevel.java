@@ -63,6 +63,9 @@ public final class LogLevel {
     /** A voter that joins with nothing active, and is lost before it has published its agents, is down. */
     public static final int UNPUBLISHED_JOINS = 7;
 
+    /** A rollout changes several plug-ins together, and a jar may be larger than 16 MiB. */
+    public static final int PLUGIN_SETS = 7;
+
     /** A restart is a request, and the state machine advances its phases. */
     public static final int REQUESTED_RESTARTS = 7;
 

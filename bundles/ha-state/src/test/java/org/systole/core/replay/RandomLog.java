@@ -22,6 +22,7 @@ import org.systole.core.model.Position;
 import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Demand;
@@ -285,7 +286,8 @@ final class RandomLog {
     private Entry plugins(NodeRecord node) {
         PluginChange change = chance(40)
                 ? new PluginChange.Publish(node.node(), new ClusterPlugins.Inventory(life(node), List.of()))
-                : new PluginChange.Start("r" + index, "demo", Optional.of(new PluginJar("1", "1".repeat(64))));
+                : new PluginChange.Start(
+                        "r" + index, PluginSet.of("demo", Optional.of(new PluginJar("1", "1".repeat(64)))));
         return new Entry.Plugins(change, at);
     }
 

@@ -18,6 +18,7 @@ import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.state.LoginUpdate;
 
 /** A sample of each request type. Optional fields are set, so that a codec that drops one fails its test. */
@@ -52,7 +53,10 @@ public final class VerbSamples {
             new Verb.KeepUser("ola", Optional.of(Role.OPERATOR), Optional.of("hash"), ORIGIN),
             new Verb.UpdateLogin(new LoginUpdate.Logout("ola", "id", 9), ORIGIN),
             new Verb.ChangePlugin(
-                    "7", "demo", Optional.of(new PluginJar("1.0.0", "a".repeat(64))), List.of(NODE), ORIGIN),
+                    "7",
+                    PluginSet.of("demo", Optional.of(new PluginJar("1.0.0", "a".repeat(64)))),
+                    List.of(NODE),
+                    ORIGIN),
             new Verb.Drain(NODE, ORIGIN),
             new Verb.AddNode(new NodeId("node9"), List.of("192.0.2.9", "198.51.100.9"), "ana", "test"),
             new Verb.RemoveNode(NODE, "ana", "test"),

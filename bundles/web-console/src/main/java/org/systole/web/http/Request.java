@@ -2,6 +2,7 @@ package org.systole.web.http;
 
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -83,10 +84,24 @@ public final class Request {
         return values(body(longest));
     }
 
-    /** The body as text, for an upload that may take this long to arrive. */
-    public String text(int longest, Duration limit) throws IOException {
+    /**
+     * Copies an upload that may take this long to arrive.
+     *
+     * @throws IllegalArgumentException if it has more bytes than the limit
+     */
+    public void copyBody(OutputStream to, int longest, Duration limit) throws IOException {
         watch.allow(limit);
-        return body(longest);
+        byte[] buffer = new byte[1 << 16];
+        boolean fits = header("Content-Length").map(Long::parseLong).orElse(0L) <= longest;
+        long size = 0;
+        for (int count; fits && (count = exchange.getRequestBody().read(buffer)) >= 0; fits = size <= longest) {
+            to.write(buffer, 0, count);
+            size += count;
+        }
+        watch.forget();
+        if (!fits) {
+            throw new IllegalArgumentException("The file exceeds the limit of " + (longest >> 20) + " MiB.");
+        }
     }
 
     /** Ends the time limit for sending a body that will not be read. */

@@ -26,7 +26,7 @@ export function show(title, ...content) {
   return box;
 }
 
-/** Sends a form; with an "upload", that text is the body, and the values go into the address. */
+/** Sends a form; with an "upload", that file is the body, and the values go into the address. */
 export async function post(path, values, upload) {
   const form = new URLSearchParams(values);
   const answer = await fetch(upload === undefined ? path : `${path}?${form}`, {

@@ -1,6 +1,6 @@
 // The plug-ins of all nodes, their problems and the latest rollouts; installation and rollback.
 
-import { el, line, long, quoted, some, table } from "./dom.js";
+import { el, line, long, some, table } from "./dom.js";
 import { inspect, stateChip } from "./inspection.js";
 import { propose, show } from "./orders.js";
 import { read } from "./read.js";
@@ -11,13 +11,13 @@ export const title = "Plug-ins";
 const REFRESH_MILLIS = 2000;
 const PROBLEMS = 10;
 const ITEMS = 3;
-const LARGEST_JAR = 16 << 20;
+const LARGEST_JAR = 128 << 20;
 
 const chip = (text, look) => el("span", { class: `chip ${look}` }, text);
 
 export function open(box) {
   const content = el("div", { class: "content" }, el("p", { class: "quiet" }, "Loading…"));
-  const file = el("input", { type: "file", id: "plugin-file", accept: ".jar", hidden: true });
+  const file = el("input", { type: "file", id: "plugin-file", accept: ".jar,.cfg,.zip", hidden: true });
   file.addEventListener("change", () => {
     const [jar] = file.files;
     file.value = ""; // so that a rebuilt file of the same name counts as a change
@@ -33,14 +33,10 @@ function install(jar) {
   const heading = `Install ${jar.name} on all nodes`;
   const refuse = (why) => show(heading, el("p", { class: "problem", role: "alert" }, why));
   if (jar.size === 0 || jar.size > LARGEST_JAR) {
-    refuse(jar.size === 0 ? "The file is empty." : "The file is larger than the limit of 16 MiB.");
+    refuse(jar.size === 0 ? "The file is empty." : "The file is larger than the limit of 128 MiB.");
     return;
   }
-  const reader = new FileReader();
-  reader.addEventListener("error", () => refuse(`The file cannot be read: ${reader.error.message}`));
-  reader.addEventListener("load", () => propose(heading, "api/plugin-install", {},
-    { shown: () => `systole plugin install ${quoted(jar.name)}`, upload: reader.result.slice(reader.result.indexOf(",") + 1) }));
-  reader.readAsDataURL(jar);
+  propose(heading, "api/plugin-install", { name: jar.name }, { upload: jar });
 }
 
 function actions(plugin, nodes, inspection) {

@@ -1,26 +1,35 @@
 package org.systole.core.command.administration;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.PluginJars;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
+import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.console.PluginView;
 import org.systole.core.model.Problem;
 import org.systole.core.plugin.PluginFile;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.request.Verb;
 
 /** One run of {@code systole plugin install}, {@code remove} or {@code rollback}. Every outcome is audited. */
 final class PluginChanges {
     private static final Duration ROLLOUT_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration POLL = Duration.ofMillis(50);
+    private static final int SHOWN_IGNORED = 10;
 
     private final Session session;
     private final boolean dryRun;
@@ -31,40 +40,61 @@ final class PluginChanges {
         this.dryRun = session.isDryRun();
     }
 
-    ExitCode run(String subcommand, String argument) throws Refusal, UsageError {
+    ExitCode run(String subcommand, List<String> arguments) throws Refusal, UsageError {
         Duration timeout = session.patience(ROLLOUT_TIMEOUT);
         Verb.ChangePlugin request;
         try {
-            PluginView view = checkPreconditions();
-            request = switch (subcommand) {
-                case "install" -> install(argument);
-                case "remove" -> remove(PluginCommand.find(view, argument));
-                default -> rollback(PluginCommand.find(view, argument));
-            };
+            request = prepare(checkPreconditions(), subcommand, arguments);
         } catch (Refusal e) {
             session.record("refused: " + e.getMessage());
             throw e;
         }
         // A preview's token must not hold after someone has installed another version.
+        PluginView view = session.snapshot().plugins();
         session.effect()
-                .announce(
-                        session
-                                .snapshot()
-                                .plugins()
-                                .plugin(request.name())
-                                .flatMap(PluginView.Plugin::installed)
-                                .stream()
-                                .map(PluginView.Jar::sha256)
-                                .toList());
+                .announce(request.set().names().stream()
+                        .flatMap(name -> view.plugin(name).flatMap(PluginView.Plugin::installed).stream())
+                        .map(PluginView.Jar::sha256)
+                        .toList());
         session.submit(request);
         if (dryRun) {
             return ExitCode.OK;
         }
-        ExitCode result = awaitResult(timeout);
-        if (request.jar().isPresent()) {
-            warnIfUnread(request.name());
+        ExitCode result = awaitResult(request.set(), timeout);
+        for (String name : request.set().names()) {
+            if (!request.set().removed().contains(name)) {
+                warnIfUnread(name);
+            }
         }
         return result;
+    }
+
+    private Verb.ChangePlugin prepare(PluginView view, String subcommand, List<String> arguments) throws Refusal {
+        try (PluginJars.Upload upload = jars().upload()) {
+            PluginSet set = switch (subcommand) {
+                case "install" -> install(upload, arguments);
+                case "remove" -> remove(view, arguments);
+                default -> rollback(view, PluginCommand.find(view, arguments.getFirst()));
+            };
+            checkDependents(view, set);
+            PluginJars.Stored stored = new PluginJars.Stored(List.of(), List.of());
+            if (dryRun) {
+                String affected = upload.dryRun(set);
+                if (!affected.isEmpty()) {
+                    session.println("These plug-ins would be tried again with the change: " + affected + ".");
+                }
+            } else if (!set.jars().isEmpty()) {
+                upload.keep();
+                stored = jars().distribute(set.jars());
+            }
+            stored.failures().forEach(failure -> session.warn("Warning: " + failure));
+            return new Verb.ChangePlugin(id, set, stored.holders(), session.origin());
+        } catch (IOException e) {
+            throw new Refusal(ExitCode.DATA, "Nothing was changed: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Refusal(ExitCode.NOT_CONNECTED, "Nothing was changed: the node is stopping.");
+        }
     }
 
     /** Repeats only this node's problem, because the reports of other nodes may be older than the rollout. */
@@ -97,61 +127,81 @@ final class PluginChanges {
         return view;
     }
 
-    private Verb.ChangePlugin install(String file) throws Refusal {
-        byte[] content = read(file);
-        try {
-            PluginJars.Inspected inspected =
-                    jars().inspect(file.endsWith(".cfg") ? jars().packageSettings(file, content) : content, !dryRun);
-            if (file.endsWith(".cfg")) { // its checksum has a new salt in each run
-                session.effect().substitute(inspected.jar().toString(), "settings");
+    private PluginSet install(PluginJars.Upload upload, List<String> files) throws Refusal, IOException {
+        for (String file : files) {
+            Terminal.Input input = open(file);
+            try (InputStream content = input.content()) {
+                List<String> ignored = session.words().has("base64")
+                        ? upload.add(file, Base64.getMimeDecoder().wrap(content), OptionalLong.empty())
+                        : upload.add(file, content, input.size());
+                ignored.stream()
+                        .limit(SHOWN_IGNORED)
+                        .forEach(entry -> session.warn("Warning: " + entry + " is ignored: it is no jar or .cfg file"));
             }
-            return distribute(inspected.name(), inspected.jar());
-        } catch (IOException e) {
-            throw new Refusal(ExitCode.DATA, "Nothing was changed: " + file + " " + e.getMessage());
         }
+        // Another node gives the same settings another checksum.
+        upload.set().jars().stream()
+                .filter(jar -> jar.version().equals(PluginFile.SETTINGS_VERSION))
+                .forEach(jar -> session.effect().substitute(jar.toString(), "settings"));
+        return upload.set();
     }
 
-    private byte[] read(String file) throws Refusal {
+    private Terminal.Input open(String file) throws Refusal {
         try {
-            byte[] content = session.terminal().read(file);
-            return session.words().has("base64") ? Base64.getMimeDecoder().decode(content) : content;
+            return session.terminal().open(file);
         } catch (IOException e) {
             throw new Refusal(ExitCode.NO_INPUT, e.getMessage());
-        } catch (IllegalArgumentException e) {
-            throw new Refusal(ExitCode.DATA, "Nothing was changed: " + file + " is not Base64: " + e.getMessage());
         }
     }
 
-    private Verb.ChangePlugin remove(PluginView.Plugin plugin) throws Refusal {
-        if (plugin.installed().isEmpty()) {
+    private static PluginSet remove(PluginView view, List<String> names) throws Refusal {
+        SortedMap<String, Optional<PluginJar>> targets = new TreeMap<>();
+        for (String name : names) {
+            if (PluginCommand.find(view, name).installed().isEmpty()) {
+                throw new Refusal(
+                        ExitCode.NO_SUCH_OBJECT,
+                        name + " is not installed cluster-wide. To remove a local plug-in, delete its file from"
+                                + " deploy/ on each node. A plug-in that is shipped with Systole cannot be removed.");
+            }
+            targets.put(name, Optional.empty());
+        }
+        return new PluginSet(targets);
+    }
+
+    /** Says what uses the plug-ins that the set removes, apart from its own members. */
+    private void checkDependents(PluginView view, PluginSet set) throws Refusal {
+        for (String name : set.removed()) {
+            PluginView.Plugin plugin = PluginCommand.find(view, name);
+            List<String> dependents = new ArrayList<>(plugin.dependents().all());
+            set.names().forEach(member -> dependents.remove("plug-in " + member));
+            session.println(
+                    dependents.isEmpty()
+                            ? "Nothing depends on " + name + "."
+                            : "These depend on " + name + ":\n  " + String.join("\n  ", dependents));
+            if (plugin.copies().stream().anyMatch(copy -> copy.origin().equals(PluginFile.SHIPPED))) {
+                session.println("The version that is shipped with Systole takes its place.");
+            }
+            if (!dependents.isEmpty() && !dryRun && !session.words().has("yes")) {
+                throw new Refusal(
+                        ExitCode.UNSAFE,
+                        "Nothing was changed: " + name + " is used by " + String.join(", ", dependents)
+                                + ". Remove those first, or add --yes.");
+            }
+        }
+    }
+
+    /** A plug-in that was new in its set is removed. */
+    private static PluginSet rollback(PluginView view, PluginView.Plugin plugin) throws Refusal {
+        if (plugin.previous().isEmpty() && plugin.changedWith().isEmpty()) {
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,
-                    plugin.name() + " is not installed cluster-wide. To remove a local plug-in, delete its file from"
-                            + " deploy/ on each node. A plug-in that is shipped with Systole cannot be removed.");
+                    plugin.name() + " has no previous cluster-wide version. " + insteadOfRollback(plugin));
         }
-        List<String> dependents = plugin.dependents().all();
-        session.println(
-                dependents.isEmpty()
-                        ? "Nothing depends on " + plugin.name() + "."
-                        : "These depend on " + plugin.name() + ":\n  " + String.join("\n  ", dependents));
-        if (plugin.copies().stream().anyMatch(copy -> copy.origin().equals(PluginFile.SHIPPED))) {
-            session.println("The version that is shipped with Systole takes its place.");
-        }
-        if (!dependents.isEmpty() && !dryRun && !session.words().has("yes")) {
-            throw new Refusal(
-                    ExitCode.UNSAFE,
-                    "Nothing was changed: " + plugin.name() + " is used by " + String.join(", ", dependents)
-                            + ". Remove those first, or add --yes.");
-        }
-        return new Verb.ChangePlugin(id, plugin.name(), Optional.empty(), List.of(), session.origin());
-    }
-
-    private Verb.ChangePlugin rollback(PluginView.Plugin plugin) throws Refusal {
-        PluginView.Jar previous = plugin.previous()
-                .orElseThrow(() -> new Refusal(
-                        ExitCode.NO_SUCH_OBJECT,
-                        plugin.name() + " has no previous cluster-wide version. " + insteadOfRollback(plugin)));
-        return distribute(plugin.name(), new PluginJar(previous.version(), previous.sha256()));
+        SortedMap<String, Optional<PluginJar>> targets = new TreeMap<>();
+        Stream.concat(Stream.of(plugin), plugin.changedWith().stream().flatMap(name -> view.plugin(name).stream()))
+                .forEach(member -> targets.put(
+                        member.name(), member.previous().map(jar -> new PluginJar(jar.version(), jar.sha256()))));
+        return new PluginSet(targets);
     }
 
     private static String insteadOfRollback(PluginView.Plugin plugin) {
@@ -169,31 +219,20 @@ final class PluginChanges {
                         + String.join(", ", files);
     }
 
-    private Verb.ChangePlugin distribute(String name, PluginJar jar) throws Refusal {
-        try {
-            PluginJars.Stored stored = dryRun ? new PluginJars.Stored(List.of(), List.of()) : jars().distribute(jar);
-            stored.failures().forEach(failure -> session.warn("Warning: " + failure));
-            return new Verb.ChangePlugin(id, name, Optional.of(jar), stored.holders(), session.origin());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Refusal(ExitCode.NOT_CONNECTED, "Nothing was changed: the node is stopping.");
-        }
-    }
-
     private PluginJars jars() throws Refusal {
         return session.cluster()
                 .pluginJars()
                 .orElseThrow(() -> new Refusal(ExitCode.NOT_CONNECTED, "This requires a running node."));
     }
 
-    private ExitCode awaitResult(Duration timeout) throws Refusal {
+    private ExitCode awaitResult(PluginSet set, Duration timeout) throws Refusal {
         long start = session.nanoTime();
         while (session.nanoTime() - start < timeout.toNanos()) {
             Optional<PluginView.Rollout> ended = session.snapshot().plugins().rollouts().stream()
                     .filter(rollout -> rollout.id().equals(id) && !rollout.inProgress())
                     .findAny();
             if (ended.isPresent()) {
-                return report(ended.get());
+                return report(set, ended.get());
             }
             session.pause(POLL.toMillis());
         }
@@ -202,7 +241,7 @@ final class PluginChanges {
         throw new Refusal(ExitCode.TIMEOUT, unknown);
     }
 
-    private ExitCode report(PluginView.Rollout rollout) throws Refusal {
+    private ExitCode report(PluginSet set, PluginView.Rollout rollout) throws Refusal {
         session.record((rollout.succeeded() ? "done: " : "failed: ") + rollout.message());
         session.answer(PluginListing.element(rollout));
         if (!rollout.succeeded()) {
@@ -211,12 +250,14 @@ final class PluginChanges {
         if (!session.isQuiet()) {
             session.println(rollout.message());
         }
-        session.snapshot().plugins().plugin(rollout.plugin()).stream()
+        session.snapshot().plugins().plugins().stream()
+                .filter(plugin -> set.names().contains(plugin.name()))
                 .flatMap(plugin -> plugin.copies().stream())
                 .filter(copy -> copy.isActive() && copy.origin().equals("local"))
                 .forEach(copy -> session.warn("Warning: " + copy.node() + " still uses its local file " + copy.path()));
         session.snapshot().plugins().problems().stream()
-                .filter(problem -> problem.startsWith("plug-in " + rollout.plugin() + " provides"))
+                .filter(problem ->
+                        set.names().stream().anyMatch(name -> problem.startsWith("plug-in " + name + " provides")))
                 .forEach(problem -> session.warn("Warning: " + problem));
         return ExitCode.OK;
     }

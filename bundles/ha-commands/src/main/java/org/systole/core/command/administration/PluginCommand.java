@@ -27,7 +27,8 @@ public final class PluginCommand {
             PluginView view = view(session);
             return PluginInspection.run(session, view, find(view, argument));
         }
-        return new PluginChanges(session).run(subcommand, argument);
+        List<String> operands = session.words().operands();
+        return new PluginChanges(session).run(subcommand, operands.subList(2, operands.size()));
     }
 
     static PluginView view(Session session) throws Refusal {

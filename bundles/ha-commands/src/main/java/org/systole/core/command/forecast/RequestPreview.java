@@ -12,6 +12,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.CommandEffect;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.controller.forecast.Scenario;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.request.Verb;
 
 /**
@@ -81,9 +82,7 @@ record RequestPreview(String sentence, Optional<Scenario> scenario, List<String>
                         + "; no resource would be affected.");
             case Verb.ChangePlugin request ->
                 text("Every node would "
-                        + request.jar()
-                                .map(jar -> "activate " + request.name() + " " + jar)
-                                .orElse("remove " + request.name())
+                        + request.set().describe("activate ", "remove ", PluginSet.MAX_FILES)
                         + ", one node at a time.");
             case Verb.TakeAttribute _, Verb.UpdateLogin _, Verb.AddNode _ ->
                 throw new Refusal(ExitCode.UNIMPLEMENTED, "Nothing was changed: this request has no dry run.");

@@ -437,16 +437,18 @@ final class Subcommands {
                 PluginCommand::run);
         table.add(
                 change(
-                                "plugin install FILE",
-                                "install a jar or a .cfg file on all nodes",
+                                "plugin install FILE...",
+                                "install jars and .cfg files on all nodes, as one change",
                                 ADMINISTRATOR,
                                 Option.flag(' ', "base64", "the file is Base64 text"))
-                        .withDetails("If FILE is -, it reads standard input.\n"),
+                        .withDetails("A FILE may be a zip archive of such files, or - for standard input.\n"),
                 PluginCommand::run);
         table.add(
-                change("plugin remove NAME", "remove a plug-in from all nodes", ADMINISTRATOR, Common.YES),
+                change("plugin remove NAME...", "remove plug-ins from all nodes", ADMINISTRATOR, Common.YES),
                 PluginCommand::run);
-        table.add(change("plugin rollback NAME", "return to its previous version", ADMINISTRATOR), PluginCommand::run);
+        table.add(
+                change("plugin rollback NAME", "undo the last change that included it", ADMINISTRATOR, Common.YES),
+                PluginCommand::run);
         table.add(
                 change("plugin resume NAME", "resume calls that a crash suspended", ADMINISTRATOR)
                         .withDetails("""

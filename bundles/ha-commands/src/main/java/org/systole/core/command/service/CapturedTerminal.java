@@ -8,6 +8,8 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ final class CapturedTerminal implements Terminal {
     private final Path archives;
     private final StringBuilder output = new StringBuilder();
     private final StringBuilder errors = new StringBuilder();
+    private Optional<Path> upload = Optional.empty();
 
     /** @param archives the directory for those that are asked for by name */
     CapturedTerminal(Caller caller, String way, String from, String input, Path archives) {
@@ -40,6 +43,20 @@ final class CapturedTerminal implements Terminal {
         this.way = way;
         this.input = input;
         this.archives = archives;
+    }
+
+    /** Makes this the file that the command opens. */
+    void supply(Path file) {
+        upload = Optional.of(file);
+    }
+
+    @Override
+    public Input open(String path) throws IOException {
+        if (upload.isEmpty()) {
+            return Terminal.super.open(path);
+        }
+        OptionalLong size = OptionalLong.of(Files.size(upload.get()));
+        return new Input(Files.newInputStream(upload.get()), size);
     }
 
     String output() {

@@ -1,27 +1,24 @@
 package org.systole.core.command.service;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.systole.core.command.session.Terminal;
-import org.systole.core.plugin.PluginJar;
 import org.systole.core.request.Caller;
 import org.systole.support.TrustedWriters;
 
-/** The caller of an installation from {@code deploy/cluster}: it supplies one jar, and keeps the error messages. */
+/** The caller of an installation from {@code deploy/cluster}: it supplies the files, and keeps the error messages. */
 final class InboxTerminal implements Terminal {
     private final Caller caller;
-    private final Path jar;
     private final TrustedWriters writers;
     private final StringBuilder errors = new StringBuilder();
 
-    InboxTerminal(Caller caller, Path jar, TrustedWriters writers) {
+    InboxTerminal(Caller caller, TrustedWriters writers) {
         this.caller = caller;
         this.writers = writers;
-        this.jar = jar;
     }
 
     String errors() {
@@ -48,9 +45,15 @@ final class InboxTerminal implements Terminal {
         errors.append(text);
     }
 
-    /** One byte more than the limit is enough for the command to refuse the jar. */
     @Override
     public byte[] read(String path) throws IOException {
+        throw new IOException("Only plug-ins can be read from the inbox.");
+    }
+
+    /** The inbox has renamed the file for the time of its installation. */
+    @Override
+    public Input open(String path) throws IOException {
+        Path jar = Path.of(path + PluginInbox.INSTALLING);
         if (!Files.isRegularFile(jar, LinkOption.NOFOLLOW_LINKS)) {
             throw new IOException(path + " is not a regular file; copy the jar itself");
         }
@@ -58,9 +61,8 @@ final class InboxTerminal implements Terminal {
         if (violation.isPresent()) {
             throw new IOException(path + " is not installed, because " + violation.get());
         }
-        try (InputStream in = Files.newInputStream(jar, LinkOption.NOFOLLOW_LINKS)) {
-            return in.readNBytes(PluginJar.MAX_BYTES + 1);
-        }
+        OptionalLong size = OptionalLong.of(Files.size(jar));
+        return new Input(Files.newInputStream(jar, LinkOption.NOFOLLOW_LINKS), size);
     }
 
     @Override

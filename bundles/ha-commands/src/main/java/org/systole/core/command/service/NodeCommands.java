@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -123,6 +124,15 @@ public final class NodeCommands implements Console {
 
     @Override
     public Reply run(Call call) {
+        return run(call, Optional.empty());
+    }
+
+    @Override
+    public Reply runWithFile(Call call, Path file) {
+        return run(call, Optional.of(file));
+    }
+
+    private Reply run(Call call, Optional<Path> file) {
         Caller caller = ADMINISTRATORS.contains(call.user())
                 ? Caller.administrator(call.user())
                 : call.role()
@@ -130,6 +140,7 @@ public final class NodeCommands implements Console {
                         .map(role -> Caller.of(call.user(), role))
                         .orElseGet(() -> Caller.user(call.user(), List.of()));
         CapturedTerminal terminal = new CapturedTerminal(caller, call.way(), call.from(), call.input(), archives);
+        file.ifPresent(terminal::supply);
         int code = commands.run(call.words(), terminal).number();
         return new Reply(code, terminal.output(), terminal.errors());
     }

@@ -125,6 +125,11 @@ public final class Printout implements Terminal {
     }
 
     @Override
+    public Input open(String path) throws IOException {
+        return terminal.open(path);
+    }
+
+    @Override
     public boolean isConnected() {
         return terminal.isConnected();
     }

@@ -1,6 +1,7 @@
 package org.systole.core.command.session;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,6 +9,8 @@ import org.systole.core.request.Caller;
 
 /** A terminal for several runs of one command. It reads each file, the standard input and a password only once. */
 public final class RepeatableTerminal implements Terminal {
+    private static final int MAX_PIPE_BYTES = 16 << 20;
+
     private final Terminal terminal;
     private final boolean silent;
     private final Map<String, byte[]> contents = new HashMap<>();
@@ -78,6 +81,24 @@ public final class RepeatableTerminal implements Terminal {
     @Override
     public byte[] read(String path, Duration limit) throws IOException {
         return terminal.read(path, limit);
+    }
+
+    /** Only a pipe is kept in memory. */
+    @Override
+    public Input open(String path) throws IOException {
+        if (!contents.containsKey(path) && !failures.containsKey(path)) {
+            Input input = terminal.open(path);
+            if (input.size().isPresent()) {
+                return input;
+            }
+            try (InputStream content = input.content()) {
+                contents.put(path, content.readNBytes(MAX_PIPE_BYTES + 1));
+            }
+            if (contents.get(path).length > MAX_PIPE_BYTES) {
+                failures.put(path, new IOException("With --expect, a pipe may supply 16 MiB; name a file instead."));
+            }
+        }
+        return Terminal.super.open(path);
     }
 
     @Override

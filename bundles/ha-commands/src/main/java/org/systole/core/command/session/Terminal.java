@@ -1,7 +1,10 @@
 package org.systole.core.command.session;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
+import java.util.OptionalLong;
 import org.systole.core.request.Caller;
 
 /**
@@ -23,6 +26,19 @@ public interface Terminal {
      * {@link #read} returns how that failed, or nothing. With 0, it only fails unless there is such a command.
      */
     String CHECK = "-/check/";
+
+    /** Followed by a path, the name that opens a file for {@link #MORE}. The result is its size, if known. */
+    String OPEN = "-/open/";
+
+    /** The name for the next part of the file that was opened last; the result is empty at its end. */
+    String MORE = "-/more";
+
+    /**
+     * A file that is being read.
+     *
+     * @param size known only for a file that can be opened again
+     */
+    record Input(InputStream content, OptionalLong size) {}
 
     /** Who calls, as the way in has made sure of it. */
     Caller caller();
@@ -61,6 +77,12 @@ public interface Terminal {
     /** The same, but disconnects a caller that does not respond within the limit. */
     default byte[] read(String path, Duration limit) throws IOException {
         return read(path);
+    }
+
+    /** Like {@link #read}, but without a size limit where the way in can stream. One file is open at a time. */
+    default Input open(String path) throws IOException {
+        byte[] content = read(path);
+        return new Input(new ByteArrayInputStream(content), OptionalLong.of(content.length));
     }
 
     /** False once the caller is known to be gone. Never blocks. */

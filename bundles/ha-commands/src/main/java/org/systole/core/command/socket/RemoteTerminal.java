@@ -1,10 +1,13 @@
 package org.systole.core.command.socket;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.OptionalLong;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.request.Caller;
 
@@ -70,6 +73,37 @@ final class RemoteTerminal implements Terminal {
             throw new IOException("The caller did not respond within " + limit.toSeconds() + " s.");
         }
         return answer();
+    }
+
+    @Override
+    public Input open(String path) throws IOException {
+        String size = new String(read(OPEN + path), StandardCharsets.US_ASCII);
+        return new Input(
+                new Parts(), size.matches("\\d{1,18}") ? OptionalLong.of(Long.parseLong(size)) : OptionalLong.empty());
+    }
+
+    /** Asks for the next part of the open file when the last one is used up. */
+    private final class Parts extends InputStream {
+        private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
+        private boolean ended;
+
+        private InputStream part() throws IOException {
+            if (part.available() == 0 && !ended) {
+                part = new ByteArrayInputStream(RemoteTerminal.this.read(MORE));
+                ended = part.available() == 0;
+            }
+            return part;
+        }
+
+        @Override
+        public int read() throws IOException {
+            return part().read();
+        }
+
+        @Override
+        public int read(byte[] to, int offset, int length) throws IOException {
+            return length == 0 ? 0 : part().read(to, offset, length);
+        }
     }
 
     /** A client sends nothing unless it is asked, so any input is the end of the stream. */

@@ -149,7 +149,7 @@ class PluginCommandTest {
     void aDryRunStoresNothing() {
         assertThat(run("plugin install a.jar --dry-run")).isEqualTo(ExitCode.OK);
 
-        assertThat(terminal.out()).contains("would activate demo 3.0.0");
+        assertThat(terminal.out()).contains("would activate demo 3.0.0", "tried again with the change: user");
         assertThat(cluster.stored).isEmpty();
         assertThat(cluster.requests).isEmpty();
     }
@@ -161,14 +161,37 @@ class PluginCommandTest {
         assertThat(cluster.requests).isEmpty();
 
         assertThat(run("plugin remove demo --yes")).isEqualTo(ExitCode.OK);
-        assertThat(cluster.requests.get(0).jar()).isEmpty();
+        assertThat(cluster.requests.get(0).set().removed()).containsExactly("demo");
+    }
+
+    @Test
+    void severalFilesAreOneRequest() {
+        terminal.file("b.jar", "PK2");
+
+        assertThat(run("plugin install a.jar b.jar")).isEqualTo(ExitCode.OK);
+
+        assertThat(cluster.stored).containsExactly("PK", "PK2");
+        assertThat(cluster.requests).hasSize(1);
+        assertThat(cluster.requests.get(0).set().names()).containsExactly("b.jar", "demo");
+    }
+
+    @Test
+    void rollbackOfAMemberUndoesItsWholeSetAndRemovesWhatWasNewInIt() {
+        PluginView.Dependents demo = new PluginView.Dependents(List.of(), List.of(), List.of("demo"));
+        cluster.others.add(new PluginView.Plugin(
+                "lib", Optional.of(cluster.installed), Optional.empty(), List.of("demo"), true, List.of(), demo));
+
+        assertThat(run("plugin rollback lib")).as(terminal::err).isEqualTo(ExitCode.OK);
+
+        assertThat(cluster.requests.get(0).set().jars()).containsExactly(FakePluginCluster.OLD);
+        assertThat(cluster.requests.get(0).set().removed()).containsExactly("lib");
     }
 
     @Test
     void rollbackInstallsThePreviousJar() {
         run("plugin rollback demo");
 
-        assertThat(cluster.requests.get(0).jar()).contains(FakePluginCluster.OLD);
+        assertThat(cluster.requests.get(0).set().jars()).containsExactly(FakePluginCluster.OLD);
     }
 
     @ParameterizedTest
@@ -199,7 +222,7 @@ class PluginCommandTest {
     void badRequestsChangeNothing() {
         assertThat(run("plugin install text")).isEqualTo(ExitCode.DATA);
         assertThat(run("plugin install missing.jar")).isEqualTo(ExitCode.NO_INPUT);
-        assertThat(run("plugin install a.jar b.jar")).isEqualTo(ExitCode.USAGE);
+        assertThat(run("plugin install a.jar text")).isEqualTo(ExitCode.DATA);
         assertThat(run("plugin instal a.jar")).isEqualTo(ExitCode.USAGE);
         cluster.rollouts.add(new PluginView.Rollout("other", "demo", true, false, "busy"));
         assertThat(run("plugin install a.jar")).isEqualTo(ExitCode.OLD);

@@ -44,6 +44,7 @@ class PluginInboxTest {
     private void poll() throws IOException {
         for (int i = 0; i < 6; i++) {
             inbox.poll();
+            nanos += PluginInbox.QUIET.toNanos();
         }
     }
 
@@ -77,6 +78,26 @@ class PluginInboxTest {
     }
 
     @Test
+    void filesThatArriveTogetherAreOneSetAndOneProblem() throws IOException {
+        cluster.succeeds = false;
+        drop("a.jar");
+        for (int i = 0; i < 5; i++) {
+            Files.write(directory.resolve(".z.jar.part"), new byte[i]);
+            nanos += PluginInbox.QUIET.toNanos();
+            inbox.poll();
+        }
+        drop("z.jar");
+        poll();
+
+        assertThat(cluster.requests).hasSize(1);
+        assertThat(cluster.stored).hasSize(2);
+        assertThat(directory.resolve("z.jar.failed")).exists();
+        assertThat(cluster.rejected)
+                .containsExactly(
+                        Map.entry(directory.resolve("a.jar.failed"), "it is one of 2 such files: rolled back"));
+    }
+
+    @Test
     void anIncompleteFileGetsTimeToArrive() throws IOException {
         Path file = Files.writeString(drop("a.jar"), "half");
         poll();
@@ -90,6 +111,7 @@ class PluginInboxTest {
     @Test
     void filesThatOthersControlAreRefused() throws IOException {
         Files.setPosixFilePermissions(drop("a.jar"), PosixFilePermissions.fromString("rw-rw-rw-"));
+        poll();
         Files.createSymbolicLink(directory.resolve("b.jar"), drop("target"));
         poll();
         administrators.clear();

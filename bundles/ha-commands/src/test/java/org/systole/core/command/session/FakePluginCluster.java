@@ -1,12 +1,14 @@
 package org.systole.core.command.session;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +23,7 @@ import org.systole.core.command.program.Commands;
 import org.systole.core.console.PluginView;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.core.status.StatusModel;
@@ -64,6 +67,10 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
                 "demo",
                 Optional.of(installed),
                 Optional.of(new PluginView.Jar(OLD.version(), OLD.sha256())),
+                others.stream()
+                        .filter(other -> other.changedWith().contains("demo"))
+                        .map(PluginView.Plugin::name)
+                        .toList(),
                 false,
                 List.of(
                         copy("node1", "active", ""),
@@ -108,20 +115,47 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
         return Optional.of(this);
     }
 
+    /** The first file is "demo", and the others have the names of their files. */
     @Override
-    public Inspected inspect(byte[] content, boolean keep) throws IOException {
-        String text = new String(content, StandardCharsets.ISO_8859_1);
-        if (!text.startsWith("PK")) {
-            throw new IOException("is not a jar file");
-        }
-        if (keep) {
-            stored.add(text);
-        }
-        return new Inspected("demo", NEW);
+    public Upload upload() {
+        return new Upload() {
+            private final SortedMap<String, Optional<PluginJar>> targets = new TreeMap<>();
+            private final List<String> texts = new ArrayList<>();
+
+            @Override
+            public List<String> add(String fileName, InputStream content, OptionalLong size) throws IOException {
+                texts.add(new String(content.readAllBytes(), StandardCharsets.ISO_8859_1));
+                if (!texts.getLast().startsWith("PK")) {
+                    throw new IOException(fileName + " is not a jar file");
+                }
+                targets.put(targets.isEmpty() ? "demo" : fileName, Optional.of(NEW));
+                return List.of();
+            }
+
+            @Override
+            public PluginSet set() {
+                return new PluginSet(targets);
+            }
+
+            @Override
+            public String dryRun(PluginSet set) {
+                return "user";
+            }
+
+            @Override
+            public void keep() {
+                stored.addAll(texts);
+            }
+
+            @Override
+            public void close() {
+                texts.clear();
+            }
+        };
     }
 
     @Override
-    public Stored distribute(PluginJar jar) {
+    public Stored distribute(List<PluginJar> jars) {
         return new Stored(List.of(new NodeId("node1")), List.of());
     }
 
@@ -147,10 +181,5 @@ public final class FakePluginCluster implements ClusterAccess, PluginJars {
     @Override
     public void reportRejected(SortedMap<Path, String> files) {
         rejected = files;
-    }
-
-    @Override
-    public byte[] packageSettings(String fileName, byte[] content) {
-        return content;
     }
 }

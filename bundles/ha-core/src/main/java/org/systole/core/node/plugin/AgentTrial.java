@@ -32,7 +32,8 @@ record AgentTrial(
         ClusterState state) {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    Optional<String> refusal(ResourceId id, Definition definition) throws InterruptedException {
+    /** @param wasProvided whether the change replaces a version of this agent, which it may have stopped already */
+    Optional<String> refusal(ResourceId id, Definition definition, boolean wasProvided) throws InterruptedException {
         String agent = definition.agent();
         boolean replaces = current.count(agent) > 0;
         // The first probe of a new resource only blocks it, and its agent must be installable.
@@ -40,7 +41,7 @@ record AgentTrial(
                         declared(current, agent), declared(candidate, agent), definition.parameters())
                 .filter(any -> replaces || !state.newResources().contains(id));
         if (refusal.isPresent() || !replaces) {
-            return refusal;
+            return refusal.isEmpty() && wasProvided ? compareWithRecord(id, definition) : refusal;
         }
         Result validation = run(candidate, Operation.VALIDATE, id, definition);
         if (!accepts(validation) && accepts(run(current, Operation.VALIDATE, id, definition))) {
@@ -50,6 +51,20 @@ record AgentTrial(
                 .flatMap(ResourceRecord::definition)
                 .equals(Optional.of(definition));
         return active ? compareMonitors(id, definition) : Optional.empty();
+    }
+
+    /** The old version was stopped first, so a resource that it has left running without failures must be found. */
+    private Optional<String> compareWithRecord(ResourceId id, Definition definition) throws InterruptedException {
+        boolean runs = Optional.ofNullable(state.node(self).resources().get(id))
+                .filter(record -> record.runs() && record.definition().equals(Optional.of(definition)))
+                .isPresent();
+        if (!runs || ResourceActivity.hasFailed(state, id.value().replaceFirst(":\\d+$", ""))) {
+            return Optional.empty();
+        }
+        Result found = run(candidate, Operation.MONITOR, id, definition);
+        return SignsOfLife.isRunning(role(found))
+                ? Optional.empty()
+                : Optional.of("its monitor returns " + describe(found) + ", although the resource is running");
     }
 
     /** The old version is asked again after a difference, because the cluster may have moved the resource. */

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.boot.NodePlugins;
+import org.systole.core.plugin.PluginSet;
 
 /**
  * Activates jars through the launcher, and lifts its quarantine where that is justified. The launcher quarantines a jar
@@ -40,34 +42,34 @@ final class JarActivator {
         this.directory = directory;
     }
 
-    NodePlugins.Outcome activate(String name, Path jar, Retry retry) throws InterruptedException {
-        Path attempts = directory.resolve(jar.getFileName() + ".attempts");
-        long interruptions;
+    /** @param jars those of the set */
+    NodePlugins.Outcome activate(PluginSet set, List<Path> jars, Retry retry) throws InterruptedException {
+        List<Path> attempts = jars.stream()
+                .map(jar -> directory.resolve(jar.getFileName() + ".attempts"))
+                .toList();
+        long interruptions = 0;
         try {
-            Files.createDirectories(directory);
-            Files.write(
-                    attempts,
-                    new byte[] {'.'},
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND,
-                    StandardOpenOption.DSYNC);
-            interruptions = Files.size(attempts) - 1;
+            for (Path file : attempts) {
+                Files.createDirectories(directory);
+                Files.write(
+                        file,
+                        new byte[] {'.'},
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.APPEND,
+                        StandardOpenOption.DSYNC);
+                interruptions = Math.max(interruptions, Files.size(file) - 1);
+            }
         } catch (IOException e) {
             return new NodePlugins.Outcome(false, "cannot record the activation: " + e);
         }
-        NodePlugins.Outcome outcome = launcher.activate(jar);
-        if (!outcome.succeeded() && interruptions > retry.interruptions) {
-            return outcome; // the file stays, so that a later request knows of the quarantine
+        if (interruptions > 0 && interruptions <= retry.interruptions) {
+            log.info("Trying {} again; the node's process ended during the last attempt.", set.describe());
+            set.names().forEach(launcher::liftQuarantine);
         }
-        if (!outcome.succeeded() && interruptions > 0) {
-            log.info("Trying the plug-in {} again; the node's process ended during its last activation.", name);
-            launcher.remove(name);
-            outcome = launcher.activate(jar);
-        }
-        try {
-            Files.delete(attempts);
-        } catch (IOException e) {
-            log.debug("Cannot delete {}.", attempts, e);
+        NodePlugins.Outcome outcome = launcher.change(jars, set.removed());
+        // Otherwise the files stay, so that a later request knows of the quarantine.
+        if (outcome.succeeded() || interruptions <= retry.interruptions) {
+            attempts.forEach(JarStore::discard);
         }
         return outcome;
     }

@@ -1,8 +1,8 @@
 package org.systole.core.node.plugin;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.PluginJars;
 import org.systole.core.node.rpc.Dispatch;
-import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 import org.systole.support.DaemonThreads;
 
 /**
@@ -44,7 +44,9 @@ final class JarTransfer implements AutoCloseable {
     private static final byte FETCH = 'F';
     private static final int CHECKSUM_BYTES = 64;
     private static final Duration CHUNK_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(60);
+
+    /** Enough for the largest set at half a MiB per second. */
+    private static final Duration FETCH_TIMEOUT = Duration.ofMinutes(5);
 
     /** Sends a request to the {@link JarTransfer#answer} of another node. */
     interface Peers {
@@ -131,50 +133,56 @@ final class JarTransfer implements AutoCloseable {
     private Path fetch(String sha256, NodeId preferred) throws IOException, InterruptedException {
         synchronized (fetching) {
             if (!store.verify(sha256)) {
-                store.put(sha256, download(sha256, preferred));
+                download(sha256, preferred);
             }
             return store.path(sha256);
         }
     }
 
-    private byte[] download(String sha256, NodeId preferred) throws IOException, InterruptedException {
+    private void download(String sha256, NodeId preferred) throws IOException, InterruptedException {
         List<NodeId> sources = Stream.concat(Stream.of(preferred), members.get().stream())
                 .distinct()
                 .filter(node -> !node.equals(self))
                 .toList();
         List<String> failures = new ArrayList<>();
         for (NodeId source : sources) {
+            Path file = store.temporary();
             try {
-                return downloadFrom(source, sha256);
+                downloadFrom(source, sha256, file);
+                store.put(sha256, file);
+                return;
             } catch (IOException e) {
                 failures.add(source + ": " + e.getMessage());
+            } finally {
+                JarStore.discard(file);
             }
         }
         throw new IOException("no other node supplied the jar " + failures);
     }
 
-    private byte[] downloadFrom(NodeId source, String sha256) throws IOException, InterruptedException {
-        ByteArrayOutputStream received = new ByteArrayOutputStream();
-        int size;
-        do {
-            byte[] answer;
-            try {
-                answer = peers.ask(source, request(GET_CHUNK, sha256, received.size()), CHUNK_TIMEOUT)
-                        .get();
-            } catch (ExecutionException e) {
-                throw new IOException(Dispatch.messageOf(e.getCause()), e);
-            }
-            size = answer.length > Integer.BYTES ? ByteBuffer.wrap(answer).getInt() : 0;
-            if (size <= 0 || size > PluginJar.MAX_BYTES) {
-                throw new IOException("its copy has an invalid size");
-            }
-            received.write(answer, Integer.BYTES, answer.length - Integer.BYTES);
-        } while (received.size() < size);
-        byte[] content = received.toByteArray();
-        if (!JarStore.checksum(content).equals(sha256)) {
+    private void downloadFrom(NodeId source, String sha256, Path file) throws IOException, InterruptedException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            int received = 0;
+            int size;
+            do {
+                byte[] answer;
+                try {
+                    answer = peers.ask(source, request(GET_CHUNK, sha256, received), CHUNK_TIMEOUT)
+                            .get();
+                } catch (ExecutionException e) {
+                    throw new IOException(Dispatch.messageOf(e.getCause()), e);
+                }
+                size = answer.length > Integer.BYTES ? ByteBuffer.wrap(answer).getInt() : 0;
+                if (size <= 0 || size > PluginSet.MAX_BYTES) {
+                    throw new IOException("its copy has an invalid size");
+                }
+                out.write(answer, Integer.BYTES, answer.length - Integer.BYTES);
+                received += answer.length - Integer.BYTES;
+            } while (received < size);
+        }
+        if (!JarStore.checksum(file).equals(sha256)) {
             throw new IOException("its copy has the wrong checksum");
         }
-        return content;
     }
 
     private static byte[] request(byte kind, String sha256, int offset) {
@@ -185,16 +193,19 @@ final class JarTransfer implements AutoCloseable {
                 .array();
     }
 
-    /** Has all members fetch the jar. Returns when its holders are enough, or when all members have answered. */
-    PluginJars.Stored distribute(String sha256, Predicate<List<NodeId>> enough) throws InterruptedException {
+    /** Has all members fetch the jars. Returns when their holders are enough, or when all members have answered. */
+    PluginJars.Stored distribute(List<String> checksums, Predicate<List<NodeId>> enough) throws InterruptedException {
         record Reply(NodeId node, Optional<String> failure) {}
         BlockingQueue<Reply> replies = new LinkedBlockingQueue<>();
         Set<NodeId> asked = members.get();
-        byte[] request = request(FETCH, sha256, 0);
         for (NodeId node : asked) {
-            CompletableFuture<?> _ = (node.equals(self)
-                            ? answer(self, request)
-                            : peers.ask(node, request, FETCH_TIMEOUT))
+            CompletableFuture<byte[]> all = CompletableFuture.completedFuture(new byte[0]);
+            for (String sha256 : checksums) {
+                byte[] request = request(FETCH, sha256, 0);
+                all = all.thenCompose(
+                        _ -> node.equals(self) ? answer(self, request) : peers.ask(node, request, FETCH_TIMEOUT));
+            }
+            CompletableFuture<?> _ = all
                     .handle((done, failure) -> replies.add(
                             new Reply(node, Optional.ofNullable(failure).map(Dispatch::messageOf))));
         }

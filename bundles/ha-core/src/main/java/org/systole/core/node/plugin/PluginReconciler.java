@@ -24,6 +24,7 @@ import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginFile;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.plugin.Rollout;
 
 /**
@@ -52,7 +53,7 @@ final class PluginReconciler {
      * @param active the checksums of the plug-ins that were active then
      * @param retryAt for a transfer, in nanoseconds; an activation is not repeated on a timer, as it may hang
      */
-    private record Failure(Optional<PluginJar> jar, String reason, Set<String> active, OptionalLong retryAt) {}
+    private record Failure(PluginSet set, String reason, Set<String> active, OptionalLong retryAt) {}
 
     private final NodeId self;
     private final NodePlugins launcher;
@@ -95,7 +96,7 @@ final class PluginReconciler {
     }
 
     /**
-     * Makes at most one change, so that each is based on a recent state.
+     * Takes a turn or catches up once, so that each step is based on a recent state.
      *
      * @return whether there may be more to do at once
      */
@@ -118,7 +119,8 @@ final class PluginReconciler {
                         && result.turn() == rollout.turn().number())
                 .isPresent();
         if (!executed) {
-            lastResult = execute(rollout, rollout.isRollingBack() ? wanted.current(rollout.name()) : rollout.target());
+            lastResult = execute(
+                    rollout, rollout.isRollingBack() ? wanted.current(rollout.set().names()) : rollout.set());
         }
         if (lastResult.isPresent()) {
             publish(wanted, incarnation); // first, so that the list is complete when the rollout ends
@@ -127,15 +129,14 @@ final class PluginReconciler {
     }
 
     /** Empty if the log did not confirm the turn. */
-    private Optional<PluginChange.Progress> execute(Rollout rollout, Optional<PluginJar> jar)
-            throws InterruptedException {
+    private Optional<PluginChange.Progress> execute(Rollout rollout, PluginSet set) throws InterruptedException {
         if (!runsPlugins) {
             // A success would count as evidence that the jar is safe to activate.
             return Optional.of(progress(rollout, PluginChange.Step.EXPIRED, ""));
         }
-        Optional<Path> file;
+        List<Path> files;
         try {
-            file = fetch(jar);
+            files = fetch(set);
         } catch (IOException e) {
             return Optional.of(progress(rollout, PluginChange.Step.FAILED, e.getMessage()));
         }
@@ -143,8 +144,8 @@ final class PluginReconciler {
             return Optional.empty();
         }
         NodePlugins.Outcome outcome = apply(
-                rollout.name(),
-                file,
+                set,
+                files,
                 rollout.turn().activating() ? JarActivator.Retry.NEVER : JarActivator.Retry.ALWAYS);
         return Optional.of(
                 outcome.succeeded()
@@ -156,35 +157,50 @@ final class PluginReconciler {
         return new PluginChange.Progress(rollout.id(), rollout.turn().number(), step, LocalInventory.text(detail));
     }
 
-    private Optional<Path> fetch(Optional<PluginJar> jar) throws IOException, InterruptedException {
-        return jar.isPresent() ? Optional.of(jars.fetch(jar.get().sha256())) : Optional.empty();
+    private List<Path> fetch(PluginSet set) throws IOException, InterruptedException {
+        List<Path> files = new ArrayList<>();
+        for (PluginJar jar : set.jars()) {
+            files.add(jars.fetch(jar.sha256()));
+        }
+        return files;
     }
 
-    private NodePlugins.Outcome apply(String name, Optional<Path> jar, JarActivator.Retry retry)
+    private NodePlugins.Outcome apply(PluginSet set, List<Path> files, JarActivator.Retry retry)
             throws InterruptedException {
-        NodePlugins.Outcome outcome =
-                jar.isPresent() ? activator.activate(name, jar.get(), retry) : launcher.remove(name);
+        NodePlugins.Outcome outcome = activator.activate(set, files, retry);
         if (outcome.succeeded()) {
-            failures.remove(name);
+            failures.keySet().removeAll(set.names());
         }
         return outcome;
     }
 
-    /** Attempts the first change that is due, and returns whether there was one. */
+    /**
+     * Attempts a change if one is due, and returns whether there was one. The node may have missed several rollouts
+     * that only work together, so it tries all of them as one set. If that fails, each gets its own attempt.
+     */
     private boolean catchUp(ClusterPlugins wanted) throws InterruptedException {
         List<NodePlugins.Plugin> present = launcher.list();
         SortedSet<String> differing = new TreeSet<>(wanted.installed().keySet());
         present.forEach(plugin -> differing.add(plugin.symbolicName()));
         differing.removeIf(name -> matches(present, name, wanted.current(name)));
         failures.keySet().retainAll(differing);
-        wanted.rollout().ifPresent(rollout -> differing.remove(rollout.name()));
-        for (String name : differing) {
-            if (isDue(name, wanted.current(name))) {
-                catchUp(name, wanted.current(name));
-                return true;
-            }
+        wanted.rollout().ifPresent(rollout -> differing.removeAll(rollout.set().names()));
+        if (differing.stream().noneMatch(name -> isDue(name, wanted.current(name)))) {
+            return false;
         }
-        return false;
+        List<SortedSet<String>> sets = differing.stream()
+                .<SortedSet<String>>map(name -> Stream.concat(Stream.of(name), wanted.changedWith(name).stream())
+                        .filter(differing::contains)
+                        .collect(Collectors.toCollection(TreeSet::new)))
+                .distinct()
+                .toList();
+        if (sets.size() > 1 && catchUp(wanted.current(differing)).isEmpty()) {
+            return true;
+        }
+        for (SortedSet<String> names : sets) {
+            catchUp(wanted.current(names)).ifPresent(this::failed);
+        }
+        return true;
     }
 
     private static boolean matches(List<NodePlugins.Plugin> present, String name, Optional<PluginJar> wanted) {
@@ -200,7 +216,7 @@ final class PluginReconciler {
     private boolean isDue(String name, Optional<PluginJar> jar) {
         Failure last = failures.get(name);
         return last == null
-                || !last.jar().equals(jar)
+                || !last.set().targets().get(name).equals(jar)
                 || !last.active().equals(activeChecksums())
                 || last.retryAt().stream().anyMatch(at -> nanos.getAsLong() - at >= 0);
     }
@@ -212,31 +228,40 @@ final class PluginReconciler {
                 .collect(Collectors.toSet());
     }
 
-    private void catchUp(String name, Optional<PluginJar> jar) throws InterruptedException {
+    private Optional<Failure> catchUp(PluginSet set) throws InterruptedException {
         try {
-            NodePlugins.Outcome outcome = apply(name, fetch(jar), JarActivator.Retry.ONCE);
-            if (outcome.succeeded() && matches(launcher.list(), name, jar)) {
+            NodePlugins.Outcome outcome = apply(set, fetch(set), JarActivator.Retry.ONCE);
+            List<NodePlugins.Plugin> present = launcher.list();
+            if (outcome.succeeded()
+                    && set.names().stream()
+                            .allMatch(name -> matches(present, name, set.targets().get(name)))) {
                 log.info("Caught up with the cluster's plug-ins: {}", outcome.message());
-            } else {
-                failed(name, new Failure(jar, outcome.message(), activeChecksums(), OptionalLong.empty()));
+                return Optional.empty();
             }
+            return Optional.of(new Failure(set, outcome.message(), activeChecksums(), OptionalLong.empty()));
         } catch (IOException e) {
             OptionalLong retryAt = OptionalLong.of(nanos.getAsLong() + FETCH_RETRY.toNanos());
-            failed(name, new Failure(jar, e.getMessage(), activeChecksums(), retryAt));
+            return Optional.of(new Failure(set, e.getMessage(), activeChecksums(), retryAt));
         }
     }
 
-    private void failed(String name, Failure failure) {
-        Failure before = failures.put(name, failure);
+    private void failed(Failure failure) {
+        PluginSet set = failure.set();
+        Failure before = failures.get(set.targets().firstKey());
+        set.names().forEach(name -> failures.put(name, failure));
         if (before == null || !before.reason().equals(failure.reason())) {
-            log.warn("SY-2003 This node cannot catch up with the cluster's plug-in {}: {}", name, failure.reason());
+            log.warn(
+                    "SY-2003 This node cannot catch up with the cluster's plug-in {}: {}",
+                    String.join(", ", set.names()),
+                    failure.reason());
         }
     }
 
     private void publish(ClusterPlugins wanted, Incarnation incarnation) throws InterruptedException {
         List<PluginFile> files = new ArrayList<>(inventory.describe(
                 Stream.concat(localSettings.stream(), launcher.list().stream()).toList()));
-        failures.forEach((name, failure) -> files.add(LocalInventory.failed(name, failure.jar(), failure.reason())));
+        failures.forEach((name, failure) -> files.add(
+                LocalInventory.failed(name, failure.set().targets().get(name), failure.reason())));
         files.addAll(rejected);
         ClusterPlugins.Inventory current = new ClusterPlugins.Inventory(incarnation, files);
         if (!current.equals(wanted.inventories().get(self))) {

@@ -1,11 +1,10 @@
 package org.systole.core.node.plugin;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -13,7 +12,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.model.NodeId;
@@ -33,6 +31,7 @@ import org.systole.core.registry.PluginCallStatistics;
 import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
+import org.systole.core.state.LogLevel;
 import org.systole.support.DaemonThreads;
 
 /** Connects the jar store, the transfer and the reconciler to a running node, and owns the reconciler's thread. */
@@ -43,9 +42,9 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration SUBMIT_TIMEOUT = Duration.ofSeconds(15);
-    private static final Pattern SYMBOLIC_NAME = Pattern.compile("\\w[\\w.-]{0,199}");
 
     private final NodePlugins launcher;
+    private final boolean runsPlugins;
     private final Supplier<NodeSnapshot> now;
     private final Dispatch dispatch;
     private final JarStore store;
@@ -77,6 +76,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
             boolean runsPlugins) {
         NodeId self = now.get().self();
         this.launcher = launcher;
+        this.runsPlugins = runsPlugins;
         this.now = now;
         this.dispatch = dispatch;
         this.store = new JarStore(base.resolve("var/cluster-jars"));
@@ -185,50 +185,16 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     }
 
     @Override
-    public Inspected inspect(byte[] content, boolean keep) throws IOException {
-        if (content.length > PluginJar.MAX_BYTES) {
-            throw new IOException("is larger than the limit of " + (PluginJar.MAX_BYTES >> 20) + " MiB");
-        }
-        NodePlugins.Inspection found;
-        try {
-            found = inspect(content);
-            if (keep && refusal(found).isEmpty()) {
-                store.put(found.sha256(), content);
-            }
-        } catch (IOException e) {
-            throw new IOException("cannot be stored on this node: " + e, e);
-        }
-        if (refusal(found).isPresent()) {
-            throw new IOException(LocalInventory.text(refusal(found).get()));
-        }
-        return new Inspected(found.symbolicName(), new PluginJar(found.version(), found.sha256()));
-    }
-
-    private NodePlugins.Inspection inspect(byte[] content) throws IOException {
-        Path file = store.temporary(content);
-        try {
-            return launcher.inspect(file);
-        } finally {
-            Files.deleteIfExists(file);
-        }
-    }
-
-    private static Optional<String> refusal(NodePlugins.Inspection found) {
-        return found.refusal()
-                .or(() -> SYMBOLIC_NAME.matcher(found.symbolicName()).matches()
-                        ? Optional.empty()
-                        : Optional.of("has an invalid Bundle-SymbolicName; use at most 200 letters, digits and . _ -"));
+    public Upload upload() {
+        boolean upgrading = now.get().state().level() < LogLevel.PLUGIN_SETS;
+        return new SetUpload(store, transfer::fetch, launcher, runsPlugins, upgrading);
     }
 
     @Override
-    public byte[] packageSettings(String fileName, byte[] content) throws IOException {
-        return launcher.packageSettings(fileName, content);
-    }
-
-    @Override
-    public Stored distribute(PluginJar jar) throws InterruptedException {
+    public Stored distribute(List<PluginJar> jars) throws InterruptedException {
         ClusterLayout layout = now.get().state().layout();
-        return transfer.distribute(jar.sha256(), holders -> layout.isMajority(holders::contains));
+        return transfer.distribute(
+                jars.stream().map(PluginJar::sha256).toList(), holders -> layout.isMajority(holders::contains));
     }
 
     @Override

@@ -166,7 +166,7 @@ final class ResourceActivity {
                         .anyMatch(crash -> isReplaced.test(crash.type()));
     }
 
-    private static boolean hasFailed(ClusterState state, String resource) {
+    static boolean hasFailed(ClusterState state, String resource) {
         return state.nodes().values().stream()
                 .flatMap(node -> node.attributes().keySet().stream())
                 .anyMatch(name -> name.startsWith("fail-count-" + resource + "#")

@@ -30,7 +30,7 @@ import org.systole.core.fencing.config.FencingParameters;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.ClusterState;
 
-/** Tries a bundle against the resources, fence devices and alerts that would use it, before it takes over. */
+/** Tries new bundles against the resources, fence devices and alerts that would use them, before they take over. */
 public record UpdateTrial(
         NodeId self,
         Supplier<ClusterState> states,
@@ -66,7 +66,8 @@ public record UpdateTrial(
                 .filter(service -> service.type().equals("agent"))
                 .map(Service::name)
                 .collect(Collectors.toSet());
-        Predicate<String> isReplaced = agent -> AgentTemplate.covers(offered, agent) && agents.count(agent) > 0;
+        Predicate<String> isReplaced = agent -> AgentTemplate.covers(offered, agent)
+                && (agents.count(agent) > 0 || wasProvided(previous, "agent", agent));
         ResourceActivity activity = new ResourceActivity(self, states, history, isReplaced, WAIT_LIMIT);
         Optional<List<ResourceId>> tried = Optional.empty();
         // Repeated if a resource has arrived on this node meanwhile.
@@ -92,7 +93,7 @@ public record UpdateTrial(
 
     private Optional<String> tryUsers(ClusterState state, List<Service> previous, Map<Service, Object> candidates)
             throws InterruptedException {
-        for (Usage usage : Stream.of(resources(state), devices(state), alerts(state))
+        for (Usage usage : Stream.of(resources(state, previous), devices(state, previous), alerts(state))
                 .flatMap(all -> all)
                 .toList()) {
             Optional<Service> offered =
@@ -111,8 +112,14 @@ public record UpdateTrial(
         return Optional.empty();
     }
 
+    /** True for a type that is in use now, and also for one whose bundle was stopped before the trial. */
+    private static boolean wasProvided(List<Service> previous, String kind, String type) {
+        return previous.stream()
+                .anyMatch(service -> service.type().equals(kind) && AgentTemplate.covers(Set.of(service.name()), type));
+    }
+
     /** A resource is stopped with the parameters that it was started with, so those count too. */
-    private Stream<Usage> resources(ClusterState state) {
+    private Stream<Usage> resources(ClusterState state, List<Service> previous) {
         Stream<Map.Entry<ResourceId, Definition>> active = state.node(self).resources().entrySet().stream()
                 .flatMap(record -> record.getValue().definition().stream()
                         .map(definition -> Map.entry(record.getKey(), definition)));
@@ -129,16 +136,32 @@ public record UpdateTrial(
                         agents,
                         (type, agent) -> new AgentTrial(
                                         runner, agents, agents.only(type, (ResourceAgent) agent), self, state)
-                                .refusal(entry.getKey(), entry.getValue())));
+                                .refusal(
+                                        entry.getKey(),
+                                        entry.getValue(),
+                                        wasProvided(previous, "agent", entry.getValue().agent()))));
     }
 
-    private Stream<Usage> devices(ClusterState state) {
+    private Stream<Usage> devices(ClusterState state, List<Service> previous) {
         return FencingDevices.on(self, state).all().stream()
                 .map(device -> new Usage(
                         "fence device " + device.id(),
                         new Service("fencing", device.type()),
                         drivers,
-                        (type, driver) -> tryDriver(device, (FencingDriver) driver)));
+                        (type, driver) -> drivers.count(device.type()) == 0
+                                        && wasProvided(previous, "fencing", device.type())
+                                ? tryAlone(device, (FencingDriver) driver, state)
+                                : tryDriver(device, (FencingDriver) driver)));
+    }
+
+    /** The old driver was stopped first, so only the records say whether it reached the device. */
+    private Optional<String> tryAlone(FencingDevices.Device device, FencingDriver driver, ClusterState state) {
+        if (ResourceActivity.hasFailed(state, device.id().toString())) {
+            return Optional.empty();
+        }
+        try (FencingWorker candidate = new FencingWorker(drivers.only(device.type(), driver))) {
+            return candidate.reach(device, DEVICE_TIMEOUT).map(failure -> "its monitor fails: " + failure);
+        }
     }
 
     private Optional<String> tryDriver(FencingDevices.Device device, FencingDriver driver) {

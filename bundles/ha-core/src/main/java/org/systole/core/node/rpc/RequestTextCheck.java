@@ -36,6 +36,14 @@ public final class RequestTextCheck {
                             + " systole resource disable " + restart.resource() + " --wait, and then systole resource"
                             + " enable " + restart.resource()));
         }
+        if (level < LogLevel.PLUGIN_SETS
+                && asked instanceof Verb.ChangePlugin change
+                && !change.set().isSingle()) {
+            return Optional.of(new Answer.Refused(
+                    LeaderRequests.NOT_NOW,
+                    "nothing was changed, because a set of plug-ins needs this version on all nodes; finish the"
+                            + " upgrade, or change one plug-in at a time"));
+        }
         return illegalCharacter(asked);
     }
 

@@ -149,11 +149,11 @@ public final class VerbCodec {
 
         @Override
         public Element changePlugin(Verb.ChangePlugin v) {
-            Element e = Element.of("plugin", "id", v.id(), "name", v.name())
+            Element e = Element.of("plugin", "id", v.id())
                     .withChildren(v.holders().stream()
                             .map(node -> Element.of("holder", "node", node.value()))
                             .toList());
-            return PluginCodec.withJar(e, "jar", v.jar());
+            return PluginCodec.withMembers(e, v.set());
         }
 
         @Override
@@ -259,8 +259,7 @@ public final class VerbCodec {
             case "plugin" ->
                 new Verb.ChangePlugin(
                         e.id(),
-                        e.attribute("name", ""),
-                        PluginCodec.jar(e, "jar"),
+                        PluginCodec.set(e),
                         e.children("holder").map(VerbCodec::node).toList(),
                         origin);
             case "add-node" ->

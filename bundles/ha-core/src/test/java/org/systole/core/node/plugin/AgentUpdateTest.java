@@ -27,6 +27,7 @@ import org.systole.core.fencing.FencingWorker;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.plugin.ClusterPlugins;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.plugin.Rollout;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.ClusterState;
@@ -76,6 +77,15 @@ class AgentUpdateTest {
 
         assertThat(refusal(false, move)).contains("resource web", "its monitor returns NOT_RUNNING");
         assertThat(refusal(true, move)).isEmpty();
+    }
+
+    @Test
+    void anAgentWhoseOldVersionWasStoppedFirstMustFindWhatIsRecordedAsRunning() throws Exception {
+        Offers<ResourceAgent> none = new Offers<>("Agent", ResourceAgent.TYPE);
+
+        assertThat(refusal(none, false, state(running("n2")))).contains("resource web", "although the resource is");
+        assertThat(refusal(none, true, state(running("n2")))).isEmpty();
+        assertThat(refusal(none, false, state(running("n3")))).isEmpty();
     }
 
     @Test
@@ -198,14 +208,17 @@ class AgentUpdateTest {
 
     /** Each look at the cluster sees the next state, and the last one stays. */
     private String refusal(boolean works, ClusterState... states) throws Exception {
+        return refusal(
+                new Offers<ResourceAgent>("Agent", ResourceAgent.TYPE).only(TYPE, new Agent(true)), works, states);
+    }
+
+    private String refusal(Offers<ResourceAgent> agents, boolean works, ClusterState... states) throws Exception {
         Deque<ClusterState> left = new ArrayDeque<>(List.of(states));
         Supplier<ClusterState> next = () -> {
             history.applied(left.element());
             return left.size() > 1 ? left.remove() : left.element();
         };
         Service service = new Service("agent", TYPE);
-        Offers<ResourceAgent> agents =
-                new Offers<ResourceAgent>("Agent", ResourceAgent.TYPE).only(TYPE, new Agent(true));
         Offers<FencingDriver> drivers = new Offers<>("Driver", FencingDriver.TYPE);
         try (OperationRunner runner = new OperationRunner(agents, OperationLedger.none());
                 FencingWorker fencing = new FencingWorker(drivers)) {
@@ -265,8 +278,7 @@ class AgentUpdateTest {
     private static Rollout rollout(Optional<String> failure, NodeId... changed) {
         return new Rollout(
                 "id",
-                "acme",
-                Optional.empty(),
+                PluginSet.of("acme", Optional.empty()),
                 new TreeSet<>(Set.of(changed)),
                 new TreeSet<>(),
                 new Rollout.Turn(2, SELF, true),

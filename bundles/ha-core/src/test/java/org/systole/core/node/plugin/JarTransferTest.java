@@ -3,6 +3,7 @@ package org.systole.core.node.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,9 +38,9 @@ class JarTransferTest {
     Path directory;
 
     @BeforeEach
-    void connect() {
+    void connect() throws IOException {
         new Random(1).nextBytes(jar);
-        sha256 = JarStore.checksum(jar);
+        sha256 = JarStore.checksum(Files.write(directory.resolve("jar"), jar));
         for (NodeId node : List.of(A, B, C)) {
             nodes.put(
                     node,
@@ -62,25 +63,39 @@ class JarTransferTest {
         return new JarStore(directory.resolve(node.value()));
     }
 
+    private void put(JarStore store, byte[] content) throws IOException {
+        store.put(sha256, Files.write(store.temporary(), content));
+    }
+
+    @Test
+    void aNodeHoldsASetOnlyWithAllItsJars() throws Exception {
+        put(store(A), jar);
+
+        PluginJars.Stored stored = nodes.get(A).distribute(List.of(sha256, "0".repeat(64)), holders -> false);
+
+        assertThat(stored.holders()).isEmpty();
+        assertThat(directory.resolve("b").toFile().list()).containsExactly(sha256 + ".jar");
+    }
+
     @Test
     void aDamagedCopyIsNeitherUsedNorAccepted() throws Exception {
-        store(A).put(sha256, new byte[] {1});
-        store(B).put(sha256, new byte[] {2});
+        put(store(A), new byte[] {1});
+        put(store(B), new byte[] {2});
         assertThatThrownBy(() -> nodes.get(A).fetch(sha256))
                 .hasMessageContainingAll("b: its copy has the wrong checksum", "c: it does not have the jar");
 
-        store(C).put(sha256, jar);
+        put(store(C), jar);
 
         assertThat(nodes.get(A).fetch(sha256)).hasBinaryContent(jar);
     }
 
     @Test
     void distributionDoesNotWaitForMoreThanEnoughNodes() throws Exception {
-        store(A).put(sha256, jar);
+        put(store(A), jar);
         silent.add(B);
 
         assertThat(nodes.get(A)
-                        .distribute(sha256, holders -> holders.size() == 2)
+                        .distribute(List.of(sha256), holders -> holders.size() == 2)
                         .holders())
                 .containsExactlyInAnyOrder(A, C);
         assertThat(store(C).path(sha256)).hasBinaryContent(jar);
@@ -88,10 +103,10 @@ class JarTransferTest {
 
     @Test
     void aNodeThatCannotWriteIsNoHolder() throws Exception {
-        store(A).put(sha256, jar);
+        put(store(A), jar);
         Files.createFile(directory.resolve("b"));
 
-        PluginJars.Stored stored = nodes.get(A).distribute(sha256, holders -> false);
+        PluginJars.Stored stored = nodes.get(A).distribute(List.of(sha256), holders -> false);
 
         assertThat(stored.holders()).containsExactlyInAnyOrder(A, C);
         assertThat(stored.failures()).singleElement().asString().startsWith("b did not store the jar");
@@ -100,7 +115,7 @@ class JarTransferTest {
     @Test
     void aFileThatChangedAfterItWasStoredIsCheckedAgain() throws Exception {
         JarStore store = store(A);
-        store.put(sha256, jar);
+        put(store, jar);
         assertThat(store.verify(sha256)).isTrue();
 
         Files.write(store.path(sha256), new byte[] {1});
@@ -121,7 +136,7 @@ class JarTransferTest {
     @Test
     void pruningKeepsWhatIsNeededOrRecent() throws Exception {
         JarStore store = store(A);
-        store.put(sha256, jar);
+        put(store, jar);
         Instant later = Instant.now().plus(JarStore.GRACE).plusSeconds(5);
 
         store.prune(Set.of(), Instant.now());

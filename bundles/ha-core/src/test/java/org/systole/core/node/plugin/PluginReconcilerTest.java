@@ -1,5 +1,6 @@
 package org.systole.core.node.plugin;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +30,7 @@ import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginFile;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.plugin.Rollout;
 
 /** Also covers {@link JarActivator}. */
@@ -99,7 +103,7 @@ class PluginReconcilerTest {
         }
 
         @Override
-        public Outcome activate(Path jar) {
+        public Outcome change(Collection<Path> jars, Collection<String> removed) {
             if (quarantined) {
                 return new Outcome(false, "quarantined");
             }
@@ -107,21 +111,27 @@ class PluginReconcilerTest {
                 quarantined = true;
                 throw new IllegalStateException("the process ends");
             }
-            events.add("activate " + jar.toString().charAt(0));
-            String name = needsLibrary && jar.toString().equals(V1.sha256()) ? "library" : "demo";
-            if (needsLibrary && name.equals("demo") && !active.containsKey("library")) {
+            events.add("activate " + jars.stream().map(jar -> jar.toString().substring(0, 1)).collect(joining("+")));
+            SortedMap<String, String> next = new TreeMap<>(active);
+            next.keySet().removeAll(removed);
+            jars.forEach(jar ->
+                    next.put(needsLibrary && jar.toString().equals(V1.sha256()) ? "library" : "demo", jar.toString()));
+            if (needsLibrary && next.containsKey("demo") && !next.containsKey("library")) {
                 return new Outcome(false, "it needs a library");
             }
-            active.put(name, jar.toString());
+            active.clear();
+            active.putAll(next);
             return new Outcome(true, "done");
         }
 
         @Override
-        public Outcome remove(String name) {
-            events.add("remove " + name);
-            active.remove(name);
+        public Outcome dryRun(Collection<Path> jars, Collection<String> removed) {
+            throw new AssertionError("not expected");
+        }
+
+        @Override
+        public void liftQuarantine(String symbolicName) {
             quarantined = false;
-            return new Outcome(true, "done");
         }
 
         @Override
@@ -170,8 +180,7 @@ class PluginReconcilerTest {
     private static Optional<Rollout> turnOf(String node, Optional<String> failure) {
         return Optional.of(new Rollout(
                 "id",
-                "demo",
-                Optional.of(V2),
+                PluginSet.of("demo", Optional.of(V2)),
                 new TreeSet<>(),
                 new TreeSet<>(),
                 new Rollout.Turn(1, new NodeId(node), false),
@@ -246,8 +255,19 @@ class PluginReconcilerTest {
 
         reconcile(Map.of("demo", V2, "library", V1), Optional.empty());
 
-        assertThat(events).containsExactly("activate 2", "activate 1", "activate 2");
+        assertThat(events).containsExactly("activate 2", "activate 2+1");
         assertThat(published).hasSize(2).allMatch(PluginFile::isActive);
+    }
+
+    @Test
+    void aRolloutThatFailsOnThisNodeDoesNotHoldBackTheOthersThatItHasMissed() throws InterruptedException {
+        needsLibrary = true;
+        active.put("old", V1.sha256());
+
+        reconcile(Map.of("demo", V2), Optional.empty());
+
+        assertThat(active).isEmpty();
+        assertThat(published).extracting(PluginFile::problem).containsExactly("it needs a library");
     }
 
     @Test
@@ -276,8 +296,7 @@ class PluginReconcilerTest {
         dieDuringActivation(Map.of(), turnOf("n1", Optional.empty()));
         Rollout resumed = new Rollout(
                 "id",
-                "demo",
-                Optional.of(V2),
+                PluginSet.of("demo", Optional.of(V2)),
                 new TreeSet<>(),
                 new TreeSet<>(),
                 new Rollout.Turn(1, SELF, true),

@@ -12,6 +12,7 @@ import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.RolloutRules;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Life;
+import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 
 /** Applies {@code Entry.Plugins}, and adapts the plug-in state to what other entries change. */
@@ -28,6 +29,9 @@ final class PluginEntries {
         }
         RolloutRules rules = new RolloutRules(state.plugins(), turns);
         if (change instanceof PluginChange.Start start) {
+            if (!start.set().isSingle() && state.level() < LogLevel.PLUGIN_SETS) {
+                return refused(state, "a set of plug-ins needs this version on all nodes");
+            }
             return rules.refusal(start)
                     .map(reason -> refused(state, reason))
                     .orElseGet(() -> accepted(state, rules.start(start)));

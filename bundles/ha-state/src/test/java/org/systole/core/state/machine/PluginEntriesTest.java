@@ -7,16 +7,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Xml;
 import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginChange.Step;
 import org.systole.core.plugin.PluginCodec;
 import org.systole.core.plugin.PluginFile;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.plugin.Rollout;
 import org.systole.core.plugin.RolloutRules;
 import org.systole.core.replay.RuleChange;
@@ -49,7 +52,7 @@ class PluginEntriesTest {
     }
 
     private void start(String name, Optional<PluginJar> jar) {
-        apply(new PluginChange.Start("id" + ++rollouts, name, jar));
+        apply(new PluginChange.Start("id" + ++rollouts, PluginSet.of(name, jar)));
     }
 
     private void start(PluginJar jar) {
@@ -89,6 +92,54 @@ class PluginEntriesTest {
         apply(new PluginChange.Publish(
                 new NodeId(node),
                 new ClusterPlugins.Inventory(StateBuilder.life(node, 1, incarnation), List.of(file))));
+    }
+
+    private static PluginChange.Start set(String id) {
+        return new PluginChange.Start(
+                id,
+                new PluginSet(new TreeMap<>(
+                        Map.of("demo", Optional.of(V2), "library", Optional.of(V1), "old", Optional.empty()))));
+    }
+
+    @Test
+    void theMembersOfASetChangeTogetherOrNotAtAll() {
+        install(V1);
+        start("old", Optional.of(V1));
+        succeed("n1", "n2", "n3", "n4");
+        var before = plugins().installed();
+
+        apply(set("fails"));
+        succeed("n1");
+        step("n2", Step.FAILED);
+        succeed("n1");
+        assertThat(plugins().installed()).isEqualTo(before);
+
+        apply(set("succeeds"));
+        succeed("n1", "n2", "n3", "n4");
+        assertThat(result())
+                .startsWith("the installation of demo 2.0.0 (222222222222), library 1.0.0 (111111111111) and the"
+                        + " removal of old succeeded");
+        assertThat(plugins().current(List.of("demo", "library", "old")))
+                .isEqualTo(set("").set());
+        assertThat(plugins().changedWith("demo")).containsExactly("library", "old");
+
+        install(V1);
+        assertThat(plugins().changedWith("demo")).isEmpty();
+        assertThat(plugins().changedWith("library")).containsExactly("old");
+    }
+
+    @Test
+    void aSetIsRefusedWhileANodeMayRunThePreviousRelease() {
+        StateBuilder mixed = StateBuilder.cluster("n1").joined("n1").knowing(LogLevel.OLDEST_PEER);
+        PluginSet two = new PluginSet(new TreeMap<>(Map.of("a", Optional.of(V1), "b", Optional.of(V2))));
+
+        mixed.apply(new Entry.Plugins(new PluginChange.Start("two", two), 100));
+        assertThat(mixed.state().plugins().rollout()).isEmpty();
+
+        PluginChange.Start one = new PluginChange.Start("one", PluginSet.of("a", Optional.of(V1)));
+        mixed.apply(new Entry.Plugins(one, 100));
+        assertThat(mixed.state().plugins().rollout()).isPresent();
+        assertThat(Xml.compact(PluginCodec.write(one))).startsWith("<start id=\"one\" name=\"a\"><jar ");
     }
 
     @Test

@@ -67,7 +67,7 @@ public final class PluginViews {
             if (plugins.current(name).isEmpty() && VersionDifferences.isOnlyShipped(live)) {
                 shippedDifferences.addAll(differences);
             } else if (plugins.rollout()
-                    .filter(rollout -> rollout.name().equals(name))
+                    .filter(rollout -> rollout.set().names().contains(name))
                     .isEmpty()) {
                 problems.addAll(differences);
             }
@@ -81,6 +81,7 @@ public final class PluginViews {
                     Optional.ofNullable(plugins.installed().get(name))
                             .flatMap(ClusterPlugins.Installed::previous)
                             .map(PluginViews::jar),
+                    plugins.changedWith(name),
                     differences.isEmpty(),
                     copies(files, reporting),
                     users.of(files.values().stream().flatMap(List::stream).toList())));
@@ -144,7 +145,8 @@ public final class PluginViews {
                         plugins.results().stream()
                                 .map(r -> new PluginView.Rollout(r.id(), r.name(), false, r.succeeded(), r.message())),
                         plugins.rollout().stream()
-                                .map(r -> new PluginView.Rollout(r.id(), r.name(), true, false, progress(r))))
+                                .map(r -> new PluginView.Rollout(
+                                        r.id(), r.set().targets().firstKey(), true, false, progress(r))))
                 .toList();
     }
 

@@ -19,6 +19,7 @@ import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginFile;
 import org.systole.core.plugin.PluginJar;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
@@ -138,7 +139,8 @@ class PluginViewsTest {
     void aClusterWidePlugInMustBeActiveEverywhereOnceItsRolloutHasEnded() throws Exception {
         cluster("");
         apply(new Entry.Plugins(
-                new PluginChange.Start("id", "demo", Optional.of(new PluginJar("2", "a".repeat(64)))), 100));
+                new PluginChange.Start(
+                        "id", PluginSet.of("demo", Optional.of(new PluginJar("2", "a".repeat(64))))), 100));
         publish("n1", file("2", "a", "cluster"));
         publish("n2", file("1", "b", "local"));
         publish("n3", new PluginFile("demo", "2", "", "cluster", "failed", "", List.of(), List.of(), "disk full"));
