@@ -14,6 +14,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.CommandEffect;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.controller.forecast.Scenario;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.request.Verb;
 
 /**
@@ -84,9 +85,7 @@ record RequestPreview(String sentence, Optional<Scenario> scenario, List<String>
             case Verb.StoreFile request -> storing(request);
             case Verb.ChangePlugin request ->
                 text("Every node would "
-                        + request.jar()
-                                .map(jar -> "activate " + request.name() + " " + jar)
-                                .orElse("remove " + request.name())
+                        + request.set().describe("activate ", "remove ", PluginSet.MAX_FILES)
                         + ", one node at a time.");
             case Verb.TakeAttribute _, Verb.UpdateLogin _, Verb.AddNode _ ->
                 throw new Refusal(ExitCode.UNIMPLEMENTED, "Nothing was changed: this request has no dry run.");

@@ -42,6 +42,14 @@ public final class RequestTextCheck {
                     "nothing was changed, because storing " + store.update().file() + " needs this version on all"
                             + " nodes; finish the upgrade first"));
         }
+        if (level < LogLevel.PLUGIN_SETS
+                && asked instanceof Verb.ChangePlugin change
+                && !change.set().isSingle()) {
+            return Optional.of(new Answer.Refused(
+                    LeaderRequests.NOT_NOW,
+                    "nothing was changed, because a set of plug-ins needs this version on all nodes; finish the"
+                            + " upgrade, or change one plug-in at a time"));
+        }
         return illegalCharacter(asked);
     }
 
