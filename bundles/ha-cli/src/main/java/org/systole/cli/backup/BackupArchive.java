@@ -39,7 +39,7 @@ import org.systole.support.InputLimit;
  */
 public final class BackupArchive {
     static final int VERSION = 1;
-    static final long MAX_BYTES = 256 << 20;
+    static final long MAX_BYTES = 1 << 30;
     static final String MODES = "modes.properties";
 
     /** Prefixes of further keys in {@link #MODES}, which earlier versions ignore. */
@@ -82,7 +82,7 @@ public final class BackupArchive {
                         + VERSION + "; update Systole");
             }
             if (channel.size() > MAX_FILE_BYTES) {
-                throw new IOException(file + " exceeds the limit of 256 MiB for a backup; use another copy");
+                throw new IOException(file + " exceeds the limit of 1 GiB for a backup; use another copy");
             }
             channel.position(header.end());
             if (!sha256(in).equals(header.group(2))) {
@@ -192,7 +192,7 @@ public final class BackupArchive {
 
     static IOException tooLarge(String name) {
         return new IOException(
-                "with " + name + ", the backup exceeds the limit of 256 MiB; move large files elsewhere");
+                "with " + name + ", the backup exceeds the limit of 1 GiB; move large files elsewhere");
     }
 
     static void writeOwnerOnly(Path file, AtomicFile.Content content) throws IOException {

@@ -86,7 +86,7 @@ class LargeBackupTest {
         extend(largeFile(), 1L << 36);
 
         assertThatThrownBy(this::collect)
-                .hasMessageStartingWith("with " + largeFile() + ", the backup exceeds the limit of 256 MiB");
+                .hasMessageStartingWith("with " + largeFile() + ", the backup exceeds the limit of 1 GiB");
     }
 
     @Test
