@@ -1,7 +1,6 @@
 package org.systole.core.node.file;
 
 import org.systole.core.model.SharedFileReport;
-import java.nio.file.StandardCopyOption;
 import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,8 +53,8 @@ final class FileReplacement {
 
     private static void saveEdit(Path saved, byte[] edit) throws IOException {
         if (Files.exists(saved)) {
-            Path older = Path.of(saved + "-" + SharedFileReport.version(InputLimit.SETTINGS.read(saved)));
-            Files.move(saved, older, StandardCopyOption.REPLACE_EXISTING);
+            byte[] older = InputLimit.SETTINGS.read(saved);
+            write(Path.of(saved + "-" + SharedFileReport.version(older)), older);
         }
         write(saved, edit);
     }
