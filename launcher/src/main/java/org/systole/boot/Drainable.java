@@ -9,7 +9,8 @@ public interface Drainable {
     /**
      * Begins to stop or hand over everything the node runs and to leave the cluster; called once, returns at once.
      *
-     * @return completes with one sentence when the node has left; the process then ends
+     * @return completes with one sentence when the node has left; the process then ends. If the node did not leave
+     *     cleanly, it has called {@link NodeProcess#exit} before
      */
     CompletionStage<String> drain();
 }

@@ -7,20 +7,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import org.osgi.framework.ServiceReference;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.systole.boot.Drainable;
 import org.systole.boot.NodePlugins;
 import org.systole.boot.NodeProcess;
 import org.systole.launcher.deploy.CoreComponents;
 import org.systole.launcher.deploy.Deployer;
 import org.systole.launcher.deploy.PlugInDirectories;
+import org.systole.support.OverflowDirectory;
 
 /**
  * One node from start to end. It ends in one of two ways: the process is told to (SIGTERM, Ctrl-C), and the node is
@@ -30,11 +32,18 @@ import org.systole.launcher.deploy.PlugInDirectories;
 final class ForegroundProcess implements NodeProcess {
     private static final Logger log = LoggerFactory.getLogger(ForegroundProcess.class);
 
+    /** The exit code of a shutdown that may have left resources running. */
+    private static final int UNCLEAN = 1;
+
     private final Options options;
     private final BaseDirectory base;
     private final Platform platform;
     private final AtomicReference<Ending> ending = new AtomicReference<>();
     private final CountDownLatch ended = new CountDownLatch(1);
+    /** Set by the start when it begins the node, or by a shutdown that comes before that. */
+    private final AtomicBoolean decided = new AtomicBoolean();
+
+    private final CompletableFuture<Void> startEnded = new CompletableFuture<>();
     private volatile Optional<Deployer> deployer = Optional.empty();
     private volatile boolean stopping;
 
@@ -72,6 +81,8 @@ final class ForegroundProcess implements NodeProcess {
                 throw e;
             }
             log.debug("The start was interrupted by the shutdown.", e);
+        } finally {
+            node.startEnded.complete(null);
         }
         log.info("The platform is up after {} ms.", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         return node;
@@ -89,6 +100,9 @@ final class ForegroundProcess implements NodeProcess {
                 options.plugInLimit());
         deployer = Optional.of(started);
         started.start();
+        if (!decided.compareAndSet(false, true)) {
+            return;
+        }
         platform.context().registerService(NodePlugins.class, started.service(), null);
         platform.context().registerService(NodeProcess.class, this, null);
         CoreComponents.failure(platform.context())
@@ -105,7 +119,7 @@ final class ForegroundProcess implements NodeProcess {
     /** The shutdown hook: drains unless the node ended by itself, stops the bundles, ends with the right code. */
     private void end() {
         stopping = true;
-        int code = 0;
+        int code = UNCLEAN;
         try {
             Ending own = ending.get();
             code = own == null ? drainOnRequest() : own.code();
@@ -134,36 +148,45 @@ final class ForegroundProcess implements NodeProcess {
         Optional<StackTraceElement> caller =
                 PlugInExit.caller(Thread.getAllStackTraces().values());
         if (caller.isEmpty()) {
-            return drain();
+            return drain(hasRecordedResources());
         }
         deployer.ifPresent(Deployer::blameActivations);
         log.error("SY-1022 A plug-in called System.exit in {}; the node leaves the cluster.", caller.get());
-        drain();
+        drain(false);
         return FatalErrorHandler.EXIT_CODE;
     }
 
-    private int drain() throws InterruptedException {
-        ServiceReference<Drainable> reference = platform.context().getServiceReference(Drainable.class);
-        Drainable node = reference == null ? null : platform.context().getService(reference);
-        if (node == null) {
+    /** Whether an earlier process may have left resources running. Only a node can stop them. */
+    private boolean hasRecordedResources() {
+        return Stream.of(options.base(), OverflowDirectory.of(options.base()))
+                .map(directory -> directory.resolve("run/active").toFile().list())
+                .anyMatch(files -> files != null && Stream.of(files).anyMatch(name -> name.endsWith(".xml")));
+    }
+
+    /** @param needsNode whether a start that is in progress must be completed first */
+    private int drain(boolean needsNode) throws InterruptedException {
+        if (!needsNode && decided.compareAndSet(false, true)) {
             log.info("Shutdown requested; no node is running in this process yet.");
             return 0;
         }
         Duration limit = options.drainLimit();
         log.info("Shutdown requested: leaving the cluster cleanly (timeout {} s).", limit.toSeconds());
         try {
-            log.info("{}", node.drain().toCompletableFuture().get(limit.toMillis(), TimeUnit.MILLISECONDS));
-            return 0;
+            CompletableFuture<String> left = startEnded.thenCompose(ignored -> CoreComponents.node(platform.context())
+                    .orElseThrow(() -> new IllegalStateException("the node's component is not active"))
+                    .drain());
+            log.info("{}", left.get(limit.toMillis(), TimeUnit.MILLISECONDS));
+            return Optional.ofNullable(ending.get()).map(Ending::code).orElse(0);
         } catch (TimeoutException e) {
             log.error(
                     "SY-1902 Shutdown timed out after {} s; exiting anyway. The other nodes will fence this node."
                             + " See the preceding messages for the cause; to allow more time, set SYSTOLE_STOP_LIMIT.",
                     limit.toSeconds());
-            return 1;
+            return UNCLEAN;
         } catch (ExecutionException e) {
             log.error(
                     "SY-1903 Failed to leave the cluster cleanly; the other nodes will fence this node.", e.getCause());
-            return 1;
+            return UNCLEAN;
         }
     }
 

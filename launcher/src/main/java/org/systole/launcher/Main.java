@@ -1,6 +1,7 @@
 package org.systole.launcher;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -75,6 +76,7 @@ public final class Main {
                 throw new Refusal(Refusal.CANNOT_CREATE, "cannot write the log file: " + e);
             }
         }
+        System.setIn(InputStream.nullInputStream()); // a shell among the plug-ins must not read the terminal
         System.setOut(LineStream.printStream(LoggerFactory.getLogger("stdout")::info));
         System.setErr(LineStream.printStream(line -> ERRORS.warn("SY-1912 {}", line)));
     }

@@ -7,10 +7,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.hooks.bundle.EventHook;
 import org.osgi.framework.hooks.bundle.FindHook;
 import org.osgi.framework.hooks.resolver.ResolverHook;
 import org.osgi.framework.hooks.resolver.ResolverHookFactory;
-import org.osgi.framework.namespace.PackageNamespace;
 import org.osgi.framework.wiring.BundleCapability;
 import org.osgi.framework.wiring.BundleRequirement;
 import org.osgi.framework.wiring.BundleRevision;
@@ -18,10 +19,10 @@ import org.osgi.framework.wiring.BundleWiring;
 
 /**
  * Framework hooks that keep plug-ins from changing the distribution's bundles. Those are wired only to each other,
- * their packages take precedence, and a plug-in does not find them in {@code getBundles()}. A plug-in is wired to
- * another one only while that one is active. Thread-safe.
+ * their packages take precedence, and a plug-in neither finds them nor gets their events. Only they can register hooks.
+ * A plug-in is wired to another one only while that one is active. Thread-safe.
  */
-final class BundleIsolation implements ResolverHook, FindHook {
+final class BundleIsolation implements ResolverHook, FindHook, EventHook {
     private final Set<Bundle> distribution = ConcurrentHashMap.newKeySet();
     private final Set<Bundle> active = ConcurrentHashMap.newKeySet();
 
@@ -30,8 +31,16 @@ final class BundleIsolation implements ResolverHook, FindHook {
     }
 
     void register(BundleContext context) {
+        if (context.getBundle() instanceof GuardedFramework framework) {
+            framework.acceptHooksOnlyOf(this::isOfDistribution);
+        }
         context.registerService(ResolverHookFactory.class, triggers -> this, null);
-        context.registerService(FindHook.class, this, null);
+        context.registerService(new String[] {FindHook.class.getName(), EventHook.class.getName()}, this, null);
+    }
+
+    /** The platform and the shipped plug-ins; not what was deployed, nor what a deployed bundle has installed. */
+    boolean isOfDistribution(Bundle bundle) {
+        return distribution.contains(bundle);
     }
 
     void addShipped(Bundle bundle) {
@@ -86,8 +95,7 @@ final class BundleIsolation implements ResolverHook, FindHook {
         Bundle requirer = requirement.getRevision().getBundle();
         candidates.removeIf(
                 candidate -> !mayUse(requirer, candidate.getRevision().getBundle()));
-        if (requirement.getNamespace().equals(PackageNamespace.PACKAGE_NAMESPACE)
-                && candidates.stream().anyMatch(this::isOfDistribution)) {
+        if (candidates.stream().anyMatch(this::isOfDistribution)) {
             candidates.removeIf(candidate -> !isOfDistribution(candidate));
         }
     }
@@ -114,8 +122,21 @@ final class BundleIsolation implements ResolverHook, FindHook {
 
     @Override
     public void find(BundleContext context, Collection<Bundle> bundles) {
-        if (!distribution.contains(context.getBundle())) {
-            bundles.removeIf(bundle -> bundle.getBundleId() != 0 && distribution.contains(bundle));
+        bundles.removeIf(bundle -> !maySee(context, bundle));
+    }
+
+    @Override
+    public void event(BundleEvent event, Collection<BundleContext> contexts) {
+        contexts.removeIf(context -> !maySee(context, event.getBundle()));
+    }
+
+    private boolean maySee(BundleContext context, Bundle bundle) {
+        Bundle viewer;
+        try {
+            viewer = context.getBundle();
+        } catch (IllegalStateException stopped) {
+            return false;
         }
+        return distribution.contains(viewer) || bundle.getBundleId() == 0 || !distribution.contains(bundle);
     }
 }

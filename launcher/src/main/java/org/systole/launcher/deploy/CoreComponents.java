@@ -28,4 +28,10 @@ public final class CoreComponents {
                         ? Optional.of("no bundle provides the node")
                         : Optional.empty());
     }
+
+    /** The node; empty if its component is not active. */
+    public static Optional<Drainable> node(BundleContext context) {
+        return ForeignService.reference(context, Drainable.class.getName())
+                .map(reference -> (Drainable) context.getService(reference));
+    }
 }

@@ -2,9 +2,12 @@ package org.systole.launcher.deploy;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 
@@ -15,17 +18,24 @@ import org.osgi.framework.ServiceReference;
 record ForeignService(Class<?> type, Object target) {
     /** The service of this interface that a bundle of the platform has registered. */
     static Optional<ForeignService> find(BundleContext context, String name) {
-        try {
-            ServiceReference<?>[] all = context.getAllServiceReferences(name, null);
-            for (ServiceReference<?> reference : all == null ? new ServiceReference<?>[0] : all) {
-                if (!Installed.isPlugIn(reference.getBundle())) {
-                    return Optional.of(
-                            new ForeignService(reference.getBundle().loadClass(name), context.getService(reference)));
-                }
+        return reference(context, name).map(reference -> {
+            try {
+                return new ForeignService(reference.getBundle().loadClass(name), context.getService(reference));
+            } catch (ClassNotFoundException e) {
+                throw new IllegalStateException("cannot look up the service " + name, e);
             }
-            return Optional.empty();
-        } catch (InvalidSyntaxException | ClassNotFoundException e) {
-            throw new IllegalStateException("cannot look up the service " + name, e);
+        });
+    }
+
+    /** No hook hides a service from the launcher. The platform's bundles were installed before all others. */
+    static Optional<ServiceReference<?>> reference(BundleContext context, String name) {
+        try {
+            return Stream.ofNullable(context.getAllServiceReferences(name, null))
+                    .<ServiceReference<?>>flatMap(Stream::of)
+                    .filter(reference -> reference.getBundle() instanceof Bundle owner && !Installed.isPlugIn(owner))
+                    .min(Comparator.comparing(reference -> (Long) reference.getProperty(Constants.SERVICE_BUNDLEID)));
+        } catch (InvalidSyntaxException e) {
+            throw new IllegalStateException("invalid filter, although none was specified", e);
         }
     }
 

@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.systole.boot.NodePlugins;
 
@@ -27,16 +25,11 @@ record PlugInRuntime(
         AtomicReference<BooleanSupplier> checkReady) {
     /** Treats the bundles that are installed now as the platform. Does not register the hooks yet. */
     static PlugInRuntime of(BundleContext context, Duration limit, Runnable onProgress) {
-        List<Bundle> platform = List.of(context.getBundles());
-        ServiceGate gate = new ServiceGate(
-                context,
-                platform.stream()
-                        .filter(bundle -> bundle.getSymbolicName().startsWith("org.systole."))
-                        .collect(Collectors.toSet()));
+        BundleIsolation isolation = new BundleIsolation(List.of(context.getBundles()));
         return new PlugInRuntime(
                 context,
-                new BundleIsolation(platform),
-                gate,
+                isolation,
+                new ServiceGate(context, isolation::isOfDistribution),
                 limit,
                 onProgress,
                 new AtomicReference<>((previous, candidates) -> Optional.empty()),

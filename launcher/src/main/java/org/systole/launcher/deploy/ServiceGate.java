@@ -6,8 +6,11 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceEvent;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
@@ -18,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Service hooks that keep the activation code of plug-ins off the core's threads. The core sees a service of a guarded
- * bundle only after the service was instantiated elsewhere. In the other direction, a guarded bundle learns of a new
- * API service of the core on a separate thread. Thread-safe.
+ * Service hooks that decide what the node's bundles see of other bundles: only services of the plug-in API, and those
+ * only after they were instantiated on another thread. Config Admin also sees the services that ask it for settings. In
+ * the other direction, other bundles learn of a new service of the node on a separate thread. Thread-safe.
  */
 final class ServiceGate implements EventListenerHook, FindHook {
     private static final Logger log = LoggerFactory.getLogger(ServiceGate.class);
@@ -28,8 +31,12 @@ final class ServiceGate implements EventListenerHook, FindHook {
     /** The only listener context that gets the event which this thread is delivering. */
     private static final ThreadLocal<BundleContext> RECIPIENT = new ThreadLocal<>();
 
+    /** Config Admin calls these on a thread that neither the node nor Declarative Services waits for. */
+    private static final Set<String> SETTINGS_RECEIVERS =
+            Set.of("org.osgi.service.cm.ManagedService", "org.osgi.service.cm.ManagedServiceFactory");
+
     private final BundleContext context;
-    private final Set<Bundle> core;
+    private final Predicate<Bundle> ofNode;
     private final Map<Bundle, Guarded> guarded = new ConcurrentHashMap<>();
 
     private static final class Guarded {
@@ -44,10 +51,10 @@ final class ServiceGate implements EventListenerHook, FindHook {
         volatile ClassLoader loader = ServiceGate.class.getClassLoader();
     }
 
-    /** @param core the bundles from which services are hidden */
-    ServiceGate(BundleContext context, Set<Bundle> core) {
+    /** @param ofNode whether a bundle is part of the distribution */
+    ServiceGate(BundleContext context, Predicate<Bundle> ofNode) {
         this.context = context;
-        this.core = Set.copyOf(core);
+        this.ofNode = ofNode;
     }
 
     void register() {
@@ -66,7 +73,7 @@ final class ServiceGate implements EventListenerHook, FindHook {
         Guarded state = guarded.get(plugIn.bundle());
         state.probing.addAll(checked);
         state.open = true;
-        checked.forEach(service -> show(state, service));
+        checked.stream().filter(ServiceGate::isOfApi).forEach(service -> show(state, service));
         state.probing.removeAll(checked);
         plugIn.references().forEach(service -> probe(state, service));
     }
@@ -87,7 +94,23 @@ final class ServiceGate implements EventListenerHook, FindHook {
 
     boolean isVisible(ServiceReference<?> service) {
         Guarded state = stateOf(service);
-        return state == null || state.visible.contains(service);
+        return state == null ? isOfNode(service) : state.visible.contains(service);
+    }
+
+    /** The allow list: whether the node finds a service when it searches with this interface name or filter. */
+    private boolean isAllowed(ServiceReference<?> service, String query) {
+        return isOfNode(service)
+                || namedInterfaces(service, query)
+                        .anyMatch(name -> SETTINGS_RECEIVERS.contains(name)
+                                || (name.startsWith(Installed.API_PACKAGES) && isVisible(service)));
+    }
+
+    private static Stream<String> namedInterfaces(ServiceReference<?> service, String query) {
+        return Stream.of((String[]) service.getProperty(Constants.OBJECTCLASS)).filter(query::contains);
+    }
+
+    private static boolean isOfApi(ServiceReference<?> service) {
+        return !Installed.apiInterfaces(service).isEmpty();
     }
 
     /** Whether a component of an active bundle has been activating for longer than the limit. */
@@ -97,12 +120,10 @@ final class ServiceGate implements EventListenerHook, FindHook {
         return state != null && state.tasks.values().stream().anyMatch(since -> now - since > limit.toNanos());
     }
 
-    /** Unregisters the visible services of a bundle that does not stop; each may block, so each gets a thread. */
+    /** Unregisters the services of a bundle that does not stop; each may block, so each gets a thread. */
     void withdraw(Installed plugIn) {
         for (ServiceReference<?> service : plugIn.references()) {
-            if (isVisible(service)) {
-                inBackground(new Guarded(), "withdraw", registration(service)::unregister);
-            }
+            inBackground(new Guarded(), "withdraw", registration(service)::unregister);
         }
     }
 
@@ -114,8 +135,9 @@ final class ServiceGate implements EventListenerHook, FindHook {
     @Override
     public void find(
             BundleContext finder, String name, String filter, boolean all, Collection<ServiceReference<?>> services) {
-        if (isCore(finder)) {
-            services.removeIf(service -> !isVisible(service));
+        if (isOfNode(finder)) {
+            String query = name + " " + filter;
+            services.removeIf(service -> !isAllowed(service, query));
         }
     }
 
@@ -129,24 +151,37 @@ final class ServiceGate implements EventListenerHook, FindHook {
             return;
         }
         Guarded state = stateOf(service);
-        if (state == null) {
-            Bundle owner = service.getBundle();
-            if (event.getType() == ServiceEvent.REGISTERED && owner != null && core.contains(owner)) {
-                listeners.entrySet().removeIf(entry -> deliverLater(service, entry.getKey(), entry.getValue()));
+        if (event.getType() == ServiceEvent.UNREGISTERING) {
+            if (state != null) {
+                state.visible.remove(service);
             }
-        } else if (event.getType() == ServiceEvent.UNREGISTERING) {
-            state.visible.remove(service);
-        } else if (!state.visible.contains(service)) {
-            listeners.keySet().removeIf(this::isCore);
-            probe(state, service);
+        } else if (isOfNode(service)) {
+            if (event.getType() == ServiceEvent.REGISTERED) {
+                listeners.forEach((to, its) -> deliverLater(service, to, its));
+                listeners.keySet().removeIf(to -> !isOfNode(to));
+            }
+        } else {
+            listeners.forEach((to, its) -> {
+                if (isOfNode(to)) {
+                    its.removeIf(listener -> !isAllowed(service, String.valueOf(listener.getFilter())));
+                }
+            });
+            if (state != null) {
+                probe(state, service);
+            }
         }
     }
 
-    private boolean isCore(BundleContext other) {
-        return core.contains(bundleOf(other));
+    private boolean isOfNode(ServiceReference<?> service) {
+        Bundle owner = service.getBundle();
+        return owner != null && ofNode.test(owner);
     }
 
-    /** The system bundle stands for a bundle that has just stopped: it is neither core nor guarded. */
+    private boolean isOfNode(BundleContext other) {
+        return ofNode.test(bundleOf(other));
+    }
+
+    /** The system bundle stands for a bundle that has just stopped. */
     private Bundle bundleOf(BundleContext other) {
         try {
             return other.getBundle();
@@ -155,25 +190,23 @@ final class ServiceGate implements EventListenerHook, FindHook {
         }
     }
 
-    private boolean deliverLater(ServiceReference<?> service, BundleContext to, Collection<ListenerInfo> listeners) {
+    /** Only to a deployed bundle that waits for one of the service's interfaces. */
+    private void deliverLater(ServiceReference<?> service, BundleContext to, Collection<ListenerInfo> listeners) {
         Guarded state = guarded.get(bundleOf(to));
-        boolean wanted = state != null
-                && state.open
-                && Installed.apiInterfaces(service).stream()
-                        .anyMatch(name -> listeners.stream()
-                                .anyMatch(listener ->
-                                        String.valueOf(listener.getFilter()).contains(name)));
-        if (wanted) {
+        if (state != null
+                && listeners.stream()
+                        .flatMap(listener -> namedInterfaces(service, String.valueOf(listener.getFilter())))
+                        .findAny()
+                        .isPresent()) {
             inBackground(state, "bind", () -> {
                 RECIPIENT.set(to);
                 announce(service);
             });
         }
-        return wanted;
     }
 
     private void probe(Guarded state, ServiceReference<?> service) {
-        if (state.open && !state.visible.contains(service) && state.probing.add(service)) {
+        if (state.open && isOfApi(service) && !state.visible.contains(service) && state.probing.add(service)) {
             inBackground(state, "probe", () -> {
                 try {
                     if (ServiceProbe.defect(context, service).isEmpty() && state.open) {

@@ -94,6 +94,8 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     private final Optional<RunningNode> node;
     private final StartupDelay startup = StartupDelay.untilFirstPause();
     private Optional<ProcessReporter> reporter = Optional.empty();
+    /** Completes when the process has been given the node's exit code. */
+    private CompletionStage<Void> exited = new CompletableFuture<>();
 
     @Activate
     public SystoleNode(
@@ -139,7 +141,8 @@ public final class SystoleNode implements ClusterAccess, Drainable {
                     process.witness(),
                     () -> Stream.concat(process.deploymentProblems().stream(), logins.problems().stream())
                             .toList());
-            running.left().thenAccept(left -> process.exit(left.code(), settings.self() + " left: " + left.why()));
+            exited = running.left()
+                    .thenAccept(left -> process.exit(left.code(), settings.self() + " left: " + left.why()));
             running.manage(bundles, !process.minimal());
             running.start();
             reporter = Optional.of(new ProcessReporter(running, process.home(), settings.deadtime()));
@@ -348,7 +351,8 @@ public final class SystoleNode implements ClusterAccess, Drainable {
 
     @Override
     public CompletionStage<String> drain() {
-        return node.map(RunningNode::drain).orElse(CompletableFuture.completedFuture("it never started"));
+        return node.map(running -> running.drain().thenCombine(exited, (why, ignored) -> why))
+                .orElse(CompletableFuture.completedFuture("it never started"));
     }
 
     @Deactivate
