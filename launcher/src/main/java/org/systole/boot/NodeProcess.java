@@ -3,6 +3,7 @@ package org.systole.boot;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -30,6 +31,16 @@ public interface NodeProcess {
 
     /** What is wrong with the files in the plug-in directories at present, one sentence each; never blocks. */
     List<String> deploymentProblems();
+
+    /** The log levels by the prefix of a logger's name. The empty prefix has the level of all other loggers. */
+    SortedMap<String, String> logLevels();
+
+    /**
+     * Changes the level of a prefix until the process ends.
+     *
+     * @param level the name of an SLF4J level; empty for the level that the process started with
+     */
+    void setLogLevel(String prefix, Optional<String> level);
 
     /**
      * Ends the process soon; returns at once. The node is not drained again.

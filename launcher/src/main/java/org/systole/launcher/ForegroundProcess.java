@@ -22,6 +22,7 @@ import org.systole.boot.NodeProcess;
 import org.systole.launcher.deploy.CoreComponents;
 import org.systole.launcher.deploy.Deployer;
 import org.systole.launcher.deploy.PlugInDirectories;
+import org.systole.launcher.log.LineLogging;
 import org.systole.support.OverflowDirectory;
 
 /**
@@ -230,6 +231,16 @@ final class ForegroundProcess implements NodeProcess {
     @Override
     public boolean minimal() {
         return options.minimal();
+    }
+
+    @Override
+    public SortedMap<String, String> logLevels() {
+        return LineLogging.loggers().levels();
+    }
+
+    @Override
+    public void setLogLevel(String prefix, Optional<String> level) {
+        LineLogging.loggers().setLevel(prefix, level);
     }
 
     @Override

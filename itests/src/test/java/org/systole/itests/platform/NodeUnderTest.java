@@ -136,8 +136,12 @@ final class NodeUnderTest {
 
     /** Asks it to leave, as systemd does; answers its exit code. */
     int terminate() throws InterruptedException {
-        process.orElseThrow().destroy();
+        requestShutdown();
         return awaitEnd();
+    }
+
+    void requestShutdown() {
+        process.orElseThrow().destroy();
     }
 
     int awaitEnd() throws InterruptedException {

@@ -16,8 +16,9 @@ final class LineLogger extends LegacyAbstractLogger {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
 
     private final transient LogSink sink;
-    private final int threshold;
-    private final int shown;
+    private final int kept;
+    private volatile int threshold;
+    private volatile int shown;
     private final String shortName;
 
     /**
@@ -26,10 +27,15 @@ final class LineLogger extends LegacyAbstractLogger {
      */
     LineLogger(String name, Level shown, Level kept, LogSink sink) {
         this.name = name;
-        this.shown = shown.toInt();
-        this.threshold = Math.min(shown.toInt(), kept.toInt());
+        this.kept = kept.toInt();
         this.sink = sink;
         this.shortName = name.substring(name.lastIndexOf('.') + 1);
+        showFrom(shown);
+    }
+
+    void showFrom(Level level) {
+        shown = level.toInt();
+        threshold = Math.min(level.toInt(), kept);
     }
 
     @Override

@@ -38,13 +38,33 @@ public record Threshold(Level general, SortedMap<String, Level> byPrefix) {
         return new Threshold(general, exceptions);
     }
 
-    private static Level level(String word) {
+    static Level level(String word) {
         try {
             return Level.valueOf(word.strip().toUpperCase(Locale.ROOT));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "'" + word.strip() + "' is not a log level; use ERROR, WARN, INFO, DEBUG or TRACE", e);
         }
+    }
+
+    /** A copy with another level for a prefix; the empty prefix stands for the general level. */
+    Threshold with(String prefix, Level level) {
+        if (prefix.isEmpty()) {
+            return new Threshold(level, byPrefix);
+        }
+        SortedMap<String, Level> changed = new TreeMap<>(byPrefix);
+        changed.put(prefix, level);
+        return new Threshold(general, changed);
+    }
+
+    /** A copy in which a prefix has the level that it has in the original, or none. */
+    Threshold restore(String prefix, Threshold original) {
+        if (prefix.isEmpty() || original.byPrefix.containsKey(prefix)) {
+            return with(prefix, original.of(prefix));
+        }
+        SortedMap<String, Level> changed = new TreeMap<>(byPrefix);
+        changed.remove(prefix);
+        return new Threshold(general, changed);
     }
 
     Level of(String logger) {

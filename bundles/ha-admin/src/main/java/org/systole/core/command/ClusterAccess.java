@@ -179,6 +179,11 @@ public interface ClusterAccess {
         return SetAsideLogs.NONE;
     }
 
+    /** Empty where no node runs. */
+    default Optional<LogLevels> logLevels() {
+        return Optional.empty();
+    }
+
     /** The plans that were carried out, as the nodes that are here remember them. */
     default PlanRecords plans() {
         return PlanRecords.NONE;

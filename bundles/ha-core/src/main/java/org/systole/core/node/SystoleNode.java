@@ -34,6 +34,7 @@ import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.command.FencingTools;
 import org.systole.core.command.Invitations;
 import org.systole.core.command.LocalAgents;
+import org.systole.core.command.LogLevels;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
@@ -286,6 +287,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     @Override
     public SetAsideLogs setAsideLogs() {
         return running().setAsideLogs();
+    }
+
+    @Override
+    public Optional<LogLevels> logLevels() {
+        return Optional.of(new ProcessLogLevels(process));
     }
 
     @Override

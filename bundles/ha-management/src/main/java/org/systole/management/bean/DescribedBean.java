@@ -21,6 +21,7 @@ final class DescribedBean<T> extends StandardEmitterMBean {
             "status",
             "report",
             "diagnose",
+            "levels",
             "forecast",
             "forecastCommand",
             "dryRun",

@@ -85,6 +85,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
         register(Names.of("Devices"), new MachineryBeans.Devices(instruments, operator), DevicesMXBean.class, silent);
         register(Names.of("Plugins"), plugins, PluginsMXBean.class, silent);
         register(Names.of("Clock"), new MachineryBeans.Clock(instruments), ClockMXBean.class, silent);
+        register(Names.of("Logging"), new LoggingBean(operator), LoggingMXBean.class, silent);
         follow(last);
         watch.listen(this);
     }

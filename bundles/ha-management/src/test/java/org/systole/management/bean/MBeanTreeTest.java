@@ -101,6 +101,7 @@ class MBeanTreeTest {
                         name("type=Devices"),
                         name("type=Clock"),
                         name("type=Plugins"),
+                        name("type=Logging"),
                         name("type=Node,node=\"node1\""),
                         name("type=Node,node=\"node2\""),
                         name("type=Group,resource=\"server0\""),
@@ -265,7 +266,7 @@ class MBeanTreeTest {
             List<ResourceView> one = List.of(FakeConsole.resource("r,=:\"*?" + i, "primitive", "Stopped"));
             show(FakeConsole.view(List.of(FakeConsole.node("n" + i, "online")), one));
         }
-        assertThat(ours()).isEqualTo(12 + 2);
+        assertThat(ours()).isEqualTo(13 + 2);
         show(FakeConsole.view(NODES, RESOURCES));
 
         assertThat(ours()).isEqualTo(before);

@@ -28,6 +28,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.FencingTools;
 import org.systole.core.command.Invitations;
 import org.systole.core.command.LocalAgents;
+import org.systole.core.command.LogLevels;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
@@ -379,6 +380,13 @@ public final class GuardedCluster implements ClusterAccess {
             throw new NotAllowed("permission denied: " + caller.name()
                     + " may not use a set-aside Raft log; this requires root or hacluster.");
         };
+    }
+
+    /** Debug messages can fill the journal, and a higher level hides warnings. */
+    @Override
+    public Optional<LogLevels> logLevels() {
+        throw new NotAllowed("permission denied: " + caller.name()
+                + " may not view or change log levels; this requires the administrator role.");
     }
 
     /** What plans were made of is kept as it was, secrets included. */

@@ -13,6 +13,7 @@ import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.administration.GivingUp;
 import org.systole.core.command.administration.Invitation;
+import org.systole.core.command.administration.LogLevelCommand;
 import org.systole.core.command.administration.NodeRole;
 import org.systole.core.command.administration.NodeTimings;
 import org.systole.core.command.administration.NotifyTest;
@@ -473,6 +474,13 @@ final class Subcommands {
                         Option.value(' ', "output", "FILE", "the archive; - for standard output"),
                         Common.DRY_RUN),
                 SupportReport::run);
+        table.add(
+                change("log level [LOGGER [LEVEL]]", "show or set this node's log levels", ADMINISTRATOR)
+                        .withDetails("""
+    LOGGER is a package, a class, or ROOT for all others. LEVEL is ERROR, WARN, INFO, DEBUG or TRACE, and lasts until
+    the node restarts. DEFAULT returns to the level of SYSTOLE_LOG.
+    """),
+                LogLevelCommand::run);
         table.add(query("version", "show the node's version", VIEWER), NodeSubcommands::version);
         table.add(query("help [SUBCOMMAND...]", "list the subcommands, or explain one", VIEWER), SystoleHelp::print);
     }

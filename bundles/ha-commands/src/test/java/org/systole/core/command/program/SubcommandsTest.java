@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,7 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.Invitations;
+import org.systole.core.command.LogLevels;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PlanRecords.Made;
@@ -146,6 +148,7 @@ class SubcommandsTest {
     remove|replace|witness = node5
     worker add = io[1-4]
     worker key =
+    log level = org.example debug
     identify = node1 1a2b3c4d
     give-up = node5 --confirm
     set-aside restore = --yes
@@ -268,6 +271,21 @@ class SubcommandsTest {
         @Override
         public SetAsideLogs setAsideLogs() {
             return () -> Optional.of(new FakeSetAsideLog(snapshot().cib(), effects::add));
+        }
+
+        @Override
+        public Optional<LogLevels> logLevels() {
+            return Optional.of(new LogLevels() {
+                @Override
+                public SortedMap<String, String> all() {
+                    return new TreeMap<>(Map.of("", "INFO"));
+                }
+
+                @Override
+                public void set(String prefix, Optional<String> level) {
+                    effects.add(level);
+                }
+            });
         }
 
         @Override

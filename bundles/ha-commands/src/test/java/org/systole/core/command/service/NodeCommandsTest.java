@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,16 @@ class NodeCommandsTest {
         @Override
         public boolean witness() {
             return false;
+        }
+
+        @Override
+        public SortedMap<String, String> logLevels() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void setLogLevel(String prefix, Optional<String> level) {
+            throw new UnsupportedOperationException();
         }
 
         @Override
