@@ -64,6 +64,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
 
+    <asm.version>9.11.1</asm.version>
     <bnd.version>7.5.0</bnd.version>
     <felix.framework.version>8.1.0</felix.framework.version>
     <felix.scr.version>2.3.0</felix.scr.version>

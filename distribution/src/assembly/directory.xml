@@ -20,6 +20,28 @@
         <include>org.systole:ha-cli</include>
       </includes>
     </dependencySet>
+    <!-- Loaded when a plain jar is deployed. -->
+    <dependencySet>
+      <outputDirectory>lib/bnd</outputDirectory>
+      <outputFileNameMapping>${artifact.artifactId}.${artifact.extension}</outputFileNameMapping>
+      <useProjectArtifact>false</useProjectArtifact>
+      <useStrictFiltering>true</useStrictFiltering>
+      <includes>
+        <include>biz.aQute.bnd:biz.aQute.bndlib</include>
+        <include>biz.aQute.bnd:biz.aQute.bnd.util</include>
+      </includes>
+    </dependencySet>
+    <!-- Started when a deployed bundle uses ServiceLoader. -->
+    <dependencySet>
+      <outputDirectory>lib/spifly</outputDirectory>
+      <outputFileNameMapping>${artifact.artifactId}.${artifact.extension}</outputFileNameMapping>
+      <useProjectArtifact>false</useProjectArtifact>
+      <useStrictFiltering>true</useStrictFiltering>
+      <includes>
+        <include>org.apache.aries.spifly:org.apache.aries.spifly.dynamic.bundle</include>
+        <include>org.ow2.asm:asm*</include>
+      </includes>
+    </dependencySet>
     <!-- Declarative Services and Config Admin. -->
     <dependencySet>
       <outputDirectory>bundle/10-framework</outputDirectory>

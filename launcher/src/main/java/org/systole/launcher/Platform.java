@@ -23,6 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.launcher.deploy.ConfigAdmin;
 import org.systole.launcher.deploy.GuardedFramework;
+import org.systole.launcher.deploy.ServiceLoaderMediator;
 
 /**
  * The OSGi framework with the distribution's bundles. A bundle that does not start keeps the node from starting: half
@@ -38,7 +39,7 @@ public final class Platform implements AutoCloseable {
             + ",org.slf4j.helpers;version=1.7.36,org.slf4j.spi;version=1.7.36";
 
     /** Framework property: the directory of the distribution. */
-    static final String HOME = "systole.home";
+    public static final String HOME = "systole.home";
 
     /** Framework property: the directory of the node; missing where there is no node. */
     static final String BASE = "systole.base";
@@ -65,6 +66,11 @@ public final class Platform implements AutoCloseable {
         return start(cache, "", Map.of(), ClassPathBundles.NONE);
     }
 
+    /** The same, with the libraries that a distribution has for plain jars and for {@code ServiceLoader}. */
+    public static Platform start(Path cache, Path home) throws Refusal {
+        return start(cache, "", Map.of(HOME, home.toString()), ClassPathBundles.NONE);
+    }
+
     /**
      * The same, with more.
      *
@@ -86,6 +92,7 @@ public final class Platform implements AutoCloseable {
         FrameworkLog says = new FrameworkLog();
         settings.put("felix.log.logger", says);
         settings.putAll(ConfigAdmin.PROPERTIES);
+        settings.putAll(ServiceLoaderMediator.PROPERTIES);
         GuardedFramework framework = new GuardedFramework(settings, classPath);
         try {
             framework.start();

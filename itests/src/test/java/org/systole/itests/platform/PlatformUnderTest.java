@@ -54,7 +54,7 @@ final class PlatformUnderTest implements BeforeEachCallback, AfterEachCallback {
     public void beforeEach(ExtensionContext test) throws Exception {
         directory = Files.createTempDirectory("platform");
         Files.createDirectory(deploy());
-        platform = Platform.start(directory.resolve("cache"));
+        platform = Platform.start(directory.resolve("cache"), Shipped.home());
         platform.startBundles(Levels.of(Shipped.home().resolve("bundle")));
         deployer = new Deployer(
                 context(), PlugInDirectories.ofNode(directory, Shipped.home().resolve("plugins")), limit);

@@ -116,6 +116,7 @@ final class Activation {
         runtime.gate().guard(plugIn.bundle(), threads);
         installed = Optional.of(plugIn);
         if (result.get() == null) {
+            ServiceLoaderMediator.prepare(runtime, plugIn);
             JdbcDrivers.register(plugIn.bundle());
             plugIn.bundle().start();
         }

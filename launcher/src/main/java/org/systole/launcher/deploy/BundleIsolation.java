@@ -25,6 +25,8 @@ import org.osgi.framework.wiring.BundleWiring;
 final class BundleIsolation implements ResolverHook, FindHook, EventHook {
     private final Set<Bundle> distribution = ConcurrentHashMap.newKeySet();
     private final Set<Bundle> active = ConcurrentHashMap.newKeySet();
+    private final Set<Bundle> mediator = ConcurrentHashMap.newKeySet();
+    private final Set<Bundle> mediated = ConcurrentHashMap.newKeySet();
 
     BundleIsolation(Collection<Bundle> platform) {
         distribution.addAll(platform);
@@ -47,6 +49,17 @@ final class BundleIsolation implements ResolverHook, FindHook, EventHook {
         distribution.add(bundle);
     }
 
+    /** Adds a bundle of the {@link ServiceLoaderMediator}. The libraries among them are not offered to plug-ins. */
+    void addMediator(Bundle bundle) {
+        mediator.add(bundle);
+        distribution.add(bundle);
+    }
+
+    /** Shows a deployed bundle to the mediator, which sees no other. */
+    void addMediated(Bundle bundle) {
+        mediated.add(bundle);
+    }
+
     /** Lets other plug-ins use what the bundle exports. */
     void addActive(Bundle bundle) {
         active.add(bundle);
@@ -56,9 +69,10 @@ final class BundleIsolation implements ResolverHook, FindHook, EventHook {
         active.remove(bundle);
     }
 
-    /** Forgets the shipped plug-ins that were uninstalled. */
+    /** Forgets the plug-ins that were uninstalled. */
     void prune() {
         distribution.removeIf(bundle -> bundle.getState() == Bundle.UNINSTALLED);
+        mediated.removeIf(bundle -> bundle.getState() == Bundle.UNINSTALLED);
     }
 
     /** Whether a bundle uses a library bundle that has since been updated or removed. */
@@ -81,6 +95,9 @@ final class BundleIsolation implements ResolverHook, FindHook, EventHook {
     }
 
     private boolean mayUse(Bundle requirer, Bundle provider) {
+        if (mediator.contains(provider) && !ServiceLoaderMediator.SYMBOLIC_NAME.equals(provider.getSymbolicName())) {
+            return mediator.contains(requirer);
+        }
         if (provider.equals(requirer) || distribution.contains(provider)) {
             return true;
         }
@@ -136,6 +153,9 @@ final class BundleIsolation implements ResolverHook, FindHook, EventHook {
             viewer = context.getBundle();
         } catch (IllegalStateException stopped) {
             return false;
+        }
+        if (mediator.contains(viewer)) {
+            return mediated.contains(bundle);
         }
         return distribution.contains(viewer) || bundle.getBundleId() == 0 || !distribution.contains(bundle);
     }

@@ -2,7 +2,6 @@ package org.systole.launcher.deploy;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +34,7 @@ record Installed(PlugInFile file, Bundle bundle) {
 
     /** Installs the file under a new location, so that it can run beside an earlier version. */
     static Installed install(BundleContext context, PlugInFile file) throws BundleException, IOException {
-        try (InputStream stream = Files.newInputStream(file.path())) {
+        try (InputStream stream = PlainJarWrapper.open(context, file)) {
             String location = LOCATION + NUMBER.incrementAndGet() + ":" + file.path();
             return new Installed(file, context.installBundle(location, stream));
         }

@@ -38,9 +38,8 @@ record PlugInFile(Path path, Stamp stamp, Origin origin, String symbolicName, Ve
                     .orElseGet(Attributes::new);
             String name = headers.getValue(Constants.BUNDLE_SYMBOLICNAME);
             if (name == null) {
-                throw new NotABundle(
-                        "is a jar file but not an OSGi bundle: its manifest has no Bundle-SymbolicName; build it with"
-                                + " bnd-maven-plugin");
+                PlainJarIdentity plain = PlainJarIdentity.of(jar, headers);
+                return new PlugInFile(path, stamp, origin, plain.symbolicName(), plain.version(), Checksums.of(path));
             }
             if (headers.getValue(Constants.FRAGMENT_HOST) != null) {
                 throw new NotABundle("is a fragment bundle, which a node does not attach; embed its files in the host");

@@ -30,7 +30,7 @@ final class RefusedBundles {
 
     /** The reason, beginning with a verb; empty if the bundle may be deployed. */
     Optional<String> reason(String symbolicName) {
-        if (platform.contains(symbolicName)) {
+        if (platform.contains(symbolicName) || symbolicName.equals(ServiceLoaderMediator.SYMBOLIC_NAME)) {
             return Optional.of("is already part of the core, which can only be updated with a new distribution");
         }
         return Optional.ofNullable(KNOWN.get(symbolicName));

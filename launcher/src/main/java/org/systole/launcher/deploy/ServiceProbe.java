@@ -17,6 +17,9 @@ final class ServiceProbe {
      * gets the instance that was checked.
      */
     static Optional<String> defect(BundleContext context, ServiceReference<?> reference) {
+        if (ServiceLoaderMediator.hasRegistered(reference)) {
+            return Optional.empty(); // a library has providers whose optional dependencies are missing
+        }
         Bundle bundle = reference.getBundle();
         Object service = context.getService(reference);
         for (String name : Installed.apiInterfaces(reference)) {
