@@ -62,7 +62,7 @@ final class PlatformUnderTest implements BeforeEachCallback, AfterEachCallback {
     }
 
     private void start() throws Refusal {
-        platform = Platform.start(directory.resolve("cache"));
+        platform = Platform.start(directory.resolve("cache"), Shipped.home());
         platform.startBundles(Levels.of(Shipped.home().resolve("bundle")));
         deployer = new Deployer(
                 context(), PlugInDirectories.ofNode(directory, Shipped.home().resolve("plugins")), limit, QUIET);

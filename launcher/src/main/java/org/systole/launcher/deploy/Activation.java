@@ -39,6 +39,7 @@ final class Activation {
         if (file().origin() == Origin.SHIPPED) {
             runtime.isolation().addShipped(bundle());
         }
+        ServiceLoaderMediator.prepare(runtime, new Installed(source.atContent(), bundle()));
     }
 
     PlugInFile file() {
