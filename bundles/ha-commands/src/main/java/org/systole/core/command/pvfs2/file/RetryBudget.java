@@ -14,7 +14,8 @@ import org.systole.cib.view.resource.Primitive;
 
 /**
  * Judges the timers of a PVFS2 file system's clients. They must retry for as long as the cluster may take to bring a
- * server back, because a client that gives up leaves a truncated file. And they must notice soon that it is back.
+ * server back, because a client that gives up leaves a truncated file. And they must notice soon that it is back,
+ * but no job may time out during an ordinary move, because that can hang a mounted client permanently.
  */
 public final class RetryBudget {
     private static final String LIMIT = "ClientRetryLimit";
@@ -28,12 +29,15 @@ public final class RetryBudget {
     private static final long DEFAULT_TIMEOUT_SECONDS = 300;
 
     private static final long ADVISED_DELAY_MILLIS = 500;
-    private static final long ADVISED_TIMEOUT_SECONDS = 3;
+    private static final long ADVISED_TIMEOUT_SECONDS = 30;
+
+    /** Room for sites whose moves take longer than the advised timeout. */
+    private static final long LONGEST_TIMEOUT_SECONDS = 120;
 
     /** A client checks its timeouts once a second. */
     private static final long TIMER_MILLIS = 1000;
 
-    private static final long ACCEPTED_STALL_MILLIS = 5000;
+    private static final long LONGEST_DELAY_MILLIS = 1000;
     private static final Duration USUAL = Duration.ofSeconds(20);
 
     private final Pvfs2File file;
@@ -94,21 +98,36 @@ public final class RetryBudget {
                 advice()));
     }
 
-    /** A client that awaits a reply hears nothing from the server's new node. It waits for a timeout, and a delay. */
+    /**
+     * A client that awaits a reply hears nothing from the server's new node. It waits for a timeout, and a delay. One
+     * whose packets were lost waits for TCP, which doubles its pauses.
+     */
     public Finding stall() {
+        Optional<String> tooShort = TIMEOUTS.stream()
+                .filter(name -> value(name, DEFAULT_TIMEOUT_SECONDS) < ADVISED_TIMEOUT_SECONDS)
+                .findFirst();
+        if (tooShort.isPresent()) {
+            return finding(
+                    Severity.WARNING,
+                    "client-stall",
+                    "clients of " + file.path() + " can hang until they remount it, because " + tooShort.get() + " "
+                            + value(tooShort.get(), DEFAULT_TIMEOUT_SECONDS)
+                            + " expires while a server moves or responds slowly",
+                    advice());
+        }
         long timeout = TIMEOUTS.stream()
                 .mapToLong(name -> value(name, DEFAULT_TIMEOUT_SECONDS))
                 .max()
                 .orElseThrow();
         long millis = timeout * 1000 + TIMER_MILLIS + delayMillis;
-        boolean accepted = millis <= ACCEPTED_STALL_MILLIS;
+        boolean accepted = timeout <= LONGEST_TIMEOUT_SECONDS && delayMillis <= LONGEST_DELAY_MILLIS;
         return finding(
                 accepted ? Severity.INFO : Severity.WARNING,
                 "client-stall",
                 "clients of " + file.path() + " can stall for up to "
                         + BigDecimal.valueOf(millis, 3).stripTrailingZeros().toPlainString()
                         + " s longer than a failover takes (a job timeout of " + timeout + " s, and a retry delay of "
-                        + delayMillis + " ms)",
+                        + delayMillis + " ms), or for twice as long as a failover that outlasts this",
                 accepted ? "nothing needs to be changed" : advice());
     }
 
@@ -116,7 +135,8 @@ public final class RetryBudget {
     private String advice() {
         List<String> lines = new ArrayList<>();
         TIMEOUTS.stream()
-                .filter(name -> value(name, DEFAULT_TIMEOUT_SECONDS) > ADVISED_TIMEOUT_SECONDS)
+                .filter(name -> value(name, DEFAULT_TIMEOUT_SECONDS) < ADVISED_TIMEOUT_SECONDS
+                        || value(name, DEFAULT_TIMEOUT_SECONDS) > LONGEST_TIMEOUT_SECONDS)
                 .forEach(name -> lines.add(name + " " + ADVISED_TIMEOUT_SECONDS));
         long delay = delayMillis == 0 ? ADVISED_DELAY_MILLIS : Math.min(delayMillis, ADVISED_DELAY_MILLIS);
         if (delay != delayMillis) {

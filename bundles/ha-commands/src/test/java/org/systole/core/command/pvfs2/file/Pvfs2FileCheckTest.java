@@ -21,8 +21,8 @@ public class Pvfs2FileCheckTest {
                 TCPBindSpecific yes
                 ClientRetryLimit 600
                 ClientRetryDelayMilliSecs 500
-                ClientJobBMITimeoutSecs 3
-                ClientJobFlowTimeoutSecs 3
+                ClientJobBMITimeoutSecs 30
+                ClientJobFlowTimeoutSecs 30
             </Defaults>
             <Aliases>
                 Alias io1 tcp://192.0.2.1:3334

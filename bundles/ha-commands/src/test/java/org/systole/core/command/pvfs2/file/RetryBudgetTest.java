@@ -79,6 +79,19 @@ class RetryBudgetTest {
     }
 
     @Test
+    void aTimeoutThatExpiresDuringAMoveIsRaisedAndALongerOneIsKept() throws Exception {
+        String file = "<Defaults>\nClientRetryLimit 600\nClientRetryDelayMilliSecs 500\nClientJobFlowTimeoutSecs 60\n";
+        files.file("/etc/pvfs2-fs.conf", file + "ClientJobBMITimeoutSecs 3\n");
+        Finding stall = findings("90s", "client-stall").get(0);
+        assertThat(stall.severity()).isEqualTo(Finding.Severity.WARNING);
+        assertThat(stall.sentence()).contains("can hang", "ClientJobBMITimeoutSecs 3 expires");
+        assertThat(stall.fix()).endsWith(": ClientJobBMITimeoutSecs 30");
+
+        files.file("/etc/pvfs2-fs.conf", file + "ClientJobBMITimeoutSecs 30\n");
+        assertThat(findings("90s", "client-stall").get(0).severity()).isEqualTo(Finding.Severity.INFO);
+    }
+
+    @Test
     void statesTheLongestStallAndTheLinesThatShortenIt() throws Exception {
         files.file("/etc/pvfs2-fs.conf", "<Defaults>\nClientRetryLimit 100\n");
         Finding stall = findings("90s", "client-stall").get(0);
