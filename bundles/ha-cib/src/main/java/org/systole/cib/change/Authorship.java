@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.settings.AgentRecords;
 import org.systole.cib.view.RebootTurn;
+import org.systole.cib.view.ReturningServices;
 import org.systole.cib.view.Turns;
 
 /**
@@ -100,7 +101,7 @@ public final class Authorship {
     }
 
     private Kind ofNodeAttribute(String name) {
-        if (name.equals(RebootTurn.ATTRIBUTE)) {
+        if (name.equals(RebootTurn.ATTRIBUTE) || name.equals(ReturningServices.ATTRIBUTE)) {
             return Kind.TURN;
         }
         if (name.endsWith(DATA_STATUS) && resources.contains(name.substring(0, name.lastIndexOf(DATA_STATUS)))) {

@@ -103,6 +103,7 @@ public final class Coordinator {
     private final Cleanups cleanups;
     private final LastResortRecovery recovery;
     private final AbandonedConstraints abandoned;
+    private final ReturnAfterReboot returns;
 
     /** The due operations of the newest plan that wait. When one is released, another plan is needed. */
     private List<Intent> postponed = List.of();
@@ -128,6 +129,7 @@ public final class Coordinator {
         this.cleanups = new Cleanups(known);
         this.recovery = new LastResortRecovery(known);
         this.abandoned = new AbandonedConstraints(known);
+        this.returns = new ReturnAfterReboot(known);
     }
 
     Optional<Plan> plan() {
@@ -355,6 +357,7 @@ public final class Coordinator {
         cleanups.decide(planning);
         recovery.decide();
         abandoned.decide(planning.current());
+        returns.decide(planning.current());
         unfencing.decide();
     }
 

@@ -84,6 +84,9 @@ public final class LogLevel {
     /** A worker that leaves a scope before it has joined must report what it runs. */
     public static final int UNSEEN_SCOPE_CHANGES = 7;
 
+    /** The coordinator moves services back to a node after its turn in {@code systole reboot}. */
+    public static final int RETURN_AFTER_REBOOT = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

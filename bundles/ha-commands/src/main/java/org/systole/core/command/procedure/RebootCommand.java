@@ -143,6 +143,10 @@ public final class RebootCommand {
             session.println("It would run: " + String.join(" ", command));
         }
         session.println("It would reboot with: " + program);
+        List<String> returning = obstacle.isPresent() ? List.of() : DisplacedServices.of(session, now);
+        if (!returning.isEmpty()) {
+            session.println("Afterwards, these may move back to even out the nodes: " + String.join(", ", returning));
+        }
         session.data("changed", true);
         session.data("plan", steps);
         session.data("waiting_for", obstacle.orElse(""));

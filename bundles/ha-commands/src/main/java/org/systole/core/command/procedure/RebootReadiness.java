@@ -12,6 +12,7 @@ import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.cib.report.ClusterReport.Item;
 import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.view.RebootTurn;
+import org.systole.cib.view.ReturningServices;
 import org.systole.cib.view.Turns;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.session.PendingWork;
@@ -125,6 +126,7 @@ final class RebootReadiness {
                                 && !isOfOwnStandby(problem)
                                 && !FailoverCheck.isSettledByRequest(problem))
                         .map(RebootReadiness::unhealthy))
+                .or(this::returningServices)
                 .or(this::unmanaged)
                 .or(this::quorumLoss)
                 .or(this::withoutTarget)
@@ -239,6 +241,15 @@ final class RebootReadiness {
     private boolean mayStop(String service) {
         Problem noTarget = ProblemCode.FAILOVER_NO_TARGET.of(service, "");
         return isSingleNode() || status.acknowledgements().stream().anyMatch(entry -> entry.covers(noTarget));
+    }
+
+    /** Otherwise the services of the previous node would count as this one's. */
+    private Optional<String> returningServices() {
+        return ReturningServices.due(now.cib().childOrEmpty("configuration")).stream()
+                .map(ReturningServices::node)
+                .filter(node -> domains.of(node).orElse(RebootDomains.VOTERS).equals(domain))
+                .findFirst()
+                .map(node -> "services may move back to " + node + " after its reboot");
     }
 
     /** No acknowledgement lifts this: the reboot would end such a resource behind the cluster's back. */

@@ -165,7 +165,7 @@ public final class RebootStep {
         if (pending.isPresent()) {
             return pending.get();
         }
-        return obstacle.or(() -> submit(changes.store(turn(Phase.MOVING))))
+        return obstacle.or(() -> submit(changes.store(turn(Phase.MOVING), DisplacedServices.of(session, now))))
                 .map(reason -> waiting(false, reason))
                 .orElse("held " + self + " has the turn, and "
                         + (readiness.isSingleNode()
