@@ -16,6 +16,7 @@ import org.systole.support.Nearest;
  * @param sentence what is wrong, with the values
  * @param fix what to do about it
  * @param mistake whether commands refuse a change that adds it, although the result would be valid
+ * @param repair the fix as a line of {@code systole batch}, if it has no alternative; otherwise empty
  */
 public record Finding(
         Severity severity,
@@ -24,7 +25,8 @@ public record Finding(
         String object,
         String sentence,
         String fix,
-        Mistake mistake) {
+        Mistake mistake,
+        String repair) {
     public Finding {
         Objects.requireNonNull(severity);
         Objects.requireNonNull(code);
@@ -32,6 +34,18 @@ public record Finding(
         Objects.requireNonNull(object);
         Objects.requireNonNull(sentence);
         Objects.requireNonNull(fix);
+        Objects.requireNonNull(repair);
+    }
+
+    public Finding(
+            Severity severity,
+            String code,
+            Element.Location location,
+            String object,
+            String sentence,
+            String fix,
+            Mistake mistake) {
+        this(severity, code, location, object, sentence, fix, mistake, "");
     }
 
     public Finding(
@@ -66,6 +80,15 @@ public record Finding(
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /** The same, which {@code systole verify --repair} resolves with this command. */
+    public Finding repairedBy(String command) {
+        return new Finding(severity, code, location, object, sentence, fix, mistake, command);
+    }
+
+    public Finding withFix(String other) {
+        return new Finding(severity, code, location, object, sentence, other, mistake, repair);
     }
 
     public boolean isError() {

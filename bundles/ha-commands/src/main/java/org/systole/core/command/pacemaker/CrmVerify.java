@@ -1,6 +1,7 @@
 package org.systole.core.command.pacemaker;
 
 import java.util.List;
+import java.util.Optional;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.Refusal;
@@ -52,6 +53,9 @@ public final class CrmVerify implements Command {
         }
         String source = words.has("xml-text") ? "--xml-text" : words.has("xml-pipe") ? "-" : words.need("xml-file");
         String text = words.has("xml-text") ? words.need("xml-text") : Texts.xml(session.terminal(), source);
-        return verification.ofText(source, text, words.value("repair"));
+        Optional<String> out = words.value("repair");
+        return out.isPresent()
+                ? verification.repairText(source, text, out.get(), Optional.empty())
+                : verification.ofText(source, text);
     }
 }

@@ -289,12 +289,15 @@ final class Subcommands {
                                 "check the configuration, and show each mistake with its remedy",
                                 VIEWER,
                                 file,
-                                Option.value(
-                                        ' ', "repair", "OUT", "correct the end tags of the file, and write the result"),
+                                Option.value(' ', "repair", "[OUT]", "apply the remedies that have no alternative"),
                                 Option.flag(' ', "strict", "exit with 1 if there are warnings"),
                                 Common.VERBOSE)
-                        .withDetails("Exits with 78 if there are errors.\n"),
-                Subcommands::verify);
+                        .withOptions(List.of(Common.DRY_RUN, Common.REASON, Common.QUIET))
+                        .withDetails("""
+    Exits with 78 if there are errors. In the cluster, --repair is one change, which needs the role administrator.
+    With -f, it also corrects the end tags, and writes the result to OUT, or else to FILE.
+    """),
+                this::verify);
         table.add(
                 query("simulate", "show what the cluster would do, such as after a failure", VIEWER, file)
                         .withOptions(SimulateOptions.ALL.stream()
@@ -337,18 +340,24 @@ final class Subcommands {
         table.local(LocalSubcommands.AGENT, LocalSubcommands.FENCE_DEVICE);
     }
 
-    private static ExitCode verify(Session session) throws Refusal, UsageError {
+    private ExitCode verify(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
         Verification verification =
                 new Verification(session, words.has("verbose"), words.has("strict"), false, Optional.empty());
+        Verification.Batch batch = (caller, cib, lines) -> BatchCommand.edit(caller, table, cib, "Repair ", lines);
+        session.data("repairs", List.of());
         if (words.has("file")) {
             String file = words.need("file");
-            return verification.ofText(file, Texts.xml(session.terminal(), file), words.value("repair"));
+            String text = Texts.xml(session.terminal(), file);
+            Optional<String> out = words.value("repair").map(given -> given.isEmpty() ? file : given);
+            return out.isPresent()
+                    ? verification.repairText(file, text, out.get(), Optional.of(batch))
+                    : verification.ofText(file, text);
         }
-        if (words.has("repair")) {
-            throw new UsageError("--repair needs a file: add -f FILE");
+        if (!words.value("repair").orElse("").isEmpty()) {
+            throw new UsageError("--repair OUT needs a file: add -f FILE, or omit OUT to repair the cluster");
         }
-        return verification.ofCluster();
+        return words.has("repair") ? verification.repairCluster(batch) : verification.ofCluster();
     }
 
     private void tickets() {

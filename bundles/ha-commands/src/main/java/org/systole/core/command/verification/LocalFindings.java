@@ -48,10 +48,7 @@ final class LocalFindings {
                 loaded.notes().stream()
                         .map(n -> new Note(n.kind(), n.location(), n.object(), onFile.apply(n.sentence())))
                         .toList(),
-                all.stream()
-                        .map(f -> new Finding(
-                                f.severity(), f.code(), f.location(), f.object(), f.sentence(), onFile.apply(f.fix())))
-                        .toList());
+                all.stream().map(f -> f.withFix(onFile.apply(f.fix()))).toList());
     }
 
     /** Without a node no agent can check parameters, so setting them needs {@code --force}. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.load.CibFile;
 import org.systole.cib.load.Loading;
@@ -20,6 +21,7 @@ import org.systole.cib.view.rule.RuleContext;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.check.AgentCheck;
+import org.systole.core.command.operation.DraftSubmitter;
 import org.systole.core.command.pvfs2.file.Pvfs2FileFindings;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
@@ -34,20 +36,45 @@ import org.systole.core.command.session.Texts;
  */
 public record Verification(
         Session session, boolean verbose, boolean strict, boolean forCrmsh, Optional<String> saveTo) {
+    private static final String CLUSTER = "the running configuration";
+
+    /** Edits a CIB as {@code systole batch} does. */
+    public interface Batch {
+        Element edit(Session session, Element cib, List<String> lines) throws Refusal;
+    }
+
     public ExitCode ofCluster() throws Refusal {
+        return print(CLUSTER, saved(loadCluster()));
+    }
+
+    /** Applies the {@link Repairs} in one change, and gives the verdict on the result. A dry run has none. */
+    public ExitCode repairCluster(Batch batch) throws Refusal {
+        Element before = session.cib();
+        Loading found = loadCluster();
+        Repairs repairs = repairs(found);
+        session.data("changed", false);
+        if (repairs.isEmpty()) {
+            session.println("There is no remedy that --repair could apply.");
+            return print(CLUSTER, found);
+        }
+        ExitCode code = new DraftSubmitter(session).submit(before, repairs.applyTo(before, session, batch));
+        return session.isDryRun() || code != ExitCode.OK ? code : ofCluster();
+    }
+
+    private Loading loadCluster() {
         List<Finding> findings = new ArrayList<>(live(session));
         findings.addAll(FailoverFindings.ofCluster(session, findings));
         findings.addAll(DrbdHandlerCheck.findings(session.cib(), DrbdHandlerCheck.CIBADMIN));
         findings.addAll(LocalFindings.ofCluster(session));
-        Loading live = withAgents(session, new Loading.Loaded(session.cib(), List.of(), findings));
-        return print("the running configuration", saved(live));
+        return withAgents(session, new Loading.Loaded(session.cib(), List.of(), findings));
     }
 
-    /** With {@code repairTo}, it first corrects the end tags, and writes the result to that file. */
-    public ExitCode ofText(String source, String text, Optional<String> repairTo) throws Refusal {
-        return repairTo.isPresent()
-                ? repair(source, text, repairTo.get())
-                : print(source, saved(load(session, source, text)));
+    private static Repairs repairs(Loading loading) {
+        return new Repairs(loading instanceof Loading.Loaded loaded ? loaded.findings() : List.of());
+    }
+
+    public ExitCode ofText(String source, String text) throws Refusal {
+        return print(source, saved(load(session, source, text)));
     }
 
     private static Loading load(Session session, String source, String text) {
@@ -85,6 +112,9 @@ public record Verification(
         session.data("findings", verdict.lines());
         if (!session.isQuiet()) {
             verdict.lines().forEach(line -> print(verdict, line));
+            if (!repairs(loading).isEmpty() && session.program().equals("systole")) {
+                session.remark(repairs(loading).offer());
+            }
         }
         return ExitCode.of(verdict.exitCode()).orElse(ExitCode.ERROR);
     }
@@ -100,8 +130,12 @@ public record Verification(
         }
     }
 
-    /** Writes the mended text, says what was changed, and gives the verdict on the result. */
-    private ExitCode repair(String source, String text, String file) throws Refusal {
+    /**
+     * Corrects the end tags, writes the result to the file if anything has changed, and gives the verdict on it.
+     *
+     * @param batch with one, it also applies the {@link Repairs}
+     */
+    public ExitCode repairText(String source, String text, String file, Optional<Batch> batch) throws Refusal {
         Repair.Outcome outcome = Repair.repair(source, text);
         if (outcome instanceof Repair.Outcome.Refused refused) {
             refused.problems()
@@ -109,17 +143,37 @@ public record Verification(
             throw new Refusal(ExitCode.CONFIGURATION, refused.sentence());
         }
         String mended = text;
-        String judged = source;
+        int changes = 0;
         if (outcome instanceof Repair.Outcome.Repaired repaired) {
             repaired.changes().forEach(p -> session.println(p.location() + ": repaired: " + p.sentence()));
             mended = repaired.text();
-            judged = file;
-            Texts.write(session.terminal(), file, mended);
-            session.println(file + ": written, with " + repaired.changes().size() + " changes");
-        } else {
-            session.println(source + ": already well-formed; " + file + " was not written");
+            changes = repaired.changes().size();
         }
-        return print(judged, load(session, judged, mended));
+        Loading result = load(session, changes == 0 ? source : file, mended);
+        Repairs repairs = repairs(result);
+        if (batch.isPresent() && !repairs.isEmpty() && result instanceof Loading.Loaded loaded) {
+            // Without a node, no agent can check parameters.
+            Session forced = session.with(session.words().with("force", ""));
+            mended = Xml.print(repairs.applyTo(loaded.cib(), forced, batch.get()));
+            changes += repairs.findings().size();
+            // The new text is in today's syntax, so the warnings of the import appear for the last time.
+            result = load(session, file, mended) instanceof Loading.Loaded after
+                    ? new Loading.Loaded(after.cib(), loaded.notes(), after.findings())
+                    : result;
+        }
+        if (changes == 0) {
+            session.println(source + ": already well-formed" + (batch.isEmpty() ? "" : ", with no remedy to apply")
+                    + "; " + file + " was not written");
+            return print(source, result);
+        }
+        session.effect().announce(List.of(file, mended));
+        if (session.isDryRun()) {
+            session.println("Dry run: " + file + " would be written, with " + changes + " changes");
+        } else {
+            Texts.write(session.terminal(), file, mended);
+            session.println(file + ": written, with " + changes + " changes");
+        }
+        return print(file, result);
     }
 
     /** Findings on what the cluster uses now. */

@@ -25,11 +25,14 @@ record Pvfs2AddressCheck(Pvfs2Resource server, List<Resource> resources, Pvfs2In
         List<Finding> findings = new ArrayList<>();
         String port = server.value("port");
         if (!port.isEmpty() && !port.matches("0*" + endpoint.get().port())) {
+            // The server and its clients use the file's port, whatever the resource says.
+            String correct = "port=" + endpoint.get().port();
             findings.add(server.refusal(
-                    "pvfs2-port",
-                    "it has port=" + port + ", but " + alias.location() + " has "
-                            + endpoint.get().port(),
-                    Pvfs2Resource.update(server.id(), "port=" + endpoint.get().port())));
+                            "pvfs2-port",
+                            "it has port=" + port + ", but " + alias.location() + " has "
+                                    + endpoint.get().port(),
+                            Pvfs2Resource.update(server.id(), correct))
+                    .repairedBy(Pvfs2Resource.command(server.id(), correct)));
         }
         String host = endpoint.get().host();
         installation.resolver().apply(host).ifPresent(bound -> findings.addAll(checkHost(alias, host, bound)));

@@ -58,10 +58,11 @@ record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2I
         Optional<Pvfs2Setting> alias = named.or(this::byAddress);
         List<Finding> findings = new ArrayList<>();
         if (named.isEmpty()) {
-            findings.add(server.refusal(
+            Finding unknown = server.refusal(
                     "pvfs2-unknown-alias",
                     given.isEmpty() ? "it has no alias" : server.file() + " has no alias " + given,
-                    setAlias(alias)));
+                    setAlias(alias));
+            findings.add(alias.map(line -> repaired(unknown, line)).orElse(unknown));
         }
         List<String> storage = alias.map(this::configuredStorage).orElse(List.of());
         alias.filter(line -> !isComplete(storage)).map(this::noStorage).ifPresent(findings::add);
@@ -110,9 +111,21 @@ record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2I
         } else if (!storage.equals(configured) && !hasOwnStorage(alias.get())) {
             findings.add(moveSettings(alias.get(), own.orElseThrow()));
         } else {
+            // Only now can the resource forget the server's own file, which tells where its storage is.
+            if (own.isPresent() && storage.equals(configured)) {
+                findings.set(0, repaired(findings.getFirst(), alias.get(), "serverconfig="));
+            }
             storage = configured;
         }
         return new Result(findings, alias, storage);
+    }
+
+    private Finding repaired(Finding finding, Pvfs2Setting alias, String... further) {
+        return finding.repairedBy(Pvfs2Resource.command(server.id(), assignments(alias.value(), further)));
+    }
+
+    private static String[] assignments(String alias, String... further) {
+        return Stream.concat(Stream.of("alias=" + alias), Stream.of(further)).toArray(String[]::new);
     }
 
     private Finding moveSettings(Pvfs2Setting alias, Pvfs2Configuration own) {
@@ -140,9 +153,7 @@ record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2I
     }
 
     private String setAlias(Optional<Pvfs2Setting> alias, String... further) {
-        String[] assignments = Stream.concat(
-                        Stream.of("alias=" + alias.map(Pvfs2Setting::value).orElse("ALIAS")), Stream.of(further))
-                .toArray(String[]::new);
+        String[] assignments = assignments(alias.map(Pvfs2Setting::value).orElse("ALIAS"), further);
         List<String> names =
                 settings.aliases().stream().map(Pvfs2Setting::value).toList();
         String choice = names.isEmpty()

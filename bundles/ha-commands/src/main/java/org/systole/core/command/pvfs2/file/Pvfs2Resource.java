@@ -54,8 +54,12 @@ record Pvfs2Resource(Primitive primitive, Resource top) {
 
     /** The remedy that changes parameters of a resource. */
     static String update(String id, String... assignments) {
+        return "run: " + command(id, assignments);
+    }
+
+    static String command(String id, String... assignments) {
         List<String> words = new ArrayList<>(List.of("systole", "resource", "update", id));
         words.addAll(List.of(assignments));
-        return "run: " + CommandLines.join(words);
+        return CommandLines.join(words);
     }
 }

@@ -110,6 +110,20 @@ class Pvfs2StartCheckTest {
     }
 
     @Test
+    void theOwnFileOfAServerIsDroppedByARepairOnlyWhenItsStorageIsKept() throws Exception {
+        for (String settings : List.of(ALIASES, ALIASES + STORAGE)) {
+            files.file("/fs.conf", settings).file("/own.conf", OWN_FILE);
+            assertThat(findings("serverconfig=/own.conf")).isNotEmpty().allMatch(found -> found.repair().isEmpty());
+        }
+
+        files.file("/fs.conf", ALIASES + "<ServerOptions>\nServer second\nStorageSpace /san/old\n</ServerOptions>\n");
+
+        assertThat(findings("serverconfig=/own.conf"))
+                .extracting(Finding::repair)
+                .containsExactly("systole resource update s alias=second serverconfig=");
+    }
+
+    @Test
     void convertsAServerOf26WhoseOwnFileIsGone() throws Exception {
         assertOnly(
                 findings("serverconfig=/own.conf", "ip=192.0.2.2"),
