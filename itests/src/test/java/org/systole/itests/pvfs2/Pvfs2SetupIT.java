@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -173,15 +171,7 @@ class Pvfs2SetupIT {
     }
 
     private void addsAServer() throws IOException, InterruptedException {
-        String grown = Files.readString(cluster.bed().inside("node1", FILE));
-        for (String section : List.of("Aliases", "MetaHandleRanges", "DataHandleRanges")) {
-            grown = grown.replace(
-                    "</" + section + ">", linesOfThePage("In `<" + section + ">`") + "</" + section + ">");
-        }
-        write(FILE, (grown + linesOfThePage("At the end")).replace("10.0.5.105", address(4)));
-        String add = OPERATING.commands().get(1).strip();
-        assertThat(refusal(APPLY, 78)).contains("without the new server virtual5");
-
+        String add = OPERATING.commands().get(1).strip().replace("10.0.5.105", address(4));
         assertThat(refusal(add.replace("label4", "lable4"), 1)).contains("virtual5-server did not start", "lable4");
         awaitStatus("node3", "storage-creation:pvfs2-virtual5-server");
         assertThat(cluster.require("node2", "cat " + FILE)).doesNotContain("virtual5");
@@ -208,20 +198,6 @@ class Pvfs2SetupIT {
         cluster.require("node1", "systole pvfs2 setup " + FILE + " virtual5=LABEL=label4");
         assertANewClientWrites("complete");
         awaitStatus("node3", "HEALTHY");
-    }
-
-    private static String linesOfThePage(String where) {
-        String row = OPERATING
-                .text()
-                .lines()
-                .filter(line -> line.startsWith("| " + where + " |"))
-                .findFirst()
-                .orElseThrow();
-        return Pattern.compile("`([^`]+)`")
-                .matcher(row.substring(where.length() + 3))
-                .results()
-                .map(line -> line.group(1) + "\n")
-                .collect(Collectors.joining());
     }
 
     @Test

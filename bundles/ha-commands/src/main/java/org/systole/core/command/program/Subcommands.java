@@ -39,6 +39,7 @@ import org.systole.core.command.procedure.DrillCommand;
 import org.systole.core.command.procedure.FailoverCheck;
 import org.systole.core.command.procedure.RebootCommand;
 import org.systole.core.command.procedure.RebootStep;
+import org.systole.core.command.pvfs2.Pvfs2AddServer;
 import org.systole.core.command.pvfs2.Pvfs2Apply;
 import org.systole.core.command.pvfs2.Pvfs2Setup;
 import org.systole.core.command.session.Refusal;
@@ -172,24 +173,18 @@ final class Subcommands {
     }
 
     private void pvfs2() {
+        List<Option> placement = List.of(
+                Option.value(' ', "nodes", "NODES", "such as io[001-256]; default: the workers, or else all nodes"),
+                Option.value(' ', "domain-size", "N", "so many consecutive nodes share disks; 2 makes pairs"),
+                Option.value(' ', "spares", "N", "so many nodes of each domain stay empty"));
         table.add(
                 change(
                                 "pvfs2 setup FS_CONF ALIAS=DEVICE[,MOUNT-POINT]...",
                                 "create the groups of a PVFS2 file system",
                                 ADMINISTRATOR,
                                 ObjectCommand.FORCE,
-                                Option.value(
-                                        ' ',
-                                        "nodes",
-                                        "NODES",
-                                        "such as io[001-256]; default: the workers, or else all nodes"),
-                                Option.value(
-                                        ' ',
-                                        "domain-size",
-                                        "N",
-                                        "so many consecutive nodes share disks; 2 makes pairs"),
-                                Option.value(' ', "spares", "N", "so many nodes of each domain stay empty"),
                                 Option.flag(' ', "create-storage", "let the servers initialize empty disks"))
+                        .withOptions(placement)
                         .withDetails("""
     Creates a group of an address, a disk and a server for each alias of FS_CONF that has none yet, and shows
     the plan. FS_CONF is the file's absolute path on all nodes. ALIAS:metadata=DEVICE adds a metadata disk.
@@ -197,6 +192,20 @@ final class Subcommands {
     until the servers run. If it adds a server to a running file system, it restarts the others.
     """),
                 s -> new Pvfs2Setup(s, table).run());
+        table.add(
+                change(
+                                "pvfs2 add-server FS_CONF ALIAS=DEVICE[,MOUNT-POINT]...",
+                                "add a server with an empty disk to a PVFS2 file system",
+                                ADMINISTRATOR,
+                                ObjectCommand.FORCE,
+                                Option.value(' ', "address", "HOST[:PORT]", "its own; the port is that of the others"))
+                        .withOptions(placement)
+                        .withDetails("""
+    Writes the server's lines, with unused handle ranges, into FS_CONF on all nodes. Then it starts the server as
+    pvfs2 setup does, and restarts the others. The disk is mounted on /srv/pvfs2/ALIAS by default.
+    ALIAS:metadata=DEVICE adds a metadata disk. If the command is interrupted, repeat it.
+    """),
+                s -> new Pvfs2AddServer(s, table).run());
         table.add(
                 change(
                                 "pvfs2 apply FS_CONF",

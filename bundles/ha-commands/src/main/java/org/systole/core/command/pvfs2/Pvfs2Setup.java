@@ -43,6 +43,11 @@ public record Pvfs2Setup(Session session, SubcommandTable table) {
     public ExitCode run() throws Refusal, UsageError {
         List<String> operands = session.words().operands();
         Pvfs2File file = Pvfs2File.ofOperand(session.terminal(), operands.size() < 3 ? "" : operands.get(2));
+        return run(file, operands.subList(3, operands.size()));
+    }
+
+    /** The content need not be on any node yet. Each assignment is {@code ALIAS=DEVICE[,MOUNT-POINT]}. */
+    ExitCode run(Pvfs2File file, List<String> assignments) throws Refusal, UsageError {
         Element before = session.cib();
         ServerPlacement placement = placement(before);
         Pvfs2Layout layout = new Pvfs2Layout(file.path(), file.settings(), placement, Pvfs2Setup::resolve);
@@ -55,7 +60,7 @@ public record Pvfs2Setup(Session session, SubcommandTable table) {
         if (layout.aliases().isEmpty()) {
             throw aliasCount(file);
         }
-        Map<String, String> disks = disks(layout, expand(operands.subList(3, operands.size())));
+        Map<String, String> disks = disks(layout, expand(assignments));
         List<String> commands = commands(layout, disks, file.path());
         Element after = BatchCommand.edit(session, table, before, "Generated command ", commands);
         Optional<Pvfs2SetupRollout> rollout = Pvfs2SetupRollout.of(session, file, before, after);

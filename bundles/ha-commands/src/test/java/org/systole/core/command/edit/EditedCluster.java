@@ -20,6 +20,7 @@ import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.SharedFiles;
 import org.systole.core.command.forecast.PlanForecast;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.session.FakeCluster;
@@ -61,6 +62,7 @@ final class EditedCluster implements ClusterAccess {
     private final FakeCluster cluster;
     private KeptSecrets secrets = KeptSecrets.NONE;
     private boolean hasSecretStore;
+    private Optional<SharedFiles> sharedFiles = Optional.empty();
 
     EditedCluster() {
         this("<resources/><constraints/>");
@@ -117,6 +119,16 @@ final class EditedCluster implements ClusterAccess {
             }
         }
         return cluster.submit(verb, timeout);
+    }
+
+    EditedCluster withSharedFiles(SharedFiles files) {
+        sharedFiles = Optional.of(files);
+        return this;
+    }
+
+    @Override
+    public Optional<SharedFiles> sharedFiles() {
+        return sharedFiles;
     }
 
     EditedCluster withSecretStore() {

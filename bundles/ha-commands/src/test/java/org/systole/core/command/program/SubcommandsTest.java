@@ -139,6 +139,7 @@ class SubcommandsTest {
     apply = -f cluster.yaml
     batch = -f lines
     pvfs2 setup = /fs.conf virtual9=/dev/sdz,/srv --force
+    pvfs2 add-server = /etc/pvfs2/pvfs2-fs.conf io2=/dev/sdz --address 192.0.2.2 --force
     pvfs2 apply = /etc/pvfs2/pvfs2-fs.conf --force
     standby|online|drain|reboot release = node2
     reboot =
