@@ -96,6 +96,9 @@ public final class LogLevel {
     /** The outage records of a service include those of the resources that are {@code part-of} it. */
     public static final int COMPOSITE_SERVICES = 7;
 
+    /** The coordinator moves services back to a node after its turn in {@code systole reboot}. */
+    public static final int RETURN_AFTER_REBOOT = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

@@ -41,6 +41,7 @@ import org.systole.core.command.procedure.DrillCommand;
 import org.systole.core.command.procedure.FailoverCheck;
 import org.systole.core.command.procedure.RebootCommand;
 import org.systole.core.command.procedure.RebootStep;
+import org.systole.core.command.pvfs2.Pvfs2AddServer;
 import org.systole.core.command.pvfs2.Pvfs2Apply;
 import org.systole.core.command.pvfs2.Pvfs2Setup;
 import org.systole.core.command.session.Refusal;
@@ -175,24 +176,18 @@ final class Subcommands {
     }
 
     private void pvfs2() {
+        List<Option> placement = List.of(
+                Option.value(' ', "nodes", "NODES", "such as io[001-256]; default: the workers, or else all nodes"),
+                Option.value(' ', "domain-size", "N", "so many consecutive nodes share disks; 2 makes pairs"),
+                Option.value(' ', "spares", "N", "so many nodes of each domain stay empty"));
         table.add(
                 change(
                                 "pvfs2 setup FS_CONF ALIAS=DEVICE[,MOUNT-POINT]...",
                                 "create the groups of a PVFS2 file system",
                                 ADMINISTRATOR,
                                 ObjectCommand.FORCE,
-                                Option.value(
-                                        ' ',
-                                        "nodes",
-                                        "NODES",
-                                        "such as io[001-256]; default: the workers, or else all nodes"),
-                                Option.value(
-                                        ' ',
-                                        "domain-size",
-                                        "N",
-                                        "so many consecutive nodes share disks; 2 makes pairs"),
-                                Option.value(' ', "spares", "N", "so many nodes of each domain stay empty"),
                                 Option.flag(' ', "create-storage", "let the servers initialize empty disks"))
+                        .withOptions(placement)
                         .withDetails("""
     Creates a group of an address, a disk and a server for each alias of FS_CONF that has none yet, and shows
     the plan. FS_CONF is the file's absolute path on all nodes. ALIAS:metadata=DEVICE adds a metadata disk.
@@ -200,6 +195,20 @@ final class Subcommands {
     until the servers run. If it adds a server to a running file system, it restarts the others.
     """),
                 s -> new Pvfs2Setup(s, table).run());
+        table.add(
+                change(
+                                "pvfs2 add-server FS_CONF ALIAS=DEVICE[,MOUNT-POINT]...",
+                                "add a server with an empty disk to a PVFS2 file system",
+                                ADMINISTRATOR,
+                                ObjectCommand.FORCE,
+                                Option.value(' ', "address", "HOST[:PORT]", "its own; the port is that of the others"))
+                        .withOptions(placement)
+                        .withDetails("""
+    Writes the server's lines, with unused handle ranges, into FS_CONF on all nodes. Then it starts the server as
+    pvfs2 setup does, and restarts the others. The disk is mounted on /srv/pvfs2/ALIAS by default.
+    ALIAS:metadata=DEVICE adds a metadata disk. If the command is interrupted, repeat it.
+    """),
+                s -> new Pvfs2AddServer(s, table).run());
         table.add(
                 change(
                                 "pvfs2 apply FS_CONF",
@@ -292,12 +301,15 @@ final class Subcommands {
                                 "check the configuration, and show each mistake with its remedy",
                                 VIEWER,
                                 file,
-                                Option.value(
-                                        ' ', "repair", "OUT", "correct the end tags of the file, and write the result"),
+                                Option.value(' ', "repair", "[OUT]", "apply the remedies that have no alternative"),
                                 Option.flag(' ', "strict", "exit with 1 if there are warnings"),
                                 Common.VERBOSE)
-                        .withDetails("Exits with 78 if there are errors.\n"),
-                Subcommands::verify);
+                        .withOptions(List.of(Common.DRY_RUN, Common.REASON, Common.QUIET))
+                        .withDetails("""
+    Exits with 78 if there are errors. In the cluster, --repair is one change, which needs the role administrator.
+    With -f, it also corrects the end tags, and writes the result to OUT, or else to FILE.
+    """),
+                this::verify);
         table.add(
                 query("simulate", "show what the cluster would do, such as after a failure", VIEWER, file)
                         .withOptions(SimulateOptions.ALL.stream()
@@ -340,18 +352,24 @@ final class Subcommands {
         table.local(LocalSubcommands.AGENT, LocalSubcommands.FENCE_DEVICE);
     }
 
-    private static ExitCode verify(Session session) throws Refusal, UsageError {
+    private ExitCode verify(Session session) throws Refusal, UsageError {
         Parsed words = session.words();
         Verification verification =
                 new Verification(session, words.has("verbose"), words.has("strict"), false, Optional.empty());
+        Verification.Batch batch = (caller, cib, lines) -> BatchCommand.edit(caller, table, cib, "Repair ", lines);
+        session.data("repairs", List.of());
         if (words.has("file")) {
             String file = words.need("file");
-            return verification.ofText(file, Texts.xml(session.terminal(), file), words.value("repair"));
+            String text = Texts.xml(session.terminal(), file);
+            Optional<String> out = words.value("repair").map(given -> given.isEmpty() ? file : given);
+            return out.isPresent()
+                    ? verification.repairText(file, text, out.get(), Optional.of(batch))
+                    : verification.ofText(file, text);
         }
-        if (words.has("repair")) {
-            throw new UsageError("--repair needs a file: add -f FILE");
+        if (!words.value("repair").orElse("").isEmpty()) {
+            throw new UsageError("--repair OUT needs a file: add -f FILE, or omit OUT to repair the cluster");
         }
-        return verification.ofCluster();
+        return words.has("repair") ? verification.repairCluster(batch) : verification.ofCluster();
     }
 
     private void tickets() {
