@@ -29,6 +29,8 @@
     <module>bundles/ha-admin</module>
     <module>bundles/ha-commands</module>
     <module>bundles/ha-core</module>
+    <module>bundles/pvfs2-support</module>
+    <module>bundles/pvfs2-commands</module>
     <module>bundles/ha-management</module>
     <module>bundles/web-console</module>
     <module>bundles/metrics</module>
@@ -125,6 +127,8 @@
       <dependency><groupId>org.systole</groupId><artifactId>agent-pvfs2</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>agent-ocf</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>pdu-support</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>pvfs2-support</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.systole</groupId><artifactId>pvfs2-commands</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>stonith-apc</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>stonith-baytech</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.systole</groupId><artifactId>stonith-external</artifactId><version>${project.version}</version></dependency>
@@ -255,6 +259,7 @@ Bundle-License: Apache-2.0
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
               <filesets>
                 <fileset><directory>${project.build.outputDirectory}/org/systole/support</directory></fileset>
+                <fileset><directory>${project.build.outputDirectory}/org/systole/pvfs2/support</directory></fileset>
                 <fileset>
                   <directory>${project.build.outputDirectory}</directory>
                   <excludes><exclude>org/systole/**/*.class</exclude></excludes>

@@ -54,6 +54,7 @@
     <dependency><groupId>org.systole</groupId><artifactId>ha-cluster</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-admin</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>pvfs2-commands</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-core</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-management</artifactId></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>web-console</artifactId></dependency>

@@ -14,6 +14,7 @@
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-support</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>pvfs2-support</artifactId></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>

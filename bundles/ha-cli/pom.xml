@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId></dependency>
+    <dependency><groupId>org.systole</groupId><artifactId>pvfs2-commands</artifactId><scope>runtime</scope></dependency>
     <!-- For calling agents and writing a report without a running node, which needs no JGroups. -->
     <dependency>
       <groupId>org.systole</groupId>

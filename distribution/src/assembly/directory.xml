@@ -73,6 +73,7 @@
         <include>org.systole:ha-admin</include>
         <include>org.systole:ha-commands</include>
         <include>org.systole:ha-core</include>
+        <include>org.systole:pvfs2-commands</include>
       </includes>
     </dependencySet>
     <!-- Can be updated alone. -->

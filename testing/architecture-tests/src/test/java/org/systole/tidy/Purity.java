@@ -34,7 +34,7 @@ final class Purity extends TreeScanner<Void, Void> {
         IMPORTS.put(
                 Pattern.compile(
                         "org\\.systole\\.support\\.(?!SecretNames|SecretRule|Redaction|Nearest|NameSeries|XmlParsers"
-                                + "|Booleans|FileSystemTypes|Pvfs2Configuration|CommandLines|Json\\b).*"),
+                                + "|Booleans|FileSystemTypes|CommandLines|Json\\b).*"),
                 "no threads or I/O here");
         IMPORTS.put(Pattern.compile("java\\.util\\.concurrent\\..*"), "no threads here; return an effect");
         IMPORTS.put(

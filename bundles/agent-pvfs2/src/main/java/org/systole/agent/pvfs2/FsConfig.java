@@ -9,9 +9,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.support.InputLimit;
-import org.systole.support.Pvfs2Configuration;
-import org.systole.support.Pvfs2Parser;
-import org.systole.support.Pvfs2Setting;
+import org.systole.pvfs2.support.Pvfs2Configuration;
+import org.systole.pvfs2.support.Pvfs2Parser;
+import org.systole.pvfs2.support.Pvfs2Setting;
 
 /** Finds a server in the configuration of a PVFS2 file system. */
 final class FsConfig {

@@ -5,7 +5,7 @@ import org.systole.api.linux.MountTable;
 import org.systole.api.linux.ProcessTable;
 import org.systole.api.process.CommandRunner;
 import org.systole.api.process.Ticker;
-import org.systole.support.Pvfs2Programs;
+import org.systole.pvfs2.support.Pvfs2Programs;
 
 /** The node the agent works on: what a test may put something else for. */
 record Machine(

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.systole.api.linux.ProcessId;
 import org.systole.api.linux.ProcessTable;
-import org.systole.support.Pvfs2Programs;
+import org.systole.pvfs2.support.Pvfs2Programs;
 
 /**
  * Finds one particular server among the processes of this node: by the program it executes and the name its arguments

@@ -10,8 +10,8 @@ import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.support.Booleans;
-import org.systole.support.Pvfs2Configuration;
-import org.systole.support.Pvfs2Programs;
+import org.systole.pvfs2.support.Pvfs2Configuration;
+import org.systole.pvfs2.support.Pvfs2Programs;
 
 /** The parameters of one resource; empty where the configuration is silent. */
 record Settings(

@@ -30,7 +30,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.api.process.Command;
 import org.systole.api.process.CommandRunner;
 import org.systole.api.process.Ticker;
-import org.systole.support.Pvfs2Programs;
+import org.systole.pvfs2.support.Pvfs2Programs;
 
 /** Two servers of the stand-in. The agent's pauses take no real time, and use up a quarter of a minute each. */
 class ClientAgentTest {

@@ -34,7 +34,7 @@ public final class Verifier {
             new FencingRule(),
             new SafetyRule(),
             new DepthRule(),
-            new Pvfs2Rule());
+            new RelativePathRule());
 
     private static final SuspectObjects SUSPECT_OBJECTS =
             new SuspectObjects(List.of(new SettingRule(), new ExpressionRule()));
@@ -155,7 +155,7 @@ public final class Verifier {
 
     /**
      * Whether released versions accepted what this error is about. A file that they wrote or started with must still
-     * start a cluster, which then uses a safe value, or whose agent refuses to start the resource.
+     * start a cluster, which then uses a safe value.
      */
     public static boolean wasAcceptedByReleases(Finding error) {
         return List.of(
@@ -164,8 +164,7 @@ public final class Verifier {
                         AclRule.CODE,
                         ExpressionRule.CODE,
                         "cloned-mount",
-                        "cloned-address",
-                        Pvfs2Rule.REFUSED_PATH)
+                        "cloned-address")
                 .contains(error.code());
     }
 

@@ -1,5 +1,6 @@
 package org.systole.core.command.program;
 
+import org.systole.core.command.syntax.CommandExtension;
 import org.systole.core.command.file.FileCommand;
 import static org.systole.core.command.words.Subcommand.Access.ADMINISTRATOR;
 import static org.systole.core.command.words.Subcommand.Access.OPERATOR;
@@ -41,9 +42,6 @@ import org.systole.core.command.procedure.DrillCommand;
 import org.systole.core.command.procedure.FailoverCheck;
 import org.systole.core.command.procedure.RebootCommand;
 import org.systole.core.command.procedure.RebootStep;
-import org.systole.core.command.pvfs2.Pvfs2AddServer;
-import org.systole.core.command.pvfs2.Pvfs2Apply;
-import org.systole.core.command.pvfs2.Pvfs2Setup;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
@@ -172,54 +170,7 @@ final class Subcommands {
     """),
                 s -> BatchCommand.run(s, table));
         FileCommand.declare(table);
-        pvfs2();
-    }
-
-    private void pvfs2() {
-        List<Option> placement = List.of(
-                Option.value(' ', "nodes", "NODES", "such as io[001-256]; default: the workers, or else all nodes"),
-                Option.value(' ', "domain-size", "N", "so many consecutive nodes share disks; 2 makes pairs"),
-                Option.value(' ', "spares", "N", "so many nodes of each domain stay empty"));
-        table.add(
-                change(
-                                "pvfs2 setup FS_CONF ALIAS=DEVICE[,MOUNT-POINT]...",
-                                "create the groups of a PVFS2 file system",
-                                ADMINISTRATOR,
-                                ObjectCommand.FORCE,
-                                Option.flag(' ', "create-storage", "let the servers initialize empty disks"))
-                        .withOptions(placement)
-                        .withDetails("""
-    Creates a group of an address, a disk and a server for each alias of FS_CONF that has none yet, and shows
-    the plan. FS_CONF is the file's absolute path on all nodes. ALIAS:metadata=DEVICE adds a metadata disk.
-    ALIAS may be a range, and %alias in DEVICE stands for each alias. Copies FS_CONF to the nodes, and waits
-    until the servers run. If it adds a server to a running file system, it restarts the others.
-    """),
-                s -> new Pvfs2Setup(s, table).run());
-        table.add(
-                change(
-                                "pvfs2 add-server FS_CONF ALIAS=DEVICE[,MOUNT-POINT]...",
-                                "add a server with an empty disk to a PVFS2 file system",
-                                ADMINISTRATOR,
-                                ObjectCommand.FORCE,
-                                Option.value(' ', "address", "HOST[:PORT]", "its own; the port is that of the others"))
-                        .withOptions(placement)
-                        .withDetails("""
-    Writes the server's lines, with unused handle ranges, into FS_CONF on all nodes. Then it starts the server as
-    pvfs2 setup does, and restarts the others. The disk is mounted on /srv/pvfs2/ALIAS by default.
-    ALIAS:metadata=DEVICE adds a metadata disk. If the command is interrupted, repeat it.
-    """),
-                s -> new Pvfs2AddServer(s, table).run());
-        table.add(
-                change(
-                                "pvfs2 apply FS_CONF",
-                                "make all PVFS2 servers use a changed configuration file",
-                                ADMINISTRATOR,
-                                ObjectCommand.FORCE)
-                        .withDetails("""
-    Checks this node's FS_CONF, copies it to the other nodes, and restarts all servers that are running with
-    another version at once. If one does not start, the previous version is restored.
-    """),
-                s -> new Pvfs2Apply(s).run());
+        CommandExtension.INSTALLED.forEach(extension -> extension.declare(table));
     }
 
     private void nodes() {

@@ -1,5 +1,7 @@
 package org.systole.core.command.verification;
 
+import org.systole.core.command.syntax.CommandExtension.Origin;
+import org.systole.core.command.syntax.CommandExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +14,6 @@ import org.systole.cib.legacy.Note;
 import org.systole.cib.load.Loading;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.view.FenceDevices;
-import org.systole.core.command.pvfs2.file.Pvfs2Installation;
-import org.systole.core.command.pvfs2.file.Pvfs2Services;
-import org.systole.core.command.pvfs2.file.Pvfs2StartCheck;
 import org.systole.core.command.session.Session;
 import org.systole.support.CommandLines;
 
@@ -26,12 +25,13 @@ final class LocalFindings {
     private LocalFindings() {}
 
     static List<Finding> ofCluster(Session session) {
-        List<Finding> findings = new ArrayList<>(
-                new Pvfs2StartCheck(session.cib(), session.terminal(), Pvfs2Installation.local()).findings(false));
-        if (session.program().equals("systole")) { // a warning would make crm_verify fail for a working cluster
-            findings.addAll(new Pvfs2Services(session.cib()).findings());
-        }
-        return findings;
+        return ofExtensions(session.cib(), Origin.CLUSTER, session);
+    }
+
+    private static List<Finding> ofExtensions(Element cib, Origin origin, Session session) {
+        return CommandExtension.INSTALLED.stream()
+                .flatMap(extension -> extension.verify(cib, origin, session).stream())
+                .toList();
     }
 
     /** For a configuration that is not running. If it is a file, the commands in the remedies edit that file. */
@@ -42,8 +42,7 @@ final class LocalFindings {
         List<Finding> all = new ArrayList<>(loaded.findings());
         if (loaded.usable()) {
             boolean imported = loaded.notes().stream().anyMatch(note -> note.kind() == Note.Kind.WARNING);
-            all.addAll(new Pvfs2StartCheck(loaded.cib(), session.terminal(), Pvfs2Installation.local())
-                    .findings(imported));
+            all.addAll(ofExtensions(loaded.cib(), imported ? Origin.IMPORTED_FILE : Origin.FILE, session));
             all.addAll(missingDrivers(
                     loaded.cib(),
                     type -> session.cluster().fencing().metadata(type).isPresent()));

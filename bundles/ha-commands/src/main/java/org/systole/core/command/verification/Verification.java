@@ -22,7 +22,6 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.check.AgentCheck;
 import org.systole.core.command.operation.DraftSubmitter;
-import org.systole.core.command.pvfs2.file.Pvfs2FileFindings;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Texts;
@@ -90,14 +89,13 @@ public record Verification(
         return loading;
     }
 
-    /** Adds the findings from the files of PVFS2, and from the declarations of agents and fencing drivers. */
+    /** Adds the findings from the declarations of agents and fencing drivers. */
     private static Loading withAgents(Session session, Loading loading) {
         if (!(loading instanceof Loading.Loaded loaded)) {
             return loading;
         }
         List<Finding> all = new ArrayList<>(loaded.findings());
         if (loaded.usable()) {
-            all.addAll(Pvfs2FileFindings.of(loaded.cib(), session.terminal()));
             all.addAll(DanglingParts.findings(loaded.cib()));
         }
         all.addAll(AgentCheck.verify(loaded.cib(), session.cluster(), session.snapshot()));

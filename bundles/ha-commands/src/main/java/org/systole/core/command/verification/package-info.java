@@ -1,6 +1,6 @@
 /**
  * Checks a whole configuration, for {@code systole verify} and {@code crm_verify}.
- * It uses the verifier, the session and the checks of PVFS2's files, and changes nothing in the cluster.
+ * It uses the verifier, the session and the checks of extensions, and changes nothing in the cluster.
  * Start reading at {@link org.systole.core.command.verification.Verification}.
  */
 package org.systole.core.command.verification;

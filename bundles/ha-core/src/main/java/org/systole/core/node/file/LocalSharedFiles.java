@@ -121,9 +121,10 @@ public final class LocalSharedFiles implements NodeServices.Service {
     private void publish(NodeSnapshot snapshot) {
         SortedMap<String, String> wanted = new TreeMap<>();
         List<Problem> edits = new ArrayList<>();
-        usesInScope().map(use -> use.declaration().file()).distinct().forEach(file -> {
+        uses(snapshot).stream().map(use -> use.declaration().file()).distinct().forEach(file -> {
             SharedFileReport report = report(file);
-            if (report.needed() && !report.installed().equals(SharedFileReport.UNKNOWN)) {
+            // A node that needs no copy may have one, from which an operator applies changes.
+            if (report.isReadable() || (report.needed() && report.installed().equals(SharedFileReport.MISSING))) {
                 report = report.withInstalled(installer.refresh(file, report.installed(), this::stored, snapshot.self()));
             }
             if (report.needed() || !report.loaded().isEmpty()) {

@@ -36,7 +36,7 @@ import org.systole.core.state.report.LostCarriers;
 import org.systole.core.status.Acknowledgement;
 import org.systole.core.status.SharedFileProblems;
 import org.systole.core.status.StatusModel;
-import org.systole.core.status.StorageCreationProblems;
+import org.systole.core.command.StatusExtension;
 import org.systole.core.transport.LostNetwork;
 import org.systole.policy.Plan;
 
@@ -185,7 +185,9 @@ public record NodeSnapshot(
                         problems,
                         ProblemCode.PLUGIN.each("", plugins.problems()),
                         SharedFileProblems.of(state),
-                        StorageCreationProblems.of(state.view()))
+                        StatusExtension.INSTALLED.stream()
+                                .flatMap(extension -> extension.problems(state).stream())
+                                .toList())
                 .flatMap(List::stream)
                 .toList();
         StatusModel.Input input = new StatusModel.Input(

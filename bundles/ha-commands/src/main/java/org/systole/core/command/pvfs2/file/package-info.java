@@ -1,6 +1,0 @@
-/**
- * Reads and checks the configuration file of a PVFS2 file system.
- * It uses the session to read files, and no command.
- * Start reading at {@link org.systole.core.command.pvfs2.file.Pvfs2File}.
- */
-package org.systole.core.command.pvfs2.file;
