@@ -348,8 +348,8 @@ class QuickClientTest {
         });
 
         assertThat(ended)
-                .isEqualTo(new Ended(
-                        0, "size 600000:" + text(bytes) + "size :" + text(bytes), "File not found: none."));
+                .isEqualTo(
+                        new Ended(0, "size 600000:" + text(bytes) + "size :" + text(bytes), "File not found: none."));
     }
 
     @Test

@@ -151,8 +151,7 @@ class ManagementAddressIT {
 
     /** For curl, the name has this address. */
     private String onClient(String target, String script) throws IOException {
-        Files.writeString(
-                work.resolve(".curlrc"), "noproxy = \"*\"\nconnect-to = \"" + NAME + "::" + target + ":\"\n");
+        Files.writeString(work.resolve(".curlrc"), "noproxy = \"*\"\nconnect-to = \"" + NAME + "::" + target + ":\"\n");
         return client.ask("bash", "-c", "cd " + work + "; export HOME=$PWD\n" + script);
     }
 

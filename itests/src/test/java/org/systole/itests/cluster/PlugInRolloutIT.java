@@ -197,7 +197,8 @@ class PlugInRolloutIT {
         String install = "cd /var/tmp; systole plugin install agent.jar demo.users.cfg library.jar";
         String preview = cluster.require("node2", install + " --dry-run");
         long begin = System.nanoTime();
-        String done = bed.exec(SOON.multipliedBy(3), "node2", "bash", "-c", install).text();
+        String done =
+                bed.exec(SOON.multipliedBy(3), "node2", "bash", "-c", install).text();
         System.out.printf("a set of 110 MiB on three nodes: %d ms%n", (System.nanoTime() - begin) / 1_000_000);
         assertThat(done).contains("succeeded on node1, node2, node3");
         assertThat(preview).contains(done.replaceFirst("(?s).*installation of (.*) succeeded.*", "$1"));

@@ -105,6 +105,7 @@ class NodeProcessIT {
     }
 
     private NodeUnderTest.Ended level(String... operands) throws Exception {
-        return node.ask("systole", ("log level " + String.join(" ", operands)).strip().split(" ", -1));
+        return node.ask(
+                "systole", ("log level " + String.join(" ", operands)).strip().split(" ", -1));
     }
 }

@@ -221,8 +221,8 @@ class PopularBundlesIT {
     }
 
     private void awaitActive(Row row, Path jar) throws Exception {
-        String checksum = HexFormat.of()
-                .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar)));
+        String checksum =
+                HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar)));
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(systole("plugin", "show", row.name()))
                         .containsPattern("(?m)^(?=.* active ).*" + checksum));
@@ -272,8 +272,8 @@ class PopularBundlesIT {
         systole("wait");
         assertThatTheServiceIsUntouched();
         await().atMost(SOON)
-                .untilAsserted(() -> assertThat(node.ask("systole", "status").text())
-                        .doesNotContain("plug-in", ".jar"));
+                .untilAsserted(
+                        () -> assertThat(node.ask("systole", "status").text()).doesNotContain("plug-in", ".jar"));
     }
 
     private void assertThatTheServiceIsUntouched() throws IOException {

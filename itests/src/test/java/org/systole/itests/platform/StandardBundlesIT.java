@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.systole.itests.platform.PlatformUnderTest.SOON;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -61,8 +61,11 @@ class Pvfs2ServiceIT {
         Files.writeString(
                 file,
                 Files.readString(Workspace.find().examples().resolve("pvfs2-fs.conf"))
-                        .replace("192.168.77.", cluster.bed().addresses().virtual(0).replaceFirst("[0-9]+$", "")));
-        String setup = Page.of("getting-started/pvfs2-setup.md").commands().get(0).strip();
+                        .replace(
+                                "192.168.77.",
+                                cluster.bed().addresses().virtual(0).replaceFirst("[0-9]+$", "")));
+        String setup =
+                Page.of("getting-started/pvfs2-setup.md").commands().get(0).strip();
         cluster.require("node1", setup + " --nodes node[1-2]");
         assertThat(awaitStatus("HEALTHY")).containsPattern("pvfs2-fs +running");
         systole("resource update pvfs2-fs-check op monitor interval=2s timeout=12s on-fail=ignore");

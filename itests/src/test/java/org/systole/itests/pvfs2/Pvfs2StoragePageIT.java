@@ -35,7 +35,10 @@ class Pvfs2StoragePageIT {
     @Test
     void filesSurviveEveryProcedure() throws IOException, InterruptedException {
         new Random(1).nextBytes(content);
-        ClusterSpec spec = ClusterSpec.empty(1).withFencing(Fencing.POWER_SWITCH).withDisks(6).withInstalledPvfs2();
+        ClusterSpec spec = ClusterSpec.empty(1)
+                .withFencing(Fencing.POWER_SWITCH)
+                .withDisks(6)
+                .withInstalledPvfs2();
         try (TestCluster single = TestCluster.start("pvfs2-storage-page", spec)) {
             cluster = single;
             client = new FileClient(cluster.bed(), cluster.pvfs2(), List.of(address(0)), "pvfs2-fs");
@@ -74,7 +77,8 @@ class Pvfs2StoragePageIT {
                         .replaceAll(".* virtual[34] .*\n", ""));
         cluster.require("node1", "disk=$(findfs LABEL=label0); e2fsck -f -p $disk && resize2fs $disk 80M");
         cluster.require(
-                "node1", "systole pvfs2 setup " + FILE + " --create-storage virtual1=LABEL=label0 virtual2=LABEL=label1");
+                "node1",
+                "systole pvfs2 setup " + FILE + " --create-storage virtual1=LABEL=label0 virtual2=LABEL=label1");
         assertFilesAreIntact();
     }
 
@@ -94,7 +98,8 @@ class Pvfs2StoragePageIT {
         String tab = "echo tcp://" + address(0) + ":3334/pvfs2-fs /mnt/pvfs2 pvfs2 defaults 0 0 > /var/tmp/tab\n"
                 + "export PVFS2TAB_FILE=/var/tmp/tab\n";
         String fsck = cluster.pvfs2().require("pvfs2-fsck").toString();
-        assertThat(cluster.require("node1", tab + commands.replace("pvfs2-fsck", fsck)).lines())
+        assertThat(cluster.require("node1", tab + commands.replace("pvfs2-fsck", fsck))
+                        .lines())
                 .isNotEmpty()
                 .allMatch(line -> line.startsWith("#"));
     }
@@ -103,10 +108,12 @@ class Pvfs2StoragePageIT {
         assertThat(client.awaitWritable(TestCluster.LIMIT)).isTrue();
         files.add("file" + files.size());
         assertThat(client.write(files.getLast(), content).exit()).isZero();
-        files.forEach(name -> assertThat(client.read(name).orElseThrow()).as(name).isEqualTo(content));
+        files.forEach(
+                name -> assertThat(client.read(name).orElseThrow()).as(name).isEqualTo(content));
         await().atMost(TestCluster.LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(cluster.run("node1", "systole status").text())
-                        .doesNotContain("resource-", "shared-file", "storage-creation"));
+                .untilAsserted(
+                        () -> assertThat(cluster.run("node1", "systole status").text())
+                                .doesNotContain("resource-", "shared-file", "storage-creation"));
     }
 }

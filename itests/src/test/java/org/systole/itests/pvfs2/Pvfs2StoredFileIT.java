@@ -1,7 +1,5 @@
 package org.systole.itests.pvfs2;
 
-import org.systole.testbed.story.Workspace;
-import org.systole.itests.fixture.Fencing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -15,9 +13,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.systole.itests.fixture.ClusterSpec;
+import org.systole.itests.fixture.Fencing;
 import org.systole.itests.fixture.TestCluster;
-import org.systole.testbed.story.FileClient;
 import org.systole.testbed.bench.WriteLoad;
+import org.systole.testbed.story.FileClient;
+import org.systole.testbed.story.Workspace;
 
 /** The cluster's copy of fs.conf keeps the file system usable on nodes that lack the current version. */
 @Tag("cluster")
@@ -30,7 +30,8 @@ class Pvfs2StoredFileIT {
 
     @Test
     void aSpareThatMissedAChangeAndRestoredNodesGetTheFile() throws IOException, InterruptedException {
-        ClusterSpec spec = ClusterSpec.empty(3).withFencing(Fencing.POWER_SWITCH).withDisks(4);
+        ClusterSpec spec =
+                ClusterSpec.empty(3).withFencing(Fencing.POWER_SWITCH).withDisks(4);
         try (TestCluster started = TestCluster.start("pvfs2-stored-file", spec.withInstalledPvfs2())) {
             cluster = started;
             setUp();
@@ -55,8 +56,10 @@ class Pvfs2StoredFileIT {
                 file,
                 Files.readString(Workspace.find().examples().resolve("pvfs2-fs.conf"))
                         .replace("192.168.77.", address.replaceFirst("[0-9]+$", "")));
-        cluster.require("node1", "systole pvfs2 setup " + FILE + " --create-storage --spares 1 --domain-size 3"
-                + " virtual1=LABEL=label0 virtual2=LABEL=label1 virtual3=LABEL=label2 virtual4=LABEL=label3");
+        cluster.require(
+                "node1",
+                "systole pvfs2 setup " + FILE + " --create-storage --spares 1 --domain-size 3"
+                        + " virtual1=LABEL=label0 virtual2=LABEL=label1 virtual3=LABEL=label2 virtual4=LABEL=label3");
     }
 
     private void failsOverToASpareThatMissedAChange() {
@@ -79,8 +82,7 @@ class Pvfs2StoredFileIT {
         cluster.require("node1", "systole backup /var/tmp/saved");
         byte[] saved = Files.readAllBytes(cluster.bed().inside("node1", "/var/tmp/saved"));
         cluster.require("node1", "systole drain --all");
-        await().atMost(TestCluster.LIMIT)
-                .until(() -> cluster.members().stream().noneMatch(cluster.stack()::isRunning));
+        await().atMost(TestCluster.LIMIT).until(() -> cluster.members().stream().noneMatch(cluster.stack()::isRunning));
         cluster.onEachNode(node -> {
             Files.write(cluster.bed().inside(node, "/var/tmp/saved"), saved);
             cluster.require(
@@ -98,7 +100,9 @@ class Pvfs2StoredFileIT {
     private void awaitHealthy() {
         await().atMost(TestCluster.LONG_LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(cluster.run("node1", "systole status").text()).contains("HEALTHY"));
+                .untilAsserted(
+                        () -> assertThat(cluster.run("node1", "systole status").text())
+                                .contains("HEALTHY"));
     }
 
     /** Each file is written by a new client, which refuses servers with different versions. */

@@ -146,9 +146,7 @@ final class Change {
             objections.putAll(scope.dropConflicts());
         }
         List<Source> affected = scope.extend(bundles(candidates.values()));
-        atomic = request.mode() == Mode.CLUSTER
-                || request.mode() == Mode.DRY_RUN
-                || scope.changesWhatIsInUse();
+        atomic = request.mode() == Mode.CLUSTER || request.mode() == Mode.DRY_RUN || scope.changesWhatIsInUse();
         if (request.mode() == Mode.ONLY_ADDITIONS && scope.hasSuccessors()) {
             return End.POSTPONED;
         }

@@ -91,7 +91,8 @@ final class ClusterChanges {
                             ? request.files().keySet()
                             : result.failures().keySet());
             String subject = names.size() == 1 ? subject(request, names.getFirst()) : "the set";
-            boolean stays = names.stream().anyMatch(name -> deployment.inUse(name).isPresent());
+            boolean stays =
+                    names.stream().anyMatch(name -> deployment.inUse(name).isPresent());
             return new Outcome(false, result.refusal().get().problem(subject, stays));
         }
         if (request.dryRun()) {

@@ -255,11 +255,14 @@ public final class Deployer implements AutoCloseable {
     private void publish() {
         inventory.publish(
                 deployment,
-                Wanted.bySymbolicName(Stream.concat(acceptedFiles(), localChanges.stream().flatMap(LocalChanges::files))
-                        .distinct()
-                        .toList()),
+                Wanted.bySymbolicName(
+                        Stream.concat(acceptedFiles(), localChanges.stream().flatMap(LocalChanges::files))
+                                .distinct()
+                                .toList()),
                 file -> localChanges.flatMap(changes -> changes.failure(file)).or(() -> deployment.failure(file)),
-                directories().flatMap(directory -> directory.rejected().stream()).toList(),
+                directories()
+                        .flatMap(directory -> directory.rejected().stream())
+                        .toList(),
                 Stream.concat(problems.stream(), deployment.removalProblems().stream())
                         .toList());
     }

@@ -118,10 +118,12 @@ final class Deployment {
     private void useSettings(SortedMap<String, SettingsFile> next) {
         settings.values().stream()
                 .filter(file -> !next.containsKey(file.file().symbolicName()))
-                .forEach(file -> log.info("Removed the settings of {}.", file.file().shortName()));
+                .forEach(file ->
+                        log.info("Removed the settings of {}.", file.file().shortName()));
         next.values().stream()
                 .filter(file -> !settings.containsValue(file))
-                .forEach(file -> log.info("Applied the settings of {}.", file.file().shortName()));
+                .forEach(file ->
+                        log.info("Applied the settings of {}.", file.file().shortName()));
         settings.clear();
         settings.putAll(next);
         next.values().forEach(file -> failures.remove(file.file()));
@@ -218,10 +220,11 @@ final class Deployment {
             Optional<Failure> failure = result.failures().isEmpty()
                     ? result.refusal()
                     : Optional.ofNullable(result.failures().get(name));
-            failure.ifPresent(it -> source.map(Source::file).or(() -> inUse(name)).ifPresent(file -> {
-                failures.put(file, it);
-                retries.remove(file);
-            }));
+            failure.ifPresent(
+                    it -> source.map(Source::file).or(() -> inUse(name)).ifPresent(file -> {
+                        failures.put(file, it);
+                        retries.remove(file);
+                    }));
         });
     }
 
@@ -294,8 +297,9 @@ final class Deployment {
             runtime.configAdmin().start();
         }
         Map<String, Failure> objections = new HashMap<>(wish.objections());
-        wish.files().forEach((name, source) -> source.flatMap(it -> objection(it.file()))
-                .ifPresent(failure -> objections.put(name, failure)));
+        wish.files()
+                .forEach((name, source) ->
+                        source.flatMap(it -> objection(it.file())).ifPresent(failure -> objections.put(name, failure)));
         Change.Request request =
                 new Change.Request(wish.mode(), wish.files(), objections, wish.dispensable(), wish.commit());
         ChangeScope scope = new ChangeScope(request.files(), active, settings, sources, readers);

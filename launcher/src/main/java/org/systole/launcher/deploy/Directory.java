@@ -104,15 +104,17 @@ final class Directory {
     /** Whether no file has changed for this long, or for longer if a jar is incomplete. */
     boolean isSettled(Duration quiet) {
         long now = nanos.getAsLong();
-        return now - lastChange >= quiet.plus(hasDamagedJar() ? LEFT_ALONE : Duration.ZERO).toNanos()
+        return now - lastChange
+                        >= quiet.plus(hasDamagedJar() ? LEFT_ALONE : Duration.ZERO)
+                                .toNanos()
                 || now - firstChange >= LONGEST_ARRIVAL.toNanos();
     }
 
     /** Whether a jar is there whose symbolic name is unknown. */
     boolean hasDamagedJar() {
         return seen.entrySet().stream()
-                .anyMatch(entry ->
-                        entry.getValue().file() == null && entry.getKey().toString().endsWith(".jar"));
+                .anyMatch(entry -> entry.getValue().file() == null
+                        && entry.getKey().toString().endsWith(".jar"));
     }
 
     private boolean isSettings(Path file) {

@@ -67,7 +67,11 @@ final class LocalChanges {
         for (PlugInFile file : files) {
             if (current.isPresent()
                     && (current.get().file().equals(accepted.identity(file))
-                            || (keepsVersion && file.version().compareTo(current.get().file().version()) <= 0))) {
+                            || (keepsVersion
+                                    && file.version()
+                                                    .compareTo(
+                                                            current.get().file().version())
+                                            <= 0))) {
                 return;
             }
             Item item = new Item(name, Optional.of(file));
@@ -89,7 +93,9 @@ final class LocalChanges {
 
     /** The accepted bundles whose files were deleted, unless that is a part of a larger change. */
     Set<String> deleted() {
-        return differences.stream().allMatch(item -> item.file().isEmpty() || pending.failure(item).isPresent())
+        return differences.stream()
+                        .allMatch(item ->
+                                item.file().isEmpty() || pending.failure(item).isPresent())
                 ? names(item -> item.file().isEmpty())
                 : Set.of();
     }
@@ -121,9 +127,10 @@ final class LocalChanges {
         List<Item> due = pending.due();
         boolean mayWait = !canTry
                 && atStart.containsAll(due)
-                && due.stream().allMatch(item -> accepted.get(item.name())
-                        .flatMap(source -> deployment.failure(source.file()))
-                        .isEmpty());
+                && due.stream()
+                        .allMatch(item -> accepted.get(item.name())
+                                .flatMap(source -> deployment.failure(source.file()))
+                                .isEmpty());
         if (due.isEmpty() || (postponed && mayWait)) {
             return;
         }
@@ -160,7 +167,8 @@ final class LocalChanges {
 
     private static Optional<Failure> changedMeanwhile(Source source) {
         return source.file().sha256().isEmpty()
-                        || Checksums.orEmpty(source.content()).equals(source.file().sha256())
+                        || Checksums.orEmpty(source.content())
+                                .equals(source.file().sha256())
                 ? Optional.empty()
                 : Optional.of(Failure.of("it was modified or deleted while it was being read"));
     }
@@ -185,7 +193,8 @@ final class LocalChanges {
                 .filter(item -> item.file().isPresent() && result.failures().containsKey(item.name()))
                 .findFirst();
         // Whether the files that a start finds have arrived together is unknown, so a new one fails alone.
-        if (culprit.filter(item -> atStart.contains(item) && accepted.get(item.name()).isEmpty())
+        if (culprit.filter(item ->
+                        atStart.contains(item) && accepted.get(item.name()).isEmpty())
                 .isPresent()) {
             pending.separate(culprit.get(), failure);
             return;

@@ -57,7 +57,8 @@ final class PendingSets {
 
     void retry(Predicate<Failure> which) {
         for (Arrival set : sets) {
-            set.due |= set.items.stream().allMatch(item -> failure(item).filter(which).isPresent());
+            set.due |= set.items.stream()
+                    .allMatch(item -> failure(item).filter(which).isPresent());
         }
     }
 
@@ -104,7 +105,8 @@ final class PendingSets {
             return;
         }
         // What the set lacks may be there, in a set that fails with it.
-        Optional<Failure> earlier = dropped.withOthers.filter(it -> failure.cause().contains("it needs the "));
+        Optional<Failure> earlier =
+                dropped.withOthers.filter(it -> failure.cause().contains("it needs the "));
         dropped.withOthers = Optional.empty();
         dropped.items.forEach(item -> failures.put(
                 item, earlier.orElse(culprit.equals(Optional.of(item)) ? failure : forOthers(culprit, failure))));

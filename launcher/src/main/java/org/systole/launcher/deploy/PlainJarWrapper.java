@@ -36,7 +36,8 @@ final class PlainJarWrapper {
                 return Files.newInputStream(file.path());
             }
             Manifest manifest = analyze(OnDemandLibraries.jars(context, "bnd"), file);
-            Path directory = Files.createDirectories(context.getDataFile("wrapped").toPath());
+            Path directory =
+                    Files.createDirectories(context.getDataFile("wrapped").toPath());
             Path wrapped = Files.createTempFile(directory, "", ".jar");
             try {
                 copy(jar, manifest, wrapped);
@@ -50,13 +51,20 @@ final class PlainJarWrapper {
     /** A plain jar does not say what it needs. Dynamic imports let it use a library that is deployed after it. */
     private static Map<String, String> instructions(PlugInFile file) {
         return Map.of(
-                Constants.BUNDLE_SYMBOLICNAME, file.symbolicName(),
-                Constants.BUNDLE_VERSION, file.version().toString(),
-                Constants.EXPORT_PACKAGE, "!META-INF.*,*;-noimport:=true;version=" + file.version(),
-                Constants.IMPORT_PACKAGE, "!java.*,*;resolution:=optional",
-                Constants.DYNAMICIMPORT_PACKAGE, "*",
-                "-bundleannotations", "!*",
-                "-noee", "true");
+                Constants.BUNDLE_SYMBOLICNAME,
+                file.symbolicName(),
+                Constants.BUNDLE_VERSION,
+                file.version().toString(),
+                Constants.EXPORT_PACKAGE,
+                "!META-INF.*,*;-noimport:=true;version=" + file.version(),
+                Constants.IMPORT_PACKAGE,
+                "!java.*,*;resolution:=optional",
+                Constants.DYNAMICIMPORT_PACKAGE,
+                "*",
+                "-bundleannotations",
+                "!*",
+                "-noee",
+                "true");
     }
 
     /** bnd gets a class loader for this call only, so that its classes do not stay in memory. */
@@ -65,11 +73,11 @@ final class PlainJarWrapper {
         for (Path jar : bnd) {
             path.add(jar.toUri().toURL());
         }
-        try (URLClassLoader loader =
-                new URLClassLoader(path.toArray(URL[]::new), PlugInFile.class.getClassLoader())) {
+        try (URLClassLoader loader = new URLClassLoader(path.toArray(URL[]::new), PlugInFile.class.getClassLoader())) {
             Class<?> type = loader.loadClass("aQute.bnd.osgi.Analyzer");
             try (AutoCloseable analyzer = (AutoCloseable) type.getConstructor().newInstance()) {
-                type.getMethod("setJar", File.class).invoke(analyzer, file.path().toFile());
+                type.getMethod("setJar", File.class)
+                        .invoke(analyzer, file.path().toFile());
                 for (Map.Entry<String, String> instruction : instructions(file).entrySet()) {
                     type.getMethod("setProperty", String.class, String.class)
                             .invoke(analyzer, instruction.getKey(), instruction.getValue());

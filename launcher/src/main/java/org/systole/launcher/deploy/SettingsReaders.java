@@ -42,8 +42,9 @@ final class SettingsReaders {
                 .flatMap(service -> switch (service.getProperty(Constants.SERVICE_PID)) {
                     case String[] many -> Stream.of(many);
                     case Collection<?> many -> many.stream().map(String::valueOf);
-                    case null, default -> Stream.ofNullable(service.getProperty(Constants.SERVICE_PID))
-                            .map(String::valueOf);
+                    case null, default ->
+                        Stream.ofNullable(service.getProperty(Constants.SERVICE_PID))
+                                .map(String::valueOf);
                 });
     }
 
@@ -58,8 +59,9 @@ final class SettingsReaders {
         }
         Set<String> read = new HashSet<>(Set.of(SettingsFile.OWN_PID));
         ForeignService.find(context, ComponentStates.RUNTIME)
-                .ifPresent(runtime ->
-                        components(runtime, plugIns()).flatMap(SettingsReaders::pids).forEach(read::add));
+                .ifPresent(runtime -> components(runtime, plugIns())
+                        .flatMap(SettingsReaders::pids)
+                        .forEach(read::add));
         return applied.stream()
                 .filter(pid -> !read.contains(factoryPid(pid)))
                 .map(pid -> "no active plug-in reads the settings " + pid + SettingsFile.SUFFIX

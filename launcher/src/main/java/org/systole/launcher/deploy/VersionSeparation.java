@@ -53,8 +53,10 @@ final class VersionSeparation implements ResolverHook, FindHook, EventListenerHo
 
     boolean areSeparated(Bundle one, Bundle other) {
         return changes.stream()
-                .anyMatch(sides -> (sides.replaced().contains(one) && sides.candidates().contains(other))
-                        || (sides.replaced().contains(other) && sides.candidates().contains(one)));
+                .anyMatch(sides ->
+                        (sides.replaced().contains(one) && sides.candidates().contains(other))
+                                || (sides.replaced().contains(other)
+                                        && sides.candidates().contains(one)));
     }
 
     private boolean isHidden(ServiceReference<?> service, BundleContext from) {

@@ -37,7 +37,8 @@ public final class Loggers implements ILoggerFactory {
 
     /** The levels by the prefix of a logger's name. The empty prefix has the level of all others. */
     public synchronized SortedMap<String, String> levels() {
-        SortedMap<String, String> levels = new TreeMap<>(Map.of("", current.general().name()));
+        SortedMap<String, String> levels =
+                new TreeMap<>(Map.of("", current.general().name()));
         current.byPrefix().forEach((prefix, level) -> levels.put(prefix, level.name()));
         return levels;
     }

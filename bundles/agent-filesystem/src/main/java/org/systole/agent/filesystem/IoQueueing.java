@@ -34,7 +34,8 @@ record IoQueueing(Call call) {
         if (table.timedOut()) {
             return Optional.empty(); // the next check asks again
         }
-        String subject = "the multipath device " + name + " of " + call.settings().resource();
+        String subject =
+                "the multipath device " + name + " of " + call.settings().resource();
         if (!table.ok()) {
             return Optional.of("cannot tell whether " + subject + " queues I/O: " + table.summary()
                     + (table.notStarted() ? "; install dmsetup" : ""));
@@ -42,11 +43,16 @@ record IoQueueing(Call call) {
         boolean queues = table.out().contains(" queue_if_no_path");
         // Only multipathd ends the queueing, after the number of path checks that it shows as "12 chk".
         Matcher limit = Pattern.compile("(?m)^" + Pattern.quote(name) + " +([0-9]{1,9}) chk")
-                .matcher(queues ? run("multipathd", "show", "maps", "raw", "format", "%d %Q").out() : "");
+                .matcher(
+                        queues
+                                ? run("multipathd", "show", "maps", "raw", "format", "%d %Q")
+                                        .out()
+                                : "");
         if (queues && !limit.find()) {
             return Optional.empty();
         }
-        Matcher polling = POLLING_INTERVAL.matcher(run("multipathd", "show", "config").out());
+        Matcher polling =
+                POLLING_INTERVAL.matcher(run("multipathd", "show", "config").out());
         long interval = polling.find() ? Long.parseLong(polling.group(1)) : DEFAULT_POLLING_SECONDS;
         long seconds = queues ? Long.parseLong(limit.group(1)) * interval : 0;
         return seconds >= required
@@ -58,6 +64,7 @@ record IoQueueing(Call call) {
     }
 
     private Command.Completed run(String program, String... arguments) throws InterruptedException {
-        return call.run(Command.of(program, arguments), call.endBy().within(LIMIT).left());
+        return call.run(
+                Command.of(program, arguments), call.endBy().within(LIMIT).left());
     }
 }

@@ -44,7 +44,8 @@ class IoQueueingTest {
                 .getParent()
                 .getParent();
         Files.writeString(Files.createDirectory(block.resolve("dm")).resolve("uuid"), "mpath-36001\n");
-        Files.createSymbolicLink(Files.createDirectories(dir.resolve("sys/dev/block")).resolve(number), block);
+        Files.createSymbolicLink(
+                Files.createDirectories(dir.resolve("sys/dev/block")).resolve(number), block);
         Machine machine = new Machine(
                 ProcessTable.local(),
                 () -> MountTable.parse("21 1 8:1 / / rw - ext4 /dev/root rw\n40 21 " + number + " / /san rw - ext4 "

@@ -183,7 +183,9 @@ final class ClientCheck {
                         Command.of(machine.programs().find(program).orElse(program), arguments)
                                 .environment(Map.of("PVFS2TAB_FILE", tab.toString())),
                         deadline.left());
-        if (completed.notStarted() || completed.exit() == CANNOT_LOAD || completed.err().contains("invalid option")) {
+        if (completed.notStarted()
+                || completed.exit() == CANNOT_LOAD
+                || completed.err().contains("invalid option")) {
             throw new Unsuccessful(impossible(completed.summary()));
         }
         return completed;

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.systole.support.InputLimit;
 import org.systole.pvfs2.support.Pvfs2Configuration;
 import org.systole.pvfs2.support.Pvfs2Parser;
 import org.systole.pvfs2.support.Pvfs2Setting;
+import org.systole.support.InputLimit;
 
 /** Finds a server in the configuration of a PVFS2 file system. */
 final class FsConfig {

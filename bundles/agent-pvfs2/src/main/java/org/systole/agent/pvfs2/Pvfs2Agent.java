@@ -25,8 +25,8 @@ import org.systole.api.linux.ProcessId;
 import org.systole.api.linux.ProcessTable.Stat;
 import org.systole.api.process.Command;
 import org.systole.api.process.Deadline;
-import org.systole.support.CommandLines;
 import org.systole.pvfs2.support.Pvfs2Programs;
+import org.systole.support.CommandLines;
 
 /**
  * Keeps one PVFS2 (OrangeFS) server: starts it where its address and its storage are, asks it over its protocol, ends

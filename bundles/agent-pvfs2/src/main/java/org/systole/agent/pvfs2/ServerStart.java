@@ -62,11 +62,14 @@ final class ServerStart {
 
     /** Pauses it at once instead of waiting for a response, which would let its clients write. */
     Result startPaused(Command launch, Settings settings, Deadline deadline) throws InterruptedException {
-        Optional<String> trouble = launch(launch, deadline.earlierBy(deadline.left().dividedBy(5)));
+        Optional<String> trouble =
+                launch(launch, deadline.earlierBy(deadline.left().dividedBy(5)));
         if (trouble.isPresent()) {
             return giveUp(trouble.get(), deadline);
         }
-        Optional<Server> server = pidFile.named().flatMap(finder::at).or(() -> finder.find().stream().findFirst());
+        Optional<Server> server = pidFile.named()
+                .flatMap(finder::at)
+                .or(() -> finder.find().stream().findFirst());
         if (server.isEmpty() || !new ServerPause(machine, settings, server.get().id()).begin()) {
             return giveUp("the server exited during startup" + lastWords(), deadline);
         }

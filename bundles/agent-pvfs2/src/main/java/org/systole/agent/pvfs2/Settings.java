@@ -9,9 +9,9 @@ import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
-import org.systole.support.Booleans;
 import org.systole.pvfs2.support.Pvfs2Configuration;
 import org.systole.pvfs2.support.Pvfs2Programs;
+import org.systole.support.Booleans;
 
 /** The parameters of one resource; empty where the configuration is silent. */
 record Settings(
@@ -82,10 +82,7 @@ record Settings(
                     "5",
                     "the monitor reports degraded when less than this percentage of the storage's file system"
                             + " is free above the reserve; 0 disables the warning"),
-            Parameter.optional(
-                    "fsconfig_version",
-                    "",
-                    "no effect; systole pvfs2 apply of release 0.3.0 has set it"));
+            Parameter.optional("fsconfig_version", "", "no effect; systole pvfs2 apply of release 0.3.0 has set it"));
 
     static Settings of(Request request) {
         SortedMap<String, String> relativePaths = new TreeMap<>(request.parameters());

@@ -63,8 +63,7 @@ final class StorageGuard implements AutoCloseable {
     Result monitor(Request request, FsConfig file, ServerFinder finder, Query query, Steps steps, Deadline deadline)
             throws InterruptedException {
         Duration limit = deadline.left().dividedBy(10);
-        Optional<String> error =
-                errors.check(!onlyLooks(request) && !SynchronousWrites.acceptsCaching(request), limit);
+        Optional<String> error = errors.check(!onlyLooks(request) && !SynchronousWrites.acceptsCaching(request), limit);
         if (error.isPresent()) {
             return steps.failed(risk(error.get()));
         }

@@ -121,7 +121,8 @@ final class SynchronousWrites {
                         deadline.left(),
                         () -> Storage.ownMount(server.data(), machine.mounts().get()))
                 .flatMap(own -> own);
-        return mount.isPresent() && run(Command.of("mount", "-o", "remount,sync", mount.get().point()), deadline);
+        return mount.isPresent()
+                && run(Command.of("mount", "-o", "remount,sync", mount.get().point()), deadline);
     }
 
     private boolean run(Command command, Deadline deadline) throws InterruptedException {

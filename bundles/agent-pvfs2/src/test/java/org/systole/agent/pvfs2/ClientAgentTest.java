@@ -135,7 +135,9 @@ class ClientAgentTest {
     @Test
     void oneFileServesAllChecksUntilItIsDamaged() throws Exception {
         startServers();
-        assertThat(strips()).singleElement().satisfies(strip -> assertThat(strip).hasSize(32));
+        assertThat(strips())
+                .singleElement()
+                .satisfies(strip -> assertThat(strip).hasSize(32));
         Files.writeString(strips().getFirst(), "damaged");
 
         assertThat(monitor().reason()).contains("reads wrong data");

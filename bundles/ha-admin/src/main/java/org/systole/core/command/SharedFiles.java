@@ -1,13 +1,13 @@
 package org.systole.core.command;
 
-import org.systole.core.state.StoredFiles;
-import org.systole.api.model.ResourceId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.model.SharedFileReport;
+import org.systole.core.state.StoredFiles;
 
 /** The stored version and the nodes' copies of files that must be identical. Every call has a time limit. */
 public interface SharedFiles {

@@ -7,10 +7,10 @@ import org.systole.core.state.ClusterState;
 
 /** The problems of one kind of service, from another bundle on the class path. Implementations are thread-safe. */
 public interface StatusExtension {
-    List<StatusExtension> INSTALLED = ServiceLoader.load(StatusExtension.class, StatusExtension.class.getClassLoader())
-            .stream()
-            .map(ServiceLoader.Provider::get)
-            .toList();
+    List<StatusExtension> INSTALLED =
+            ServiceLoader.load(StatusExtension.class, StatusExtension.class.getClassLoader()).stream()
+                    .map(ServiceLoader.Provider::get)
+                    .toList();
 
     /** Is called for every status, so it must be quick and do no I/O. */
     List<Problem> problems(ClusterState state);

@@ -191,8 +191,7 @@ public final class BackupArchive {
     }
 
     static IOException tooLarge(String name) {
-        return new IOException(
-                "with " + name + ", the backup exceeds the limit of 1 GiB; move large files elsewhere");
+        return new IOException("with " + name + ", the backup exceeds the limit of 1 GiB; move large files elsewhere");
     }
 
     static void writeOwnerOnly(Path file, AtomicFile.Content content) throws IOException {

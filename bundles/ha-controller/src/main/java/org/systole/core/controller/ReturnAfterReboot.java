@@ -108,10 +108,11 @@ final class ReturnAfterReboot {
     private List<String> select(ReturningServices returning, Plan plan, TargetChecks checks) {
         NodeId home = new NodeId(returning.node());
         Map<String, NodeId> places = new TreeMap<>();
-        services().forEach(service -> service.primitives()
-                .flatMap(member -> plan.placement().getOrDefault(member.id(), new TreeSet<>()).stream())
-                .findFirst()
-                .ifPresent(place -> places.put(service.id().value(), place)));
+        services()
+                .forEach(service -> service.primitives()
+                        .flatMap(member -> plan.placement().getOrDefault(member.id(), new TreeSet<>()).stream())
+                        .findFirst()
+                        .ifPresent(place -> places.put(service.id().value(), place)));
         Map<NodeId, Integer> load = new TreeMap<>(Map.of(home, 0));
         places.values().forEach(place -> load.merge(place, 1, Integer::sum));
         Set<ResourceId> unfit = checks.findings().stream()

@@ -54,7 +54,8 @@ public final class CompositeProblems {
             List<Check> checks = checks(report, service);
             if (outage.isPresent()) {
                 found.add(down(outage.get()));
-            } else if (!checks.isEmpty() && checks.stream().allMatch(check -> check.result().isEmpty())) {
+            } else if (!checks.isEmpty()
+                    && checks.stream().allMatch(check -> check.result().isEmpty())) {
                 found.add(ProblemCode.RESOURCE_CHANGING
                         .of(service.id(), service.id() + " is being checked")
                         .withRemedy("Wait for the result of its monitor."));

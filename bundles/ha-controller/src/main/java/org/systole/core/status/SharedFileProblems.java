@@ -1,10 +1,10 @@
 package org.systole.core.status;
 
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -54,7 +54,8 @@ public final class SharedFileProblems {
     }
 
     /** The reports with the version that a start on each node would find. */
-    static SortedMap<String, SharedFileReport> atStart(SortedMap<String, SharedFileReport> nodes, Optional<String> stored) {
+    static SortedMap<String, SharedFileReport> atStart(
+            SortedMap<String, SharedFileReport> nodes, Optional<String> stored) {
         SortedMap<String, SharedFileReport> replaced = new TreeMap<>(nodes);
         stored.ifPresent(version -> replaced.replaceAll((_, report) ->
                 report.installed().equals(SharedFileReport.UNKNOWN) ? report : report.withInstalled(version)));
@@ -91,7 +92,10 @@ public final class SharedFileProblems {
         List<String> failed = needing(report -> report.installed().equals(SharedFileReport.UNKNOWN));
         if (!failed.isEmpty()) {
             found.add(ProblemCode.SHARED_FILE
-                    .of(file, file + " cannot be read or replaced on " + list(failed) + ", so a failover to there would fail")
+                    .of(
+                            file,
+                            file + " cannot be read or replaced on " + list(failed)
+                                    + ", so a failover to there would fail")
                     .withRemedy("Make it a regular file that root can write; that node's log names the cause."));
         }
         if (resourcesByVersion.size() == 1 && !resourcesByVersion.containsKey(stored)) {
@@ -101,7 +105,8 @@ public final class SharedFileProblems {
                             + " failover would mix versions");
         }
         List<String> edited = nodes.keySet().stream()
-                .filter(node -> nodes.get(node).isReadable() && !nodes.get(node).installed().equals(stored))
+                .filter(node -> nodes.get(node).isReadable()
+                        && !nodes.get(node).installed().equals(stored))
                 .toList();
         if (!edited.isEmpty()) {
             found.add(ProblemCode.SHARED_FILE

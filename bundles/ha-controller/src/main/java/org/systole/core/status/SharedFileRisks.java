@@ -24,7 +24,8 @@ final class SharedFileRisks {
 
     SharedFileRisks(ClusterState state) {
         files = SharedFileProblems.reports(state);
-        files.replaceAll((file, nodes) -> SharedFileProblems.atStart(nodes, SharedFileProblems.storedVersion(state, file)));
+        files.replaceAll(
+                (file, nodes) -> SharedFileProblems.atStart(nodes, SharedFileProblems.storedVersion(state, file)));
         files.entrySet()
                 .removeIf(file -> SharedFileProblems.of(file.getKey(), file.getValue(), Optional.empty())
                         .isEmpty());

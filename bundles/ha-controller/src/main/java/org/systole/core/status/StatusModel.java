@@ -243,7 +243,8 @@ public final class StatusModel {
 
     /** Whether this is a composite service that is down, although its checks may run. */
     public boolean isDown(String service) {
-        return live.filter(readiness -> readiness.state().view().composites().ids().contains(service))
+        return live.filter(
+                        readiness -> readiness.state().view().composites().ids().contains(service))
                 .flatMap(_ -> input.outages().service(service))
                 .flatMap(ServiceOutages::openOutage)
                 .isPresent();

@@ -1,7 +1,5 @@
 package org.systole.core.node;
 
-import org.systole.core.node.file.SharedFileInstaller;
-import org.systole.core.node.file.SharedFileGuard;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +18,8 @@ import org.systole.core.executor.OperationLedger;
 import org.systole.core.executor.OperationRunner;
 import org.systole.core.executor.SignsOfLife;
 import org.systole.core.fencing.FencingWorker;
+import org.systole.core.node.file.SharedFileGuard;
+import org.systole.core.node.file.SharedFileInstaller;
 import org.systole.core.node.operation.ClaimGuard;
 import org.systole.core.node.operation.LocalOperations;
 import org.systole.core.node.plugin.RolloutActivity;

@@ -1,6 +1,5 @@
 package org.systole.core.node;
 
-import org.systole.core.status.SharedFileProblems;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +74,7 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.machine.BackupState;
+import org.systole.core.status.SharedFileProblems;
 
 /** One node, put together: the controller with its loop, and every edge it needs. */
 public final class RunningNode implements ClusterAccess, AutoCloseable {
@@ -156,7 +156,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.outliving = services.add(new Outliving(self, settings.nodes(), this::now, dispatch, link));
         this.reports =
                 services.add(new ReportRounds(self, dispatch, LiveFacts.folder(settings, this::now, this::snapshot)));
-        LocalSharedFiles localFiles = services.add(new LocalSharedFiles(this::now, plugIns.agents(), plugIns.sharedFiles(), requests::submit));
+        LocalSharedFiles localFiles = services.add(
+                new LocalSharedFiles(this::now, plugIns.agents(), plugIns.sharedFiles(), requests::submit));
         this.sharedFiles = services.add(new SharedFileTransfer(self, localFiles, dispatch::ask));
         if (!settings.isWorker()) {
             services.add(new SharedFileAdoption(this::now, localFiles, sharedFiles, requests::submit));

@@ -53,8 +53,8 @@ final class ListenerThread implements AutoCloseable {
         }
         List<ClusterChange> changes = (hadQuorum ? events.advance(view) : events.catchUp(view))
                 .stream()
-                .map(event -> new ClusterChange(event.type(), event.object(), event.message()))
-                .toList();
+                        .map(event -> new ClusterChange(event.type(), event.object(), event.message()))
+                        .toList();
         boolean differs = !changes.isEmpty() || !status.equals(lastStatus);
         hadQuorum |= view.quorate();
         lastView = view;

@@ -64,7 +64,9 @@ final class ClientSocket extends Socket {
     }
 
     Optional<Subscriber> subscriber() {
-        return subscribes && !clientAddress().equals(getLocalAddress()) && !clientAddress().isLoopbackAddress()
+        return subscribes
+                        && !clientAddress().equals(getLocalAddress())
+                        && !clientAddress().isLoopbackAddress()
                 ? Optional.of(new Subscriber(getLocalAddress(), new InetSocketAddress(clientAddress(), getPort())))
                 : Optional.empty();
     }

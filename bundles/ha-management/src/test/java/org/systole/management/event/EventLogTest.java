@@ -112,6 +112,8 @@ class EventLogTest {
         }
 
         assertThat(log.last()).isEqualTo(cursor + EventLog.STEP - 1);
-        assertThat(types(log.since(cursor))).hasSize(EventLog.MAX_LOCAL_EVENTS + 1).startsWith("events.missed");
+        assertThat(types(log.since(cursor)))
+                .hasSize(EventLog.MAX_LOCAL_EVENTS + 1)
+                .startsWith("events.missed");
     }
 }

@@ -60,7 +60,8 @@ class ClusterListenersTest {
         List.of("OFFLINE", "online", "OFFLINE").forEach(state -> node2(state, good));
 
         assertThat(good).containsExactly("[]", LOST, ONLINE, LOST);
-        await().untilAsserted(() -> assertThat(throwing).startsWith("[]").last().asString().endsWith("lost node2]"));
+        await().untilAsserted(() ->
+                assertThat(throwing).startsWith("[]").last().asString().endsWith("lost node2]"));
         assertThat(slow).containsExactly("[]");
         release.countDown();
         await().untilAsserted(() -> assertThat(slow)

@@ -1,6 +1,5 @@
 package org.systole.core.model;
 
-import org.systole.support.CommandLines;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.systole.support.CommandLines;
 
 /**
  * What one node has of a file that must be identical on all nodes. A version is a digest of the content.

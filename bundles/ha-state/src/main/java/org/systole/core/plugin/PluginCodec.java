@@ -109,7 +109,8 @@ public final class PluginCodec {
     }
 
     private static Element write(Rollout r) {
-        Element e = Element.of("rollout", "id", r.id(), "name", r.set().targets().firstKey())
+        Element e = Element.of(
+                        "rollout", "id", r.id(), "name", r.set().targets().firstKey())
                 .with("turn", String.valueOf(r.turn().number()))
                 .with("node", r.turn().node().value())
                 .with("activating", String.valueOf(r.turn().activating()))

@@ -132,7 +132,8 @@ public final class RolloutRules {
             // Only the latest removal can be undone, so that the jars of removed plug-ins do not accumulate.
             installed.values().removeIf(other -> other.current().isEmpty());
         }
-        Optional<String> set = Optional.of(rollout.id()).filter(_ -> !rollout.set().isSingle());
+        Optional<String> set =
+                Optional.of(rollout.id()).filter(_ -> !rollout.set().isSingle());
         rollout.set().targets().forEach((name, target) -> {
             if (!plugins.current(name).equals(target)) {
                 installed.put(name, new ClusterPlugins.Installed(target, plugins.current(name), set));

@@ -1,6 +1,5 @@
 package org.systole.core.request;
 
-import org.systole.core.state.FileUpdate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
 import org.systole.core.plugin.PluginSet;
+import org.systole.core.state.FileUpdate;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LoginUpdate;
 

@@ -1,6 +1,5 @@
 package org.systole.core.request;
 
-import org.systole.core.state.FileUpdate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -31,6 +30,7 @@ import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.model.Role;
+import org.systole.core.state.FileUpdate;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LoginUpdate;
 
@@ -147,7 +147,9 @@ class RightsTest {
         assertThat(may(OUTSIDER, CIB, verb)).isFalse();
 
         assertThat(may(ANA, with("<acl_permission id='w' kind='write' xpath='/cib'/>"), verb))
-                .isEqualTo(!(verb instanceof Verb.ChangePlugin || verb instanceof Verb.StoreFile || verb instanceof Verb.UpdateLogin));
+                .isEqualTo(!(verb instanceof Verb.ChangePlugin
+                        || verb instanceof Verb.StoreFile
+                        || verb instanceof Verb.UpdateLogin));
         assertThat(may(ANA, with("<acl_permission id='w' kind='read' xpath='/cib'/>"), verb))
                 .isFalse();
         assertThat(may(ANA, with(""), verb)).isFalse();

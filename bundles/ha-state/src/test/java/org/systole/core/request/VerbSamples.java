@@ -1,6 +1,5 @@
 package org.systole.core.request;
 
-import org.systole.core.state.FileUpdate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -20,6 +19,7 @@ import org.systole.cib.change.TicketChange;
 import org.systole.core.model.Role;
 import org.systole.core.plugin.PluginJar;
 import org.systole.core.plugin.PluginSet;
+import org.systole.core.state.FileUpdate;
 import org.systole.core.state.LoginUpdate;
 
 /** A sample of each request type. Optional fields are set, so that a codec that drops one fails its test. */

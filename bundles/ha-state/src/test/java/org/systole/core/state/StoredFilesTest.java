@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.systole.api.model.ResourceId;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.model.SharedFileReport;
 import org.systole.core.state.codec.EntryCodec;
 import org.systole.core.state.codec.StateCodec;
@@ -34,15 +34,18 @@ class StoredFilesTest {
 
         StoredFile file = files.of("/f").orElseThrow();
         assertThat(file.versions()).extracting(StoredFile.Version::number).containsExactly(7L, 6L, 5L, 4L, 3L);
-        assertThat(file.knows(SharedFileReport.version("text1".getBytes(UTF_8)))).isTrue();
-        assertThat(file.knows(SharedFileReport.version("an edit".getBytes(UTF_8)))).isFalse();
+        assertThat(file.knows(SharedFileReport.version("text1".getBytes(UTF_8))))
+                .isTrue();
+        assertThat(file.knows(SharedFileReport.version("an edit".getBytes(UTF_8))))
+                .isFalse();
     }
 
     @Test
     void refusesAnUpdateOfAnotherRevision() {
         store("/f", "first", A);
 
-        assertThat(files.refusal(FileUpdate.of("/f", 0, new byte[0], List.of(A)))).isPresent();
+        assertThat(files.refusal(FileUpdate.of("/f", 0, new byte[0], List.of(A))))
+                .isPresent();
     }
 
     @Test

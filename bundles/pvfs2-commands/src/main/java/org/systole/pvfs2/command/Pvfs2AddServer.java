@@ -1,19 +1,19 @@
 package org.systole.pvfs2.command;
 
-import org.systole.pvfs2.command.file.Pvfs2Server;
-import java.util.Optional;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.systole.core.command.ExitCode;
-import org.systole.pvfs2.command.file.Pvfs2File;
-import org.systole.pvfs2.command.file.Pvfs2NewServer;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.syntax.SubcommandTable;
 import org.systole.core.command.words.UsageError;
+import org.systole.pvfs2.command.file.Pvfs2File;
+import org.systole.pvfs2.command.file.Pvfs2NewServer;
+import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.pvfs2.support.Pvfs2Configuration;
 import org.systole.pvfs2.support.Pvfs2Configuration.Endpoint;
 
@@ -70,7 +70,9 @@ public record Pvfs2AddServer(Session session, SubcommandTable table) {
                 .sharedFiles()
                 .flatMap(files -> files.stored().of(path))
                 .flatMap(file -> file.current().content());
-        return stored.isPresent() ? new Pvfs2File(path, stored.get()) : Pvfs2File.ofOperand(session.terminal(), operand);
+        return stored.isPresent()
+                ? new Pvfs2File(path, stored.get())
+                : Pvfs2File.ofOperand(session.terminal(), operand);
     }
 
     /** The disk for file data, and then any for metadata. */

@@ -1,23 +1,23 @@
 package org.systole.pvfs2.command;
 
-import org.systole.core.command.file.ResourceStarts;
-import org.systole.core.command.file.FileRollout;
-import org.systole.core.command.file.FileCopies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.cib.view.Configuration;
-import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.SharedFiles;
-import org.systole.pvfs2.command.file.Pvfs2File;
-import org.systole.pvfs2.command.file.Pvfs2FileChange;
+import org.systole.core.command.file.FileCopies;
+import org.systole.core.command.file.FileRollout;
+import org.systole.core.command.file.ResourceStarts;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
-import org.systole.support.CommandLines;
+import org.systole.pvfs2.command.file.Pvfs2File;
+import org.systole.pvfs2.command.file.Pvfs2FileChange;
+import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.pvfs2.support.Pvfs2Setting;
+import org.systole.support.CommandLines;
 
 /** {@code systole pvfs2 apply}: makes all nodes and servers use this node's version of a configuration file. */
 public record Pvfs2Apply(Session session) {

@@ -7,16 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Finding;
+import org.systole.core.command.configuration.ObjectCommand;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.syntax.CommandExtension;
+import org.systole.core.command.syntax.SubcommandTable;
+import org.systole.core.command.words.Option;
 import org.systole.pvfs2.command.file.Pvfs2FileFindings;
 import org.systole.pvfs2.command.file.Pvfs2Installation;
 import org.systole.pvfs2.command.file.Pvfs2ParameterFindings;
 import org.systole.pvfs2.command.file.Pvfs2Services;
 import org.systole.pvfs2.command.file.Pvfs2StartCheck;
-import org.systole.core.command.configuration.ObjectCommand;
-import org.systole.core.command.syntax.SubcommandTable;
-import org.systole.core.command.words.Option;
 
 /** Declares {@code systole pvfs2}, and adds the findings about PVFS2 servers to {@code systole verify}. */
 public final class Pvfs2Commands implements CommandExtension {

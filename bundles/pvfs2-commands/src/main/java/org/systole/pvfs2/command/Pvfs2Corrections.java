@@ -1,16 +1,16 @@
 package org.systole.pvfs2.command;
 
-import org.systole.core.command.file.ResourceStarts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.systole.cib.view.Configuration;
-import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.core.command.ExitCode;
-import org.systole.pvfs2.command.Pvfs2Layout.Disk;
+import org.systole.core.command.file.ResourceStarts;
 import org.systole.core.command.session.Refusal;
+import org.systole.pvfs2.command.Pvfs2Layout.Disk;
+import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.support.CommandLines;
 
 /**

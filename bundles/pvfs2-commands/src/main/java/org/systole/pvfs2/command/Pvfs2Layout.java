@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
-import org.systole.support.CommandLines;
+import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.pvfs2.support.Pvfs2Configuration;
 import org.systole.pvfs2.support.Pvfs2Setting;
+import org.systole.support.CommandLines;
 
 /** Derives the resources of PVFS2 servers from the file system's configuration. */
 final class Pvfs2Layout {

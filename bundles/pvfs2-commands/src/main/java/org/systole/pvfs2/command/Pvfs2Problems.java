@@ -44,9 +44,11 @@ public final class Pvfs2Problems implements StatusExtension {
     private List<String> aliases(String path, StoredFile.Version version) {
         return version.base64().isEmpty()
                 ? List.of()
-                : parsed.compute(path, (_, known) -> known != null && known.digest().equals(version.digest())
-                                ? known
-                                : parse(path, version))
+                : parsed.compute(
+                                path,
+                                (_, known) -> known != null && known.digest().equals(version.digest())
+                                        ? known
+                                        : parse(path, version))
                         .names();
     }
 

@@ -6,12 +6,12 @@ import org.systole.cib.Element;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.view.Configuration;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.Session;
 import org.systole.pvfs2.command.file.Pvfs2File;
 import org.systole.pvfs2.command.file.Pvfs2FileChange;
 import org.systole.pvfs2.command.file.Pvfs2FileCheck;
 import org.systole.pvfs2.command.file.RetryBudget;
-import org.systole.core.command.session.Refusal;
-import org.systole.core.command.session.Session;
 
 /** The checks that a PVFS2 configuration file must pass before servers get it. {@code --force} makes them warnings. */
 record Pvfs2Review(Session session, Pvfs2File file) {

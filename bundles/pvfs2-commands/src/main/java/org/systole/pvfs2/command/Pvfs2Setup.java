@@ -1,6 +1,5 @@
 package org.systole.pvfs2.command;
 
-import org.systole.core.command.file.ResourceStarts;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -15,16 +14,14 @@ import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Verifier;
 import org.systole.cib.view.Configuration;
-import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.cib.view.WorkerDeclarations;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.administration.NodeRole;
 import org.systole.core.command.check.ProposedChange;
 import org.systole.core.command.configuration.BatchCommand;
+import org.systole.core.command.file.ResourceStarts;
 import org.systole.core.command.operation.ConfigurationEdit;
 import org.systole.core.command.operation.DraftSubmitter;
-import org.systole.pvfs2.command.file.Pvfs2File;
-import org.systole.pvfs2.command.file.Pvfs2Services;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -33,6 +30,9 @@ import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.request.Verb;
+import org.systole.pvfs2.command.file.Pvfs2File;
+import org.systole.pvfs2.command.file.Pvfs2Server;
+import org.systole.pvfs2.command.file.Pvfs2Services;
 import org.systole.support.CommandLines;
 
 /** {@code systole pvfs2 setup}: creates a group for each server of a file system, and its service, in one change. */

@@ -1,26 +1,26 @@
 package org.systole.pvfs2.command;
 
-import org.systole.core.command.operation.DraftSubmitter;
-import org.systole.api.model.ResourceId;
-import org.systole.core.command.file.ResourceStarts;
-import org.systole.core.command.file.FileRollout;
-import org.systole.core.command.file.FileCopies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
-import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.SharedFiles;
-import org.systole.pvfs2.command.file.Pvfs2File;
-import org.systole.pvfs2.command.file.Pvfs2FileChange;
+import org.systole.core.command.file.FileCopies;
+import org.systole.core.command.file.FileRollout;
+import org.systole.core.command.file.ResourceStarts;
+import org.systole.core.command.operation.DraftSubmitter;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.pvfs2.command.file.Pvfs2File;
+import org.systole.pvfs2.command.file.Pvfs2FileChange;
+import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.support.CommandLines;
 
 /**
@@ -57,11 +57,11 @@ final class Pvfs2SetupRollout {
                 .map(ResourceId::new)
                 .toList();
         this.addsServers = all.size() > existing.size()
-                        || (!awaited().isEmpty() && running.isEmpty())
-                        || running.stream()
-                                .anyMatch(version -> !new Pvfs2FileChange(version, file)
-                                        .addedAliases()
-                                        .isEmpty());
+                || (!awaited().isEmpty() && running.isEmpty())
+                || running.stream()
+                        .anyMatch(version -> !new Pvfs2FileChange(version, file)
+                                .addedAliases()
+                                .isEmpty());
     }
 
     /** Empty if the command works on a file instead of a cluster. */
@@ -124,7 +124,8 @@ final class Pvfs2SetupRollout {
             if (isCertain && addsServers && !session.isDryRun() && rollout.withdraw()) {
                 throw new Refusal(
                         e.code(),
-                        e.getMessage() + "\nThe other servers keep the previous version of the file. To withdraw the new"
+                        e.getMessage()
+                                + "\nThe other servers keep the previous version of the file. To withdraw the new"
                                 + " server instead, delete its group, and this node's file.");
             }
             throw e;

@@ -2,9 +2,9 @@ package org.systole.pvfs2.command;
 
 import java.util.List;
 import org.systole.cib.view.Configuration;
-import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.pvfs2.command.file.Pvfs2Server;
 
 /** PVFS2 servers that may initialize an empty disk. After their first start, that can only hide a lost or wrong one. */
 final class StorageCreationProblems {

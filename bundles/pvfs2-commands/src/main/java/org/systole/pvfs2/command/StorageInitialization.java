@@ -1,17 +1,17 @@
 package org.systole.pvfs2.command;
 
-import org.systole.core.command.file.ResourceStarts;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.systole.cib.view.Configuration;
-import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.edit.NameValueSets;
+import org.systole.core.command.file.ResourceStarts;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.support.CommandLines;
 
 /** Waits for the first start of a file system's new servers, and then withdraws their permission to create storage. */

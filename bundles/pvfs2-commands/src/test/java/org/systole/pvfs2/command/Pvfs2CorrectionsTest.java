@@ -8,9 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Xml;
 import org.systole.cib.view.Configuration;
-import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.pvfs2.command.Pvfs2Layout.Disk;
-import org.systole.core.status.StorageCreationProblems;
+import org.systole.pvfs2.command.file.Pvfs2Server;
 
 class Pvfs2CorrectionsTest {
     private static final String CIB = """

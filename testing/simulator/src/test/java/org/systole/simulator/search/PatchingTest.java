@@ -30,7 +30,9 @@ class PatchingTest {
     private static String service(String id, String preferred) {
         return "configure resource create " + id + " ocf:sim:Service op monitor interval=4s"
                 + " meta resource-stickiness=200\n"
-                + (preferred.isEmpty() ? "" : "configure constraint location " + id + " prefers " + preferred + "=100\n");
+                + (preferred.isEmpty()
+                        ? ""
+                        : "configure constraint location " + id + " prefers " + preferred + "=100\n");
     }
 
     private static String reboots(String numbers) {
@@ -66,7 +68,9 @@ class PatchingTest {
 
     @Test
     void nodesThatPatchAtOnceAwaitTheReturnOfServicesWithoutAPreference() {
-        play(service("a", "") + service("b", "") + service("c", "")
+        play(service("a", "")
+                + service("b", "")
+                + service("c", "")
                 + reboots("123").replaceAll("\nidle:", "\nthen +1000ms:"));
 
         assertThat(places.values()).containsExactlyInAnyOrder("node1", "node2", "node3");
@@ -89,7 +93,10 @@ class PatchingTest {
 
     @Test
     void servicesThatSharedANodeWithoutAPreferenceMoveOnce() {
-        play("abcdef".chars().mapToObj(id -> service(Character.toString(id), "")).collect(Collectors.joining())
+        play("abcdef"
+                        .chars()
+                        .mapToObj(id -> service(Character.toString(id), ""))
+                        .collect(Collectors.joining())
                 + reboots("1"));
 
         assertThat(places.values()).doesNotContain("node1");

@@ -53,7 +53,8 @@ final class FileSystemOutages {
                         .max()
                         .orElseThrow()
                 / 1e9;
-        double outage = recorded().stream().skip(known).mapToLong(Long::longValue).sum() / 1e3;
+        double outage =
+                recorded().stream().skip(known).mapToLong(Long::longValue).sum() / 1e3;
         String kind = cutsPower ? "power cut: " : "move: ";
         figures.add(kind + "recorded outage (s)", outage);
         figures.add(kind + "stall of the client (s)", stall);
@@ -81,7 +82,8 @@ final class FileSystemOutages {
     }
 
     private void awaitHealthy() throws InterruptedException {
-        PowerCuts.require("the cluster is HEALTHY", () -> systole("status").output().contains("HEALTHY"));
+        PowerCuts.require(
+                "the cluster is HEALTHY", () -> systole("status").output().contains("HEALTHY"));
     }
 
     private Programs.Ended systole(String arguments) {

@@ -70,7 +70,8 @@ public final class LogLevelCommand {
     }
 
     private static ExitCode set(Session session, LogLevels levels, String prefix, String level) throws Refusal {
-        String subject = "The log level of " + name(prefix) + " on " + session.snapshot().self();
+        String subject =
+                "The log level of " + name(prefix) + " on " + session.snapshot().self();
         session.effect().announce(List.of("log level " + name(prefix) + " " + level));
         session.data("changed", true);
         addData(session, Map.of(prefix, level));

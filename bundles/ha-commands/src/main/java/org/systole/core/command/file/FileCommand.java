@@ -1,9 +1,9 @@
 package org.systole.core.command.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.systole.core.command.words.Subcommand.Access.ADMINISTRATOR;
 import static org.systole.core.command.words.Subcommand.change;
 import static org.systole.core.command.words.Subcommand.query;
-import static org.systole.core.command.words.Subcommand.Access.ADMINISTRATOR;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,7 +33,11 @@ public record FileCommand(Session session) {
                 query("file show FILE [VERSION]", "print a stored version of a shared file", ADMINISTRATOR),
                 s -> new FileCommand(s).show());
         table.add(
-                change("file apply FILE", "make all nodes use this node's shared file", ADMINISTRATOR, ObjectCommand.FORCE)
+                change(
+                                "file apply FILE",
+                                "make all nodes use this node's shared file",
+                                ADMINISTRATOR,
+                                ObjectCommand.FORCE)
                         .withDetails("""
     Stores FILE in the cluster, and restarts the resources that are running with another version at once. If one does
     not start, the previous version is restored.
@@ -42,16 +46,23 @@ public record FileCommand(Session session) {
     }
 
     private ExitCode list() throws Refusal {
-        List<Map.Entry<String, StoredFile.Version>> rows = FileCopies.require(session).stored().all().entrySet().stream()
-                .flatMap(file -> file.getValue().versions().stream().map(version -> Map.entry(file.getKey(), version)))
-                .toList();
+        List<Map.Entry<String, StoredFile.Version>> rows =
+                FileCopies.require(session).stored().all().entrySet().stream()
+                        .flatMap(file ->
+                                file.getValue().versions().stream().map(version -> Map.entry(file.getKey(), version)))
+                        .toList();
         session.data(
                 "versions",
                 rows,
                 "file version time origin",
-                row -> List.of(row.getKey(), row.getValue().number(), time(row.getValue()), row.getValue().origin()));
-        rows.forEach(row -> session.println(row.getKey() + "  version " + row.getValue().number() + "  "
-                + time(row.getValue()) + "  from " + row.getValue().origin()));
+                row -> List.of(
+                        row.getKey(),
+                        row.getValue().number(),
+                        time(row.getValue()),
+                        row.getValue().origin()));
+        rows.forEach(row ->
+                session.println(row.getKey() + "  version " + row.getValue().number() + "  " + time(row.getValue())
+                        + "  from " + row.getValue().origin()));
         if (rows.isEmpty()) {
             session.remark("The cluster stores no shared file.");
         }
@@ -67,11 +78,13 @@ public record FileCommand(Session session) {
         Optional<String> number = session.words().operands().stream().skip(3).findFirst();
         byte[] content = FileCopies.require(session).stored().of(path).stream()
                 .flatMap(file -> file.versions().stream())
-                .filter(version -> number.map(String.valueOf(version.number())::equals).orElse(true))
+                .filter(version ->
+                        number.map(String.valueOf(version.number())::equals).orElse(true))
                 .findFirst()
                 .orElseThrow(() -> new Refusal(
                         ExitCode.NO_SUCH_OBJECT,
-                        "The cluster does not store " + number.map(n -> "version " + n + " of ").orElse("") + path
+                        "The cluster does not store "
+                                + number.map(n -> "version " + n + " of ").orElse("") + path
                                 + "; see systole file list."))
                 .content()
                 .orElseThrow(() -> new Refusal(
@@ -88,7 +101,8 @@ public record FileCommand(Session session) {
         if (files.readers(path).isEmpty()) {
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,
-                    "No agent on this node declares " + path + " as the shared file of a resource; see systole file list.");
+                    "No agent on this node declares " + path
+                            + " as the shared file of a resource; see systole file list.");
         }
         FileCopies copies = new FileCopies(session, files, path);
         Optional<String> own = copies.applyCommand().filter(command -> !command.startsWith("systole file "));
@@ -110,7 +124,11 @@ public record FileCommand(Session session) {
         rollout.requirePossible();
         boolean applied = rollout.apply();
         return rollout.finish(new ResourceStarts(session)
-                        .retryWith(path, files.readers(path).stream().map(ResourceId::value).toList())
+                        .retryWith(
+                                path,
+                                files.readers(path).stream()
+                                        .map(ResourceId::value)
+                                        .toList())
                 || applied);
     }
 

@@ -15,9 +15,9 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.model.SharedFileReport;
 import org.systole.core.state.StoredFile;
-import org.systole.core.model.NodeRanges;
 
 /** The versions of a shared file in the cluster, on the nodes that are up and in running resources, at one moment. */
 public final class FileCopies {
@@ -43,7 +43,8 @@ public final class FileCopies {
     public static SharedFiles require(Session session) throws Refusal {
         if (!session.terminal().caller().administrator()) {
             throw new Refusal(
-                    ExitCode.NOT_ALLOWED, "Permission denied: only an administrator may read or replace a shared file.");
+                    ExitCode.NOT_ALLOWED,
+                    "Permission denied: only an administrator may read or replace a shared file.");
         }
         return session.cluster()
                 .sharedFiles()
@@ -117,7 +118,8 @@ public final class FileCopies {
         NavigableMap<String, NodeId> holders = new TreeMap<>();
         reports.forEach((node, report) -> report.loaded().values().forEach(loaded -> holders.put(loaded, node)));
         if (holders.isEmpty() && stored.isPresent()) {
-            return stored.map(StoredFile::current)
+            return stored
+                    .map(StoredFile::current)
                     .filter(current -> !current.digest().equals(version))
                     .flatMap(StoredFile.Version::content)
                     .stream()
@@ -133,7 +135,8 @@ public final class FileCopies {
         holders.keySet().removeAll(List.of(version, SharedFileReport.UNKNOWN));
         List<byte[]> contents = new ArrayList<>();
         for (String other : holders.keySet().stream()
-                .sorted(Comparator.comparingInt(digest -> -running(digest::equals).size()))
+                .sorted(Comparator.comparingInt(
+                        digest -> -running(digest::equals).size()))
                 .limit(MAX_VERSIONS)
                 .toList()) {
             NodeId node = holders.get(other);

@@ -13,12 +13,12 @@ import org.systole.core.command.SharedFiles;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
+import org.systole.core.model.NodeRanges;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.SharedFileReport;
 import org.systole.core.request.Verb;
 import org.systole.core.state.FileUpdate;
 import org.systole.core.state.StoredFile;
-import org.systole.core.model.NodeRanges;
 
 /**
  * Makes the cluster use one version of a shared file. Storing it and restarting the resources that run with another

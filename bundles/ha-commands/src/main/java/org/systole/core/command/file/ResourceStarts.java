@@ -1,7 +1,5 @@
 package org.systole.core.command.file;
 
-import org.systole.core.command.ExitCode;
-import org.systole.cib.view.resource.TargetRole;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +14,9 @@ import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.TargetRole;
 import org.systole.core.command.ClusterAccess.Snapshot;
+import org.systole.core.command.ExitCode;
 import org.systole.core.command.check.ProposedChange;
 import org.systole.core.command.edit.Draft;
 import org.systole.core.command.edit.NameValueSets;
@@ -103,7 +103,8 @@ public record ResourceStarts(Session session) {
         Configuration configuration = Configuration.of(now.cib());
         return resources.stream()
                         .limit(MAX_EXPLAINED)
-                        .map(resource -> resource + " did not start: " + cause(now, members(configuration, resource), resource))
+                        .map(resource ->
+                                resource + " did not start: " + cause(now, members(configuration, resource), resource))
                         .collect(Collectors.joining("\n"))
                 + (resources.size() > MAX_EXPLAINED
                         ? "\nFurther resources that did not start: " + (resources.size() - MAX_EXPLAINED)

@@ -37,7 +37,10 @@ record CompositeImpact(Configuration configuration) {
     }
 
     private boolean isEnabled(String service) {
-        return configuration.resource(new ResourceId(service)).orElseThrow().primitives()
+        return configuration
+                .resource(new ResourceId(service))
+                .orElseThrow()
+                .primitives()
                 .anyMatch(check -> check.targetRole() != TargetRole.STOPPED);
     }
 }

@@ -1,7 +1,5 @@
 package org.systole.core.command.forecast;
 
-import org.systole.core.model.SharedFileReport;
-import org.systole.core.state.FileUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +12,10 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.CommandEffect;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.controller.forecast.Scenario;
+import org.systole.core.model.SharedFileReport;
 import org.systole.core.plugin.PluginSet;
 import org.systole.core.request.Verb;
+import org.systole.core.state.FileUpdate;
 
 /**
  * How a dry run presents a request.
@@ -105,7 +105,8 @@ record RequestPreview(String sentence, Optional<Scenario> scenario, List<String>
         String sentence = "The cluster would store this version of " + update.file() + ", and give it to the nodes.";
         return new RequestPreview(
                 sentence,
-                Optional.of(Scenario.NOTHING.with(request)).filter(_ -> !update.restarted().isEmpty()),
+                Optional.of(Scenario.NOTHING.with(request))
+                        .filter(_ -> !update.restarted().isEmpty()),
                 List.of(sentence, SharedFileReport.version(update.content())));
     }
 

@@ -52,7 +52,8 @@ record DrillComposite(String id) {
                 .max()
                 .orElse(0);
         return checks(now).stream()
-                .filter(check -> check.result().filter(line -> line.call() > last).isPresent());
+                .filter(check ->
+                        check.result().filter(line -> line.call() > last).isPresent());
     }
 
     boolean hasVerdict(Snapshot before, Snapshot now) {
@@ -68,7 +69,8 @@ record DrillComposite(String id) {
         }
         return Optional.of(repeated(before, now)
                 .findFirst()
-                .map(check -> "on " + check.node() + ": " + check.result().orElseThrow().reason())
+                .map(check -> "on " + check.node() + ": "
+                        + check.result().orElseThrow().reason())
                 .orElse("it runs on no node"));
     }
 }

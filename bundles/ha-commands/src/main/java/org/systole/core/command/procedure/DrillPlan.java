@@ -208,8 +208,8 @@ record DrillPlan(
             text.append("It also interrupts " + String.join(", ", others)
                     + (fence ? ", and does not move them back itself.\n" : ".\n"));
         }
-        composites.forEach(composite -> text.append("Both ways also interrupt " + composite.id()
-                + ", which must pass its own check after each.\n"));
+        composites.forEach(composite -> text.append(
+                "Both ways also interrupt " + composite.id() + ", which must pass its own check after each.\n"));
         return text.toString();
     }
 

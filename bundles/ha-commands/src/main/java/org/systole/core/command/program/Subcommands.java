@@ -1,7 +1,5 @@
 package org.systole.core.command.program;
 
-import org.systole.core.command.syntax.CommandExtension;
-import org.systole.core.command.file.FileCommand;
 import static org.systole.core.command.words.Subcommand.Access.ADMINISTRATOR;
 import static org.systole.core.command.words.Subcommand.Access.OPERATOR;
 import static org.systole.core.command.words.Subcommand.Access.VIEWER;
@@ -28,6 +26,7 @@ import org.systole.core.command.configuration.BatchCommand;
 import org.systole.core.command.configuration.ConfigurationHistory;
 import org.systole.core.command.configuration.ObjectCommand;
 import org.systole.core.command.configuration.SetAsideCommand;
+import org.systole.core.command.file.FileCommand;
 import org.systole.core.command.forecast.SimulateCommand;
 import org.systole.core.command.forecast.SimulateOptions;
 import org.systole.core.command.monitoring.CibQuery;
@@ -46,6 +45,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.session.Texts;
+import org.systole.core.command.syntax.CommandExtension;
 import org.systole.core.command.syntax.Common;
 import org.systole.core.command.syntax.SubcommandTable;
 import org.systole.core.command.verification.Verification;

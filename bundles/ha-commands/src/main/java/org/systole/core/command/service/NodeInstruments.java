@@ -56,8 +56,9 @@ public final class NodeInstruments implements Instruments {
     @Override
     public Map<String, String> jmxSubscribers() {
         Map<String, String> reports = new TreeMap<>();
-        cluster.attributes().forEach((node, attributes) -> Optional.ofNullable(attributes.get(JMX_SUBSCRIBERS))
-                .ifPresent(report -> reports.put(node.value(), report)));
+        cluster.attributes()
+                .forEach((node, attributes) -> Optional.ofNullable(attributes.get(JMX_SUBSCRIBERS))
+                        .ifPresent(report -> reports.put(node.value(), report)));
         return reports;
     }
 

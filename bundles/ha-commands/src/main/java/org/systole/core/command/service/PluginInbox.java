@@ -82,7 +82,8 @@ final class PluginInbox {
      */
     boolean poll() throws IOException {
         List<Path> interrupted = files(INSTALLING).stream()
-                .map(file -> Path.of(file.toString().substring(0, file.toString().length() - INSTALLING.length())))
+                .map(file ->
+                        Path.of(file.toString().substring(0, file.toString().length() - INSTALLING.length())))
                 .toList();
         if (!interrupted.isEmpty()) {
             reject(

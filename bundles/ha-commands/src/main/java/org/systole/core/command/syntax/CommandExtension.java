@@ -11,10 +11,10 @@ import org.systole.core.command.session.Session;
  * because commands also run without a node. Implementations have no state.
  */
 public interface CommandExtension {
-    List<CommandExtension> INSTALLED = ServiceLoader.load(CommandExtension.class, CommandExtension.class.getClassLoader())
-            .stream()
-            .map(ServiceLoader.Provider::get)
-            .toList();
+    List<CommandExtension> INSTALLED =
+            ServiceLoader.load(CommandExtension.class, CommandExtension.class.getClassLoader()).stream()
+                    .map(ServiceLoader.Provider::get)
+                    .toList();
 
     /** Where a configuration that is verified comes from. */
     enum Origin {

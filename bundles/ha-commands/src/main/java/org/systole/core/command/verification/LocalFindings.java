@@ -1,7 +1,5 @@
 package org.systole.core.command.verification;
 
-import org.systole.core.command.syntax.CommandExtension.Origin;
-import org.systole.core.command.syntax.CommandExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +13,8 @@ import org.systole.cib.load.Loading;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.view.FenceDevices;
 import org.systole.core.command.session.Session;
+import org.systole.core.command.syntax.CommandExtension;
+import org.systole.core.command.syntax.CommandExtension.Origin;
 import org.systole.support.CommandLines;
 
 /** The findings of {@code crm_verify} that depend on this machine's files and programs. */

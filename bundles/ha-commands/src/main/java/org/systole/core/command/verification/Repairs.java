@@ -9,9 +9,8 @@ import org.systole.core.command.session.Session;
 /** The remedies that have no alternative, as the lines of one batch. */
 record Repairs(List<Finding> findings) {
     Repairs {
-        findings = findings.stream()
-                .filter(finding -> !finding.repair().isEmpty())
-                .toList();
+        findings =
+                findings.stream().filter(finding -> !finding.repair().isEmpty()).toList();
     }
 
     boolean isEmpty() {

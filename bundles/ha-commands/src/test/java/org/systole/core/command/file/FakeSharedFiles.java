@@ -1,16 +1,16 @@
 package org.systole.core.command.file;
 
-import org.systole.core.state.FileUpdate;
-import org.systole.core.state.StoredFiles;
-import org.systole.api.model.ResourceId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.model.SharedFileReport;
+import org.systole.core.state.FileUpdate;
+import org.systole.core.state.StoredFiles;
 
 /** Nodes that all lack the file. */
 public record FakeSharedFiles() implements SharedFiles {

@@ -68,7 +68,8 @@ class CompositeCommandsTest {
 
     private static Element withResult(Element element, int exitCode) {
         if (!element.id().startsWith("server2_")
-                || element.children("lrm_rsc_op").noneMatch(line -> line.attribute("operation", "").equals("start"))) {
+                || element.children("lrm_rsc_op")
+                        .noneMatch(line -> line.attribute("operation", "").equals("start"))) {
             return element.mapChildren(child -> withResult(child, exitCode));
         }
         String id = element.id() + "_monitor_7000";
@@ -96,7 +97,8 @@ class CompositeCommandsTest {
         assertThat(whole.hasVerdict(before, passed)).isTrue();
         assertThat(whole.failure(before, passed)).isEmpty();
         for (int exitCode : List.of(1, 190)) {
-            assertThat(whole.hasVerdict(before, afterMonitors(before, exitCode))).isTrue();
+            assertThat(whole.hasVerdict(before, afterMonitors(before, exitCode)))
+                    .isTrue();
             assertThat(whole.failure(before, afterMonitors(before, exitCode))).contains("on node3: no reply");
         }
     }

@@ -2,9 +2,7 @@ package org.systole.core.command.procedure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.program.Typed;
 import org.systole.core.command.session.FakeCluster;

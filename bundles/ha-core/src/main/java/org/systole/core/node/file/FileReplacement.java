@@ -1,14 +1,14 @@
 package org.systole.core.node.file;
 
-import org.systole.core.model.SharedFileReport;
-import java.util.function.Predicate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Arrays;
+import java.util.function.Predicate;
 import org.systole.core.command.SharedFiles;
+import org.systole.core.model.SharedFileReport;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.InputLimit;

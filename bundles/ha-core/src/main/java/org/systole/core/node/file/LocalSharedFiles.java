@@ -1,16 +1,10 @@
 package org.systole.core.node.file;
 
-import org.systole.core.state.StoredFiles;
-import org.systole.core.model.Problem;
-import org.systole.core.command.SharedFiles;
-import org.systole.api.model.ResourceId;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.ArrayList;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,8 +15,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.api.agent.ResourceAgent;
+import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Configuration;
+import org.systole.core.command.SharedFiles;
+import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.model.SharedFileReport;
 import org.systole.core.node.file.SharedFileDeclarations.Use;
@@ -32,6 +31,7 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.registry.Offers;
 import org.systole.core.request.Verb;
 import org.systole.core.state.NodeRecord;
+import org.systole.core.state.StoredFiles;
 import org.systole.core.status.SharedFileProblems;
 import org.systole.support.DaemonThreads;
 
@@ -62,7 +62,11 @@ public final class LocalSharedFiles implements NodeServices.Service {
     private boolean witness;
     private SortedMap<String, String> attributes;
 
-    public LocalSharedFiles(Supplier<NodeSnapshot> now, Offers<ResourceAgent> agents, SharedFileInstaller installer, AgentAttributes.Cluster cluster) {
+    public LocalSharedFiles(
+            Supplier<NodeSnapshot> now,
+            Offers<ResourceAgent> agents,
+            SharedFileInstaller installer,
+            AgentAttributes.Cluster cluster) {
         this.installer = installer;
         this.now = now;
         this.agents = agents;
@@ -125,7 +129,8 @@ public final class LocalSharedFiles implements NodeServices.Service {
             SharedFileReport report = report(file);
             // A node that needs no copy may have one, from which an operator applies changes.
             if (report.isReadable() || (report.needed() && report.installed().equals(SharedFileReport.MISSING))) {
-                report = report.withInstalled(installer.refresh(file, report.installed(), this::stored, snapshot.self()));
+                report = report.withInstalled(
+                        installer.refresh(file, report.installed(), this::stored, snapshot.self()));
             }
             if (report.needed() || !report.loaded().isEmpty()) {
                 wanted.put(SharedFileProblems.ATTRIBUTE + file, report.encode());
@@ -153,8 +158,10 @@ public final class LocalSharedFiles implements NodeServices.Service {
                     return !version.equals(SharedFileReport.MISSING) && !stored.knows(version);
                 })
                 .map(_ -> ProblemCode.SHARED_FILE
-                        .of(saved, snapshot.self() + " has moved an edit of " + file + " to " + saved
-                                + ", to start a resource with the cluster's version")
+                        .of(
+                                saved,
+                                snapshot.self() + " has moved an edit of " + file + " to " + saved
+                                        + ", to start a resource with the cluster's version")
                         .withRemedy("There, delete it, or copy it back and apply it."));
     }
 
@@ -190,7 +197,9 @@ public final class LocalSharedFiles implements NodeServices.Service {
     }
 
     List<Use> readers(Path file) {
-        return usesInScope().filter(use -> use.declaration().file().equals(file)).toList();
+        return usesInScope()
+                .filter(use -> use.declaration().file().equals(file))
+                .toList();
     }
 
     private Stream<Use> usesInScope() {
@@ -209,7 +218,10 @@ public final class LocalSharedFiles implements NodeServices.Service {
         Configuration current = snapshot.state().view();
         SortedMap<String, String> ownAttributes = new TreeMap<>(self(snapshot).attributes());
         ownAttributes.keySet().removeIf(name -> name.startsWith(NodeRecord.PRIVATE));
-        if (agentsChanged.getAndSet(false) || self(snapshot).witness() != witness || current != configuration || !ownAttributes.equals(attributes)) {
+        if (agentsChanged.getAndSet(false)
+                || self(snapshot).witness() != witness
+                || current != configuration
+                || !ownAttributes.equals(attributes)) {
             try {
                 SharedFileDeclarations.Found found = new SharedFileDeclarations(
                                 current, self(snapshot), snapshot.state().evaluationTime(snapshot.time()))

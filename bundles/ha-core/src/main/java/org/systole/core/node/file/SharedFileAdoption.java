@@ -70,7 +70,8 @@ public final class SharedFileAdoption implements NodeServices.Service {
                                             .toList())
                             .superseding(List.of(), known.sparedNode()));
         }
-        Map<String, SharedFileReport> reports = SharedFileProblems.reports(state).get(file);
+        Map<String, SharedFileReport> reports =
+                SharedFileProblems.reports(state).get(file);
         List<String> versions = Stream.ofNullable(reports)
                 .flatMap(nodes -> nodes.values().stream())
                 .flatMap(report -> report.loaded().values().stream())

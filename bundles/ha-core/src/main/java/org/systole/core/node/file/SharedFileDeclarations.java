@@ -104,7 +104,9 @@ final class SharedFileDeclarations {
                             resource.id(),
                             declaration,
                             isInScope,
-                            isInScope && allowed.allowsIfEnabled(resource, self) && !isBelow(declaration.file(), mountPoints))));
+                            isInScope
+                                    && allowed.allowsIfEnabled(resource, self)
+                                    && !isBelow(declaration.file(), mountPoints))));
         }
         return uses;
     }

@@ -31,9 +31,7 @@ public record SharedFileGuard(SharedFileInstaller installer, Supplier<ClusterSta
                 ? declared(shared, request)
                 : Optional.empty();
         Optional<String> failure = file.isPresent() ? install(file.get(), request) : Optional.empty();
-        return failure.isPresent()
-                ? new Result(Status.NOT_INSTALLED, failure.get())
-                : next.run(agent, request, call);
+        return failure.isPresent() ? new Result(Status.NOT_INSTALLED, failure.get()) : next.run(agent, request, call);
     }
 
     private static boolean readsFile(Operation operation) {
@@ -46,7 +44,13 @@ public record SharedFileGuard(SharedFileInstaller installer, Supplier<ClusterSta
     /** {@link SharedFileDeclarations} reports an agent that fails here. Its resources still start. */
     private static Optional<Path> declared(SharedConfiguration agent, Request request) {
         Request validation = new Request(
-                Operation.VALIDATE, request.resource(), request.node(), request.parameters(), request.timeout(), 0, false);
+                Operation.VALIDATE,
+                request.resource(),
+                request.node(),
+                request.parameters(),
+                request.timeout(),
+                0,
+                false);
         try {
             return agent.sharedFile(validation).map(SharedConfiguration.Declaration::file);
         } catch (RuntimeException _) {

@@ -60,7 +60,8 @@ public final class SharedFileInstaller {
         synchronized (copy) {
             return files.get()
                     .of(file.toString())
-                    .filter(stored -> !FileVersions.read(file).equals(stored.current().digest()))
+                    .filter(stored ->
+                            !FileVersions.read(file).equals(stored.current().digest()))
                     .flatMap(stored -> write(file, stored, copy));
         }
     }

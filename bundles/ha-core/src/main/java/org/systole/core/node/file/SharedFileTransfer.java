@@ -1,7 +1,5 @@
 package org.systole.core.node.file;
 
-import org.systole.core.state.StoredFiles;
-import org.systole.api.model.ResourceId;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -19,10 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.api.model.ResourceId;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.model.SharedFileReport;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.service.NodeServices;
+import org.systole.core.state.StoredFiles;
 import org.systole.support.InputLimit;
 
 /** Asks other nodes which versions of a shared file they and their resources have, and fetches such a version. */

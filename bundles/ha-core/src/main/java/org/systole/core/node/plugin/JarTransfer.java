@@ -205,9 +205,8 @@ final class JarTransfer implements AutoCloseable {
                 all = all.thenCompose(
                         _ -> node.equals(self) ? answer(self, request) : peers.ask(node, request, FETCH_TIMEOUT));
             }
-            CompletableFuture<?> _ = all
-                    .handle((done, failure) -> replies.add(
-                            new Reply(node, Optional.ofNullable(failure).map(Dispatch::messageOf))));
+            CompletableFuture<?> _ = all.handle((done, failure) ->
+                    replies.add(new Reply(node, Optional.ofNullable(failure).map(Dispatch::messageOf))));
         }
         List<NodeId> holders = new ArrayList<>();
         List<String> failures = new ArrayList<>();

@@ -120,7 +120,8 @@ final class PluginReconciler {
                 .isPresent();
         if (!executed) {
             lastResult = execute(
-                    rollout, rollout.isRollingBack() ? wanted.current(rollout.set().names()) : rollout.set());
+                    rollout,
+                    rollout.isRollingBack() ? wanted.current(rollout.set().names()) : rollout.set());
         }
         if (lastResult.isPresent()) {
             publish(wanted, incarnation); // first, so that the list is complete when the rollout ends
@@ -143,10 +144,8 @@ final class PluginReconciler {
         if (!proposals.submit(progress(rollout, PluginChange.Step.ACTIVATING, ""))) {
             return Optional.empty();
         }
-        NodePlugins.Outcome outcome = apply(
-                set,
-                files,
-                rollout.turn().activating() ? JarActivator.Retry.NEVER : JarActivator.Retry.ALWAYS);
+        NodePlugins.Outcome outcome =
+                apply(set, files, rollout.turn().activating() ? JarActivator.Retry.NEVER : JarActivator.Retry.ALWAYS);
         return Optional.of(
                 outcome.succeeded()
                         ? progress(rollout, PluginChange.Step.SUCCEEDED, "")
@@ -234,7 +233,8 @@ final class PluginReconciler {
             List<NodePlugins.Plugin> present = launcher.list();
             if (outcome.succeeded()
                     && set.names().stream()
-                            .allMatch(name -> matches(present, name, set.targets().get(name)))) {
+                            .allMatch(
+                                    name -> matches(present, name, set.targets().get(name)))) {
                 log.info("Caught up with the cluster's plug-ins: {}", outcome.message());
                 return Optional.empty();
             }
@@ -260,8 +260,8 @@ final class PluginReconciler {
     private void publish(ClusterPlugins wanted, Incarnation incarnation) throws InterruptedException {
         List<PluginFile> files = new ArrayList<>(inventory.describe(
                 Stream.concat(localSettings.stream(), launcher.list().stream()).toList()));
-        failures.forEach((name, failure) -> files.add(
-                LocalInventory.failed(name, failure.set().targets().get(name), failure.reason())));
+        failures.forEach((name, failure) ->
+                files.add(LocalInventory.failed(name, failure.set().targets().get(name), failure.reason())));
         files.addAll(rejected);
         ClusterPlugins.Inventory current = new ClusterPlugins.Inventory(incarnation, files);
         if (!current.equals(wanted.inventories().get(self))) {

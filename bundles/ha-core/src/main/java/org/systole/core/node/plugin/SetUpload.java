@@ -119,7 +119,8 @@ final class SetUpload implements PluginJars.Upload {
         free -= Files.size(file);
         NodePlugins.Inspection found = launcher.inspect(file);
         if (found.refusal().isPresent()) {
-            throw new IOException(LocalInventory.text(label + " " + found.refusal().get()));
+            throw new IOException(
+                    LocalInventory.text(label + " " + found.refusal().get()));
         }
         if (!SYMBOLIC_NAME.matcher(found.symbolicName()).matches()) {
             throw new IOException(
@@ -149,7 +150,10 @@ final class SetUpload implements PluginJars.Upload {
         for (String name : set.names()) {
             Optional<PluginJar> jar = set.targets().get(name);
             if (jar.isPresent()) {
-                jars.add(members.containsKey(name) ? members.get(name).content() : stored.fetch(jar.get().sha256()));
+                jars.add(
+                        members.containsKey(name)
+                                ? members.get(name).content()
+                                : stored.fetch(jar.get().sha256()));
             }
         }
         NodePlugins.Outcome outcome = launcher.dryRun(jars, set.removed());

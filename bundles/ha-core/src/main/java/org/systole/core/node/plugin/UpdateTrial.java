@@ -139,7 +139,10 @@ public record UpdateTrial(
                                 .refusal(
                                         entry.getKey(),
                                         entry.getValue(),
-                                        wasProvided(previous, "agent", entry.getValue().agent()))));
+                                        wasProvided(
+                                                previous,
+                                                "agent",
+                                                entry.getValue().agent()))));
     }
 
     private Stream<Usage> devices(ClusterState state, List<Service> previous) {
@@ -148,10 +151,10 @@ public record UpdateTrial(
                         "fence device " + device.id(),
                         new Service("fencing", device.type()),
                         drivers,
-                        (type, driver) -> drivers.count(device.type()) == 0
-                                        && wasProvided(previous, "fencing", device.type())
-                                ? tryAlone(device, (FencingDriver) driver, state)
-                                : tryDriver(device, (FencingDriver) driver)));
+                        (type, driver) ->
+                                drivers.count(device.type()) == 0 && wasProvided(previous, "fencing", device.type())
+                                        ? tryAlone(device, (FencingDriver) driver, state)
+                                        : tryDriver(device, (FencingDriver) driver)));
     }
 
     /** The old driver was stopped first, so only the records say whether it reached the device. */

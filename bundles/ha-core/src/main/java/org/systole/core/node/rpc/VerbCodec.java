@@ -1,6 +1,5 @@
 package org.systole.core.node.rpc;
 
-import org.systole.core.state.FileUpdate;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import org.systole.core.plugin.PluginCodec;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
+import org.systole.core.state.FileUpdate;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LoginUpdate;
 import org.systole.core.state.codec.EntryCodec;

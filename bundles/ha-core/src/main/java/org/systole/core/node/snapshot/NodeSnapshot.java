@@ -15,6 +15,7 @@ import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.FencingRecord;
 import org.systole.core.command.LazyStatus;
 import org.systole.core.command.Measures;
+import org.systole.core.command.StatusExtension;
 import org.systole.core.console.PluginView;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.controller.NodeController;
@@ -36,7 +37,6 @@ import org.systole.core.state.report.LostCarriers;
 import org.systole.core.status.Acknowledgement;
 import org.systole.core.status.SharedFileProblems;
 import org.systole.core.status.StatusModel;
-import org.systole.core.command.StatusExtension;
 import org.systole.core.transport.LostNetwork;
 import org.systole.policy.Plan;
 

@@ -53,6 +53,7 @@ class FileReplacementTest {
     @Test
     void aDirectoryIsNeitherReadNorReplaced() {
         assertThat(new FileVersions(Runnable::run).of(dir)).isEqualTo(SharedFileReport.UNKNOWN);
-        assertThatThrownBy(() -> FileReplacement.install(dir, NEW, _ -> true)).hasMessageContaining("not a regular file");
+        assertThatThrownBy(() -> FileReplacement.install(dir, NEW, _ -> true))
+                .hasMessageContaining("not a regular file");
     }
 }

@@ -62,8 +62,8 @@ class LocalSharedFilesTest {
         apply(new Entry.Barrier(1, SELF, 100));
         apply(new Entry.Seed("id", Xml.parse("test", cib), List.of(SELF), 100));
         apply(new Entry.Joined(1, SELF, LIFE, 100));
-        LocalSharedFiles files =
-                new LocalSharedFiles(this::snapshot, agents, new SharedFileInstaller(), (verb, limit) -> new CompletableFuture<>());
+        LocalSharedFiles files = new LocalSharedFiles(
+                this::snapshot, agents, new SharedFileInstaller(), (verb, limit) -> new CompletableFuture<>());
 
         offer(Capabilities.WITNESS);
         assertThat(files.readers(FILE)).isEmpty();

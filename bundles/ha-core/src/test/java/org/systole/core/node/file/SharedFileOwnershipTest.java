@@ -1,6 +1,5 @@
 package org.systole.core.node.file;
 
-import org.systole.policy.state.RestartPhase;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -40,6 +39,7 @@ import org.systole.core.state.StateBuilder;
 import org.systole.core.state.StoredFiles;
 import org.systole.core.state.machine.BackupState;
 import org.systole.core.status.SharedFileProblems;
+import org.systole.policy.state.RestartPhase;
 
 /** What a resource reads at its start, whatever the node's file was. */
 class SharedFileOwnershipTest {
@@ -192,7 +192,8 @@ class SharedFileOwnershipTest {
     @Test
     void aWorkerWaitsForAContentThatItHasNotReceived() {
         store(update("stored"));
-        ClusterState withheld = cluster.state().withFiles(cluster.state().files().revealedTo(_ -> false));
+        ClusterState withheld =
+                cluster.state().withFiles(cluster.state().files().revealedTo(_ -> false));
 
         assertThatThrownBy(() -> call(Operation.VALIDATE, withheld))
                 .isInstanceOf(OperationGuard.DeferredException.class);
@@ -209,7 +210,10 @@ class SharedFileOwnershipTest {
 
     @Test
     void storingAndRestartingAreOneEntry() {
-        cluster.absent("a", "n1", "n2").absent("b", "n1", "n2").started("a", "n1").started("b", "n2");
+        cluster.absent("a", "n1", "n2")
+                .absent("b", "n1", "n2")
+                .started("a", "n1")
+                .started("b", "n2");
 
         store(update("stored").restartingAllExcept(List.of(B)));
 

@@ -18,7 +18,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,7 +110,8 @@ class PluginReconcilerTest {
                 quarantined = true;
                 throw new IllegalStateException("the process ends");
             }
-            events.add("activate " + jars.stream().map(jar -> jar.toString().substring(0, 1)).collect(joining("+")));
+            events.add("activate "
+                    + jars.stream().map(jar -> jar.toString().substring(0, 1)).collect(joining("+")));
             SortedMap<String, String> next = new TreeMap<>(active);
             next.keySet().removeAll(removed);
             jars.forEach(jar ->

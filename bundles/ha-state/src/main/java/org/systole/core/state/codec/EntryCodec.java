@@ -1,6 +1,5 @@
 package org.systole.core.state.codec;
 
-import org.systole.core.state.FileUpdate;
 import static org.systole.core.state.StoredXml.definition;
 import static org.systole.core.state.StoredXml.names;
 import static org.systole.core.state.StoredXml.need;
@@ -31,6 +30,7 @@ import org.systole.core.plugin.PluginCodec;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
+import org.systole.core.state.FileUpdate;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LoginUpdate;
 import org.systole.core.state.machine.Seeding;

@@ -1,6 +1,5 @@
 package org.systole.core.state.codec;
 
-import org.systole.core.state.StoredFiles;
 import static org.systole.core.state.StoredXml.need;
 import static org.systole.core.state.StoredXml.node;
 import static org.systole.core.state.StoredXml.number;
@@ -38,6 +37,7 @@ import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.state.ResourceFacts;
 import org.systole.core.state.Roll;
+import org.systole.core.state.StoredFiles;
 import org.systole.core.state.StoredXml;
 import org.systole.core.state.operation.Intent;
 import org.systole.core.state.operation.IntentId;

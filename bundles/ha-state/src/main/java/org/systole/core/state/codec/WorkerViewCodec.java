@@ -1,6 +1,5 @@
 package org.systole.core.state.codec;
 
-import org.systole.core.state.StoredFiles;
 import static org.systole.core.state.StoredXml.need;
 import static org.systole.core.state.StoredXml.number;
 
@@ -31,6 +30,7 @@ import org.systole.core.state.NodeRecord;
 import org.systole.core.state.OutageHistory;
 import org.systole.core.state.ResourceFacts;
 import org.systole.core.state.ResourceRecords;
+import org.systole.core.state.StoredFiles;
 import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.state.secret.WorkerView;
 
@@ -66,7 +66,8 @@ public final class WorkerViewCodec {
         if (reconfigured || changed(ClusterState::secrets)) {
             add("secrets", view.secrets().write());
         }
-        if (changed(ClusterState::files) || (reconfigured && !view.files().equals(base.orElseThrow().files()))) {
+        if (changed(ClusterState::files)
+                || (reconfigured && !view.files().equals(base.orElseThrow().files()))) {
             add("files", view.files().write());
         }
         if (changed(ClusterState::roll)) {

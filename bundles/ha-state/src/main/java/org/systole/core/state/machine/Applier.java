@@ -1,6 +1,5 @@
 package org.systole.core.state.machine;
 
-import org.systole.core.state.FileUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.Demand;
 import org.systole.core.state.Entry;
 import org.systole.core.state.FencingEffect;
+import org.systole.core.state.FileUpdate;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NewResources;
@@ -407,7 +407,8 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
         next = SecretLifetimes.store(state, SecretLifetimes.endWithOwners(state, next), entry.secrets());
         next = WorkerRecords.afterScopesChanged(state, next);
         ResourceFacts facts = next.facts();
-        next = next.withFiles(next.files().readBy(reader -> facts.primitive(reader).isPresent()));
+        next = next.withFiles(
+                next.files().readBy(reader -> facts.primitive(reader).isPresent()));
         return new Applied(forgetOrphans(markNewResources(ShutdownLocks.configured(next))), Verdict.DONE);
     }
 
@@ -470,7 +471,8 @@ public class Applier implements Entry.Visitor<Applier.Applied> {
         return state.files().refusal(update).map(this::refused).orElseGet(() -> {
             ClusterState stored = state.withFiles(state.files().after(update, entry.at(), entry.origin()));
             return changed(
-                    withAttributes(stored, RequestedRestarts.marks(state, update.restarted(), Optional.empty(), entry.at())),
+                    withAttributes(
+                            stored, RequestedRestarts.marks(state, update.restarted(), Optional.empty(), entry.at())),
                     entry.at());
         });
     }

@@ -1,6 +1,5 @@
 package org.systole.core.state.machine;
 
-import org.systole.core.state.StoredFiles;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -17,6 +16,7 @@ import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
 import org.systole.core.state.Roll;
+import org.systole.core.state.StoredFiles;
 import org.systole.core.state.StoredXml;
 
 /** What a backup needs of the replicated state besides the configuration. It contains secrets. */
@@ -39,7 +39,11 @@ public final class BackupState {
                 new ClusterPlugins(state.plugins().installed(), Optional.empty(), List.of(), new TreeMap<>());
         return Element.of(ELEMENT, "witnesses", StoredXml.names(state.layout().witnesses()))
                 .with("workers", StoredXml.names(state.roll().workers()))
-                .withChildren(Stream.of(state.secrets().write(), state.users().write(), state.files().write(), PluginCodec.write(installed))
+                .withChildren(Stream.of(
+                                state.secrets().write(),
+                                state.users().write(),
+                                state.files().write(),
+                                PluginCodec.write(installed))
                         .flatMap(part -> part)
                         .toList());
     }

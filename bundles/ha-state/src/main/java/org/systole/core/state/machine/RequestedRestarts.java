@@ -33,7 +33,8 @@ public final class RequestedRestarts {
     }
 
     /** The attributes that restart the active instances of these primitives. */
-    static List<Entry.SetAttribute> marks(ClusterState state, List<ResourceId> members, Optional<NodeId> only, long at) {
+    static List<Entry.SetAttribute> marks(
+            ClusterState state, List<ResourceId> members, Optional<NodeId> only, long at) {
         return state.nodes().values().stream()
                 .filter(node -> node.online() && only.map(node.node()::equals).orElse(true))
                 .flatMap(node -> node.resources().keySet().stream()
@@ -48,7 +49,8 @@ public final class RequestedRestarts {
     /** Whether the entry requests a restart. */
     public static boolean isRequest(Entry entry) {
         return switch (entry) {
-            case Entry.SetAttributes set -> set.all().stream().anyMatch(one -> one.name().startsWith(RestartPhase.PREFIX));
+            case Entry.SetAttributes set ->
+                set.all().stream().anyMatch(one -> one.name().startsWith(RestartPhase.PREFIX));
             case Entry.StoreFile store -> !store.update().restarted().isEmpty();
             default -> false;
         };

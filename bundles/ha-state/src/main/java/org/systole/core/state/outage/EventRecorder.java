@@ -65,8 +65,8 @@ final class EventRecorder {
     private void cluster() {
         if (before.coordinatorTerm() != after.coordinatorTerm()) {
             after.coordinator()
-                    .ifPresent(node ->
-                            add(EventType.CLUSTER_COORDINATOR_CHANGED, node, node + " is now the coordinator"));
+                    .ifPresent(
+                            node -> add(EventType.CLUSTER_COORDINATOR_CHANGED, node, node + " is now the coordinator"));
         }
         if (before.version().epoch() != after.version().epoch()
                 || before.version().adminEpoch() != after.version().adminEpoch()) {
@@ -75,10 +75,12 @@ final class EventRecorder {
             add(
                     EventType.CONFIG_CHANGED,
                     "",
-                    "The configuration was changed to version " + after.version().adminEpoch() + "."
+                    "The configuration was changed to version "
+                            + after.version().adminEpoch() + "."
                             + after.version().epoch() + (by.isEmpty() ? "" : " by " + by));
         }
-        if (!after.resolvesLike(before) && before.options().maintenance() != after.options().maintenance()) {
+        if (!after.resolvesLike(before)
+                && before.options().maintenance() != after.options().maintenance()) {
             add(
                     EventType.CLUSTER_MAINTENANCE_CHANGED,
                     "",
@@ -99,7 +101,8 @@ final class EventRecorder {
     }
 
     private static boolean isNew(Fencing attempt, Stream<Fencing> known) {
-        return known.noneMatch(other -> other.id().equals(attempt.id()) && other.target().equals(attempt.target()));
+        return known.noneMatch(
+                other -> other.id().equals(attempt.id()) && other.target().equals(attempt.target()));
     }
 
     private void attempt(Fencing attempt) {
@@ -136,9 +139,10 @@ final class EventRecorder {
     private static boolean mayDiffer(NodeRecord was, NodeRecord now) {
         return was.life() != now.life()
                 || !was.incarnation().equals(now.incarnation())
-                || Stream.of(STANDBY, MAINTENANCE).anyMatch(name -> !was.attributes()
-                        .getOrDefault(name, "")
-                        .equals(now.attributes().getOrDefault(name, "")));
+                || Stream.of(STANDBY, MAINTENANCE)
+                        .anyMatch(name -> !was.attributes()
+                                .getOrDefault(name, "")
+                                .equals(now.attributes().getOrDefault(name, "")));
     }
 
     private void node(NodeRecord was, NodeRecord now) {
@@ -199,7 +203,9 @@ final class EventRecorder {
     }
 
     private void running(Change change) {
-        if (recordOf(change.after(), change).filter(now -> now.known() == Known.ARRIVING).isPresent()) {
+        if (recordOf(change.after(), change)
+                .filter(now -> now.known() == Known.ARRIVING)
+                .isPresent()) {
             return; // a live migration is a move once its source has stopped
         }
         String role = change.to() == InstanceActivity.PROMOTED ? "Promoted" : "Started";

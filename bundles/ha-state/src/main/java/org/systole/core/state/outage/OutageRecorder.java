@@ -111,7 +111,8 @@ public final class OutageRecorder {
         entry.results().stream()
                 .filter(result -> result.reason().startsWith(ResourceAgent.Result.DATA_AT_RISK))
                 .map(result -> FailureLog.Failure.of(index, entry, result))
-                .forEach(risk -> history = history.withFailures(history.failures().withRisk(risk)));
+                .forEach(risk ->
+                        history = history.withFailures(history.failures().withRisk(risk)));
     }
 
     /** One term has one leader process, so its monotonic clock shows whether the cluster time has jumped. */

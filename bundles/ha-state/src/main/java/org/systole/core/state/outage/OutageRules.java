@@ -88,7 +88,8 @@ final class OutageRules {
                 .map(change -> change.after().node())
                 .findFirst();
         if (node.isPresent() && (recovered.isPresent() || all.isEmpty())) {
-            return closed(service, Outcome.RECOVERED, recovered.orElse(node.get()).value());
+            return closed(
+                    service, Outcome.RECOVERED, recovered.orElse(node.get()).value());
         }
         List<Change> ofParts = all.stream()
                 .filter(change -> !definition.checks().contains(change.resource()))

@@ -1,6 +1,5 @@
 package org.systole.core.state.secret;
 
-import org.systole.core.state.StoredFiles;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +15,7 @@ import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.StoredFiles;
 import org.systole.core.state.operation.ResourceRecord;
 
 /**

@@ -119,8 +119,7 @@ class PluginEntriesTest {
         assertThat(result())
                 .startsWith("the installation of demo 2.0.0 (222222222222), library 1.0.0 (111111111111) and the"
                         + " removal of old succeeded");
-        assertThat(plugins().current(List.of("demo", "library", "old")))
-                .isEqualTo(set("").set());
+        assertThat(plugins().current(List.of("demo", "library", "old"))).isEqualTo(set("").set());
         assertThat(plugins().changedWith("demo")).containsExactly("library", "old");
 
         install(V1);

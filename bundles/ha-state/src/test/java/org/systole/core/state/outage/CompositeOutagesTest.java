@@ -83,7 +83,9 @@ class CompositeOutagesTest {
 
     @Test
     void thePreviousLevelKnowsNoParts() {
-        assertThat(composite(new OutageStory(LogLevel.OLDEST_PEER)).stopApp("n1").outages("all"))
+        assertThat(composite(new OutageStory(LogLevel.OLDEST_PEER))
+                        .stopApp("n1")
+                        .outages("all"))
                 .isEmpty();
     }
 }

@@ -1,6 +1,5 @@
 package org.systole.core.state.secret;
 
-import org.systole.core.state.FileUpdate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -20,6 +19,7 @@ import org.systole.core.model.Role;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
 import org.systole.core.state.Entry;
+import org.systole.core.state.FileUpdate;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.StateBuilder;
 import org.systole.core.state.codec.StateCodec;
@@ -92,12 +92,15 @@ class WorkerViewTest {
             cluster.apply(new Entry.StoreFile(update, "ana", 100));
         }
         send();
-        assertThat(followed.files().of("/mine").orElseThrow().current().content()).isPresent();
-        assertThat(followed.files().of("/other").orElseThrow().current().content()).isEmpty();
+        assertThat(followed.files().of("/mine").orElseThrow().current().content())
+                .isPresent();
+        assertThat(followed.files().of("/other").orElseThrow().current().content())
+                .isEmpty();
 
         configure("n2");
         send();
-        assertThat(followed.files().of("/mine").orElseThrow().current().content()).isEmpty();
+        assertThat(followed.files().of("/mine").orElseThrow().current().content())
+                .isEmpty();
     }
 
     /** Sends the changes, and checks that they have the result of a complete transfer. */

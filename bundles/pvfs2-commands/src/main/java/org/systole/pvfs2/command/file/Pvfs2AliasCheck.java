@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Finding.Severity;
-import org.systole.pvfs2.command.file.Pvfs2Installation.Generation;
 import org.systole.core.model.NodeRanges;
-import org.systole.support.CommandLines;
+import org.systole.pvfs2.command.file.Pvfs2Installation.Generation;
 import org.systole.pvfs2.support.Pvfs2Configuration;
 import org.systole.pvfs2.support.Pvfs2Setting;
+import org.systole.support.CommandLines;
 
 /** Determines which server of the file system a resource means, and whether it names it as the program requires. */
 record Pvfs2AliasCheck(Pvfs2Resource server, Pvfs2Configuration settings, Pvfs2Installation installation) {

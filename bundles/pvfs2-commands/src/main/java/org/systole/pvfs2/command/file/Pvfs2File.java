@@ -7,9 +7,9 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.SharedFileReport;
-import org.systole.support.InputLimit;
 import org.systole.pvfs2.support.Pvfs2Configuration;
 import org.systole.pvfs2.support.Pvfs2Parser;
+import org.systole.support.InputLimit;
 
 /** One version of a PVFS2 configuration file. It is read as a server reads it, without any conversion. */
 public final class Pvfs2File {

@@ -77,7 +77,8 @@ public record Pvfs2NewServer(String alias, Endpoint endpoint, Path data, Path me
                 || !own.equals(List.of(data, hasSeparateMetadata(settings) ? metadata : data))) {
             throw new Refusal(
                     ExitCode.EXISTS,
-                    line.location() + ": the server " + alias + " exists already, at " + line.fields().get(2)
+                    line.location() + ": the server " + alias + " exists already, at "
+                            + line.fields().get(2)
                             + " with the storage " + own + ". Nothing was changed; repeat its address and mount point,"
                             + " or choose another alias.");
         }

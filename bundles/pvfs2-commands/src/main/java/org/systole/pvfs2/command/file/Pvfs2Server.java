@@ -1,10 +1,10 @@
 package org.systole.pvfs2.command.file;
 
-import org.systole.cib.view.Configuration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.systole.cib.view.Configuration;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
 import org.systole.support.Booleans;

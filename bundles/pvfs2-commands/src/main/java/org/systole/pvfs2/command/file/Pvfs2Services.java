@@ -80,10 +80,8 @@ public final class Pvfs2Services {
     private String unusedId(String name, List<String> planned) {
         String plain = name.replaceAll("[^\\w.-]", "_");
         String stem = plain.startsWith("pvfs2-") ? plain : "pvfs2-" + plain;
-        Set<String> used = cib.childOrEmpty("configuration")
-                .descendants()
-                .map(Element::id)
-                .collect(Collectors.toSet());
+        Set<String> used =
+                cib.childOrEmpty("configuration").descendants().map(Element::id).collect(Collectors.toSet());
         String id = stem;
         for (int number = 2; used.contains(id) || used.contains(id + "-check") || planned.contains(id); number++) {
             id = stem + "-" + number;
@@ -99,14 +97,16 @@ public final class Pvfs2Services {
                 + " meta requires=quorum failure-timeout=120s"
                 + " op monitor interval=10s timeout=30s on-fail=ignore op stop on-fail=ignore");
         commands.add("clone create " + id + "-check " + id + " clone-max=" + CLIENTS);
-        Optional<Set<NodeId>> scope = configuration.scopes().of(first.primitive().id());
+        Optional<Set<NodeId>> scope =
+                configuration.scopes().of(first.primitive().id());
         if (scope.isPresent() || !configuration.options().symmetric()) {
             // The first server's nodes have the file and the programs, and no two failover domains become linked.
             List<String> witnesses = Verifier.witnessesIn(cib);
             commands.add("constraint location " + id + " prefers "
                     + configuration.nodes().stream()
                             .map(node -> node.id())
-                            .filter(node -> scope.map(nodes -> nodes.contains(node)).orElse(true))
+                            .filter(node ->
+                                    scope.map(nodes -> nodes.contains(node)).orElse(true))
                             .filter(node -> !witnesses.contains(node.value()))
                             .map(node -> CommandLines.join(List.of(node + "=0")))
                             .collect(Collectors.joining(" "))

@@ -2,8 +2,6 @@ package org.systole.core.command.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,16 +9,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.file.FakeSharedFiles;
-import org.systole.pvfs2.command.file.Pvfs2FileCheckTest;
 import org.systole.core.command.session.FakeTerminal;
+import org.systole.pvfs2.command.file.Pvfs2FileCheckTest;
 
 /** {@code systole pvfs2 add-server} and {@code verify --repair}, in a cluster with the server io1. */
 class Pvfs2CommandsTest {
     private static final String ADD = "pvfs2 add-server /fs.conf ";
 
-    private final List<String> installed = new ArrayList<>();
-    private final FakeTerminal terminal = new FakeTerminal()
-            .file("/fs.conf", Pvfs2FileCheckTest.VALID.replace("StorageSpace /lun/1", """
+    private final FakeTerminal terminal =
+            new FakeTerminal().file("/fs.conf", Pvfs2FileCheckTest.VALID.replace("StorageSpace /lun/1", """
                     DataStorageSpace /lun/1/data
                     MetadataStorageSpace /lun/1/meta"""));
     private final EditedCluster cluster = new EditedCluster()
@@ -29,7 +26,9 @@ class Pvfs2CommandsTest {
 
     @BeforeEach
     void setUp() {
-        assertThat(systole("pvfs2 setup /fs.conf io1=LABEL=one")).as(terminal.err()).isEqualTo(ExitCode.OK);
+        assertThat(systole("pvfs2 setup /fs.conf io1=LABEL=one"))
+                .as(terminal.err())
+                .isEqualTo(ExitCode.OK);
     }
 
     private ExitCode systole(String line) {
@@ -39,7 +38,7 @@ class Pvfs2CommandsTest {
 
     @Test
     void theDryRunOfAnAdditionShowsTheLinesAndTheResources() {
-        cluster.withSharedFiles(new FakeSharedFiles(installed::add));
+        cluster.withSharedFiles(new FakeSharedFiles());
         Element before = cluster.snapshot().cib();
 
         assertThat(systole(ADD + "io2=LABEL=two io2:metadata=LABEL=m,/fast --address 192.0.2.2 --dry-run"))
@@ -49,8 +48,10 @@ class Pvfs2CommandsTest {
         assertThat(terminal.out())
                 .contains("Alias io2 tcp://192.0.2.2:3334", "DataStorageSpace /srv/pvfs2/io2/data")
                 .contains("MetadataStorageSpace /fast/meta", "device=LABEL=two directory=/srv/pvfs2/io2 ")
-                .contains("device=LABEL=m directory=/fast ", "pvfs2-initialize=true", "Would copy /fs.conf");
-        assertThat(installed).isEmpty();
+                .contains(
+                        "device=LABEL=m directory=/fast ",
+                        "pvfs2-initialize=true",
+                        "would store this version of /fs.conf");
         assertThat(cluster.snapshot().cib()).isEqualTo(before);
     }
 
@@ -69,13 +70,12 @@ class Pvfs2CommandsTest {
                 "io1=LABEL=two --address 192.0.2.2 | exists already"
             })
     void aWrongAdditionChangesNothing(String arguments, String message) {
-        cluster.withSharedFiles(new FakeSharedFiles(installed::add));
+        cluster.withSharedFiles(new FakeSharedFiles());
         Element before = cluster.snapshot().cib();
 
         assertThat(systole(ADD + arguments)).isNotEqualTo(ExitCode.OK);
 
         assertThat(terminal.err()).contains(message);
-        assertThat(installed).isEmpty();
         assertThat(cluster.snapshot().cib()).isEqualTo(before);
     }
 
@@ -96,7 +96,9 @@ class Pvfs2CommandsTest {
         assertThat(cluster.snapshot().cib()).isEqualTo(before);
         cluster.audit.clear();
 
-        assertThat(systole("verify --repair")).as(terminal.out() + terminal.err()).isEqualTo(ExitCode.OK);
+        assertThat(systole("verify --repair"))
+                .as(terminal.out() + terminal.err())
+                .isEqualTo(ExitCode.OK);
 
         assertThat(terminal.out()).contains("update pvfs2-io1-server alias=io1", "update other port=3334", "no errors");
         assertThat(cluster.audit).singleElement().asString().contains("--repair");

@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.view.Configuration;
 import org.systole.core.command.ExitCode;
-import org.systole.pvfs2.command.file.Pvfs2Services;
 import org.systole.core.command.session.FakeTerminal;
+import org.systole.pvfs2.command.file.Pvfs2Services;
 
 /** The service that {@code systole pvfs2 setup} creates for a file system. */
 class Pvfs2ServiceSetupTest {

@@ -22,8 +22,10 @@ class RepairsTest {
     private final FakeCluster cluster = FakeCluster.of(FakeCluster.document("/commands/healthy.xml"));
     private final FakeTerminal terminal = new FakeTerminal()
             .file("cib.xml", HEARTBEAT)
-            .file("/etc/fs.conf", "<Aliases>\nAlias one_tcp1 tcp://127.0.0.1:1\n</Aliases>\n"
-                    + "<Defaults>\nStorageSpace /lun\n</Defaults>\n");
+            .file(
+                    "/etc/fs.conf",
+                    "<Aliases>\nAlias one_tcp1 tcp://127.0.0.1:1\n</Aliases>\n"
+                            + "<Defaults>\nStorageSpace /lun\n</Defaults>\n");
 
     private ExitCode verify(String options) {
         terminal.clear();

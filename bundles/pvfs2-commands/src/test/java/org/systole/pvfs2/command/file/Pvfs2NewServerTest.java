@@ -35,14 +35,20 @@ class Pvfs2NewServerTest {
             text = text.replace("StorageSpace /lun/1", "DataStorageSpace /lun/1/d\nMetadataStorageSpace /lun/1/m");
         }
         if (random.nextBoolean()) {
-            text += text.substring(text.indexOf("<FileSystem>")).replace("work", "more").replace("ID 77", "ID 78");
+            text += text.substring(text.indexOf("<FileSystem>"))
+                    .replace("work", "more")
+                    .replace("ID 77", "ID 78");
         }
         List<String> ends = List.of("", "", " # </Aliases>", "\n", "\n# caf\u00e9 </DataHandleRanges>", " \\\n");
         text = text.lines()
                 .map(line -> line.contains("<") && random.nextBoolean() ? line.toLowerCase(Locale.ROOT) : line)
-                .map(line -> (random.nextBoolean() ? line : "\t" + line.strip()) + ends.get(random.nextInt(ends.size())))
-                .collect(Collectors.joining("\n", "", List.of("", "\n", "\n# \\").get(random.nextInt(3))));
-        return new Pvfs2File("/fs.conf", text.replace("\n", random.nextBoolean() ? "\n" : "\r\n").getBytes(ISO_8859_1));
+                .map(line ->
+                        (random.nextBoolean() ? line : "\t" + line.strip()) + ends.get(random.nextInt(ends.size())))
+                .collect(
+                        Collectors.joining("\n", "", List.of("", "\n", "\n# \\").get(random.nextInt(3))));
+        return new Pvfs2File(
+                "/fs.conf",
+                text.replace("\n", random.nextBoolean() ? "\n" : "\r\n").getBytes(ISO_8859_1));
     }
 
     private static List<String> lines(Pvfs2File file) {
@@ -105,7 +111,9 @@ class Pvfs2NewServerTest {
     @Test
     void refusesWhatIsTaken() throws Refusal {
         Pvfs2File two = server(2).addTo(file(VALID)).file();
-        Pvfs2File full = edited("9223372036854775807", BigInteger.TWO.pow(64).subtract(BigInteger.TEN).toString());
+        Pvfs2File full = edited(
+                "9223372036854775807",
+                BigInteger.TWO.pow(64).subtract(BigInteger.TEN).toString());
 
         assertThatThrownBy(() -> server("io2", "192.0.2.9", "/lun/2").addTo(two))
                 .hasMessageContaining("/fs.conf:11: the server io2 exists already");

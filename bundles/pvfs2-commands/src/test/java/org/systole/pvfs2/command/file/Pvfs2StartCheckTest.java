@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.systole.cib.Xml;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Finding.Severity;
-import org.systole.pvfs2.command.file.Pvfs2Installation.Generation;
 import org.systole.core.command.session.FakeTerminal;
+import org.systole.pvfs2.command.file.Pvfs2Installation.Generation;
 
 class Pvfs2StartCheckTest {
     private static final String ALIASES = """
@@ -113,7 +113,9 @@ class Pvfs2StartCheckTest {
     void theOwnFileOfAServerIsDroppedByARepairOnlyWhenItsStorageIsKept() throws Exception {
         for (String settings : List.of(ALIASES, ALIASES + STORAGE)) {
             files.file("/fs.conf", settings).file("/own.conf", OWN_FILE);
-            assertThat(findings("serverconfig=/own.conf")).isNotEmpty().allMatch(found -> found.repair().isEmpty());
+            assertThat(findings("serverconfig=/own.conf"))
+                    .isNotEmpty()
+                    .allMatch(found -> found.repair().isEmpty());
         }
 
         files.file("/fs.conf", ALIASES + "<ServerOptions>\nServer second\nStorageSpace /san/old\n</ServerOptions>\n");

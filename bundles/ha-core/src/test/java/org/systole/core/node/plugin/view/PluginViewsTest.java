@@ -139,8 +139,8 @@ class PluginViewsTest {
     void aClusterWidePlugInMustBeActiveEverywhereOnceItsRolloutHasEnded() throws Exception {
         cluster("");
         apply(new Entry.Plugins(
-                new PluginChange.Start(
-                        "id", PluginSet.of("demo", Optional.of(new PluginJar("2", "a".repeat(64))))), 100));
+                new PluginChange.Start("id", PluginSet.of("demo", Optional.of(new PluginJar("2", "a".repeat(64))))),
+                100));
         publish("n1", file("2", "a", "cluster"));
         publish("n2", file("1", "b", "local"));
         publish("n3", new PluginFile("demo", "2", "", "cluster", "failed", "", List.of(), List.of(), "disk full"));
