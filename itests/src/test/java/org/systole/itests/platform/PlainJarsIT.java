@@ -67,17 +67,17 @@ class PlainJarsIT {
         Path user = new SampleBundles(work, api)
                 .constructor("user", "1.0.0", "text = org.example.greeting.Greeting.all();");
 
-        assertThat(platform.plugins().activate(provider))
+        assertThat(install(provider))
                 .isEqualTo(new Outcome(true, "org.example.english 1.2.0.beta is active"));
         assertThat(platform.bundle(MEDIATOR)).isEmpty();
-        assertThat(platform.plugins().activate(api).succeeded()).isTrue();
+        assertThat(install(api).succeeded()).isTrue();
         platform.drop(user, "user.jar");
 
         platform.awaitNotifier("user", "[hello]");
         assertThat(platform.problems()).isEmpty();
 
         platform.remove("user.jar");
-        platform.plugins().remove("org.example.english");
+        platform.plugins().change(List.of(), List.of("org.example.english"));
         await().atMost(SOON)
                 .until(() -> platform.bundle("org.example.english").isEmpty()
                         && platform.bundle("demo.user").isEmpty());
@@ -89,8 +89,12 @@ class PlainJarsIT {
     void aPlugInThatWasBuiltWithoutBndIsNotTakenForALibrary() throws Exception {
         String source = "package org.example.a; @org.osgi.service.component.annotations.Component public class A {}";
 
-        Outcome outcome = platform.plugins().activate(plain("org.example.a.A", source, List.of(), Map.of()));
+        Outcome outcome = install(plain("org.example.a.A", source, List.of(), Map.of()));
 
         assertThat(outcome.message()).contains("has @Component classes", "bnd-maven-plugin");
+    }
+
+    private Outcome install(Path jar) throws InterruptedException {
+        return platform.plugins().change(List.of(jar), List.of());
     }
 }
