@@ -74,6 +74,7 @@ class Pvfs2StorageFaultsIT {
     }
 
     @Test
+    @SuppressWarnings("try") // the writer must end before the reserve is lowered
     void aServerIsPausedBeforeItsDiskIsFull() throws IOException, InterruptedException {
         try (TestCluster _ = start("pvfs2-full-disk")) {
             setUp();
