@@ -8,10 +8,14 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.systole.api.agent.Checked;
 import org.systole.api.agent.ResourceAgent;
+import org.systole.api.linux.KernelFile;
 import org.systole.api.process.Deadline;
 
 /**
@@ -20,6 +24,7 @@ import org.systole.api.process.Deadline;
  */
 @Component(service = ResourceAgent.class, property = ResourceAgent.TYPE + "=ocf:external:PVFS2-client")
 public final class ClientAgent implements ResourceAgent {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientAgent.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration SHORTEST_ATTEMPT = Duration.ofSeconds(3);
 
@@ -61,7 +66,7 @@ public final class ClientAgent implements ResourceAgent {
     public Result run(Request request) throws InterruptedException {
         return switch (request.operation()) {
             case START -> refusal(request).orElseGet(() -> marks.start(request));
-            case STOP -> marks.stop(request);
+            case STOP -> stop(request);
             case MONITOR -> {
                 Result state = marks.state(request);
                 yield request.probe() || state.status() != Status.OK ? state : monitor(request);
@@ -83,13 +88,31 @@ public final class ClientAgent implements ResourceAgent {
                         .filter(_ -> !file.startsWith("/")));
     }
 
+    /** The local file may have an edit that no server has read, so the URL of the last pass comes first. */
     private Result monitor(Request request) throws InterruptedException {
         Deadline deadline = Deadline.in(request.timeout(), machine.ticker())
                 .earlierBy(request.timeout().dividedBy(10));
+        Checked<String> configured = configuredUrl(request);
+        List<String> urls = Stream.concat(
+                        KernelFile.text(passedUrl(request)).filter(url -> !url.isEmpty()).stream(),
+                        configured.isRefused() ? Stream.empty() : Stream.of(configured.value()))
+                .distinct()
+                .toList();
+        if (urls.isEmpty()) {
+            return ClientCheck.impossible(configured.refusal().reason());
+        }
+        try {
+            return patiently(request, urls, deadline);
+        } catch (IOException e) {
+            return ClientCheck.impossible("its local files cannot be written: " + e);
+        }
+    }
+
+    private static Checked<String> configuredUrl(Request request) throws InterruptedException {
         String path = request.parameter("fsconfig");
         Checked<FsConfig> file = ConfigReader.load("fsconfig", path);
         if (file.isRefused()) {
-            return ClientCheck.impossible(file.refusal().reason());
+            return file.asRefusal();
         }
         String wanted = request.parameter("fsname");
         Optional<String> name = file.value().names().stream()
@@ -97,34 +120,57 @@ public final class ClientAgent implements ResourceAgent {
                 .findFirst();
         List<String> servers = List.copyOf(file.value().aliases().values());
         if (name.isEmpty() || servers.isEmpty()) {
-            return ClientCheck.impossible(path + " has no Alias, or no file system "
-                    + (wanted.isEmpty() ? "at all" : wanted + "; correct fsname"));
+            return Checked.refused(
+                    Status.NOT_CONFIGURED,
+                    path + " has no Alias, or no file system "
+                            + (wanted.isEmpty() ? "at all" : wanted + "; correct fsname"));
         }
-        try {
-            Path local = Files.createDirectories(directory.resolve(StartMarks.name(request) + ".files"));
-            String url = servers.getFirst().split(",", -1)[0] + "/" + name.get();
-            return patiently(new ClientCheck(machine, clock, local, url), deadline);
-        } catch (IOException e) {
-            return ClientCheck.impossible("its local files cannot be written: " + e);
-        }
+        return Checked.of(servers.getFirst().split(",", -1)[0] + "/" + name.get());
     }
 
     /**
      * Outlasts a failover, as a client does. A new client waits 30 s for a server that was silent, so one attempt gets
-     * only half of the time that is left.
+     * only half of the time that is left. A failure has the reason of the last attempt that the deadline did not end.
      */
-    private Result patiently(ClientCheck check, Deadline deadline) throws InterruptedException, IOException {
-        Result first = null;
+    private Result patiently(Request request, List<String> urls, Deadline deadline)
+            throws InterruptedException, IOException {
+        Path local = Files.createDirectories(localFiles(request));
+        Result failure = null;
+        int attempts = 0;
         do {
+            String url = urls.get(attempts++ % urls.size());
             Duration half = deadline.left().dividedBy(2);
             Duration limit = half.compareTo(SHORTEST_ATTEMPT) > 0 ? half : SHORTEST_ATTEMPT;
-            Result result = check.attempt(deadline.within(limit));
+            Result result = new ClientCheck(machine, clock, local, url).attempt(deadline.within(limit));
+            if (result.status() == Status.OK) {
+                Files.writeString(passedUrl(request), url);
+            }
             if (result.status() != Status.GENERIC_ERROR) {
                 return result;
             }
-            first = first == null ? result : first;
+            if (failure == null || (!deadline.passed() && url.equals(urls.getFirst()))) {
+                failure = result;
+            }
             machine.ticker().pause(deadline.within(PAUSE).left());
         } while (!deadline.passed());
-        return first;
+        return failure;
+    }
+
+    /** The next start may be for another file system. */
+    private Result stop(Request request) {
+        try {
+            Files.deleteIfExists(passedUrl(request));
+        } catch (IOException e) {
+            LOG.debug("Cannot remove {}", passedUrl(request), e);
+        }
+        return marks.stop(request);
+    }
+
+    private Path localFiles(Request request) {
+        return directory.resolve(StartMarks.name(request) + ".files");
+    }
+
+    private Path passedUrl(Request request) {
+        return localFiles(request).resolve("passed-url");
     }
 }

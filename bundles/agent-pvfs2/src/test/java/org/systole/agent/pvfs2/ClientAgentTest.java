@@ -78,9 +78,14 @@ class ClientAgentTest {
                             .ok())
                     .isTrue();
             Files.createFile(dir.resolve(alias + "/00000001/precreated"));
-            servers.add(new ProcessBuilder(server, "-d", "-a", alias, file().toString()).start());
+            launch(alias);
         }
         await().atMost(StandIn.LONG).until(() -> monitor().status() == Status.OK);
+    }
+
+    private void launch(String alias) throws IOException {
+        String server = PROGRAMS.resolve("pvfs2-server").toString();
+        servers.add(new ProcessBuilder(server, "-d", "-a", alias, file().toString()).start());
     }
 
     @AfterEach
@@ -157,6 +162,42 @@ class ClientAgentTest {
 
         assertThat(monitor().status()).isEqualTo(Status.OK);
         assertThat(strips()).hasSize(1);
+    }
+
+    @Test
+    void anEditOfTheLocalFileDoesNotChangeTheVerdict() throws Exception {
+        startServers();
+        String applied = Files.readString(file());
+
+        for (String edit : List.of(applied.replaceFirst("127.0.0.1:[0-9]+", "127.0.0.1:1"), "Name other\n")) {
+            Files.writeString(file(), edit);
+            assertThat(monitor().status()).as(edit).isEqualTo(Status.OK);
+        }
+
+        run(Operation.STOP, false);
+        assertThat(monitor().status()).as("the parameters may have changed").isEqualTo(Status.DEGRADED);
+    }
+
+    @Test
+    void followsServersThatNowUseOtherPorts() throws Exception {
+        startServers();
+        stopServers();
+        configure();
+        for (String alias : List.of("a", "b")) {
+            launch(alias);
+        }
+
+        await().atMost(StandIn.LONG).until(() -> monitor().status() == Status.OK);
+    }
+
+    @Test
+    void reportsTheFaultThatRemainsAfterAFailover() throws Exception {
+        configure();
+        List<String> errors = new ArrayList<>(List.of("no route", "the files differ"));
+        commands = (command, limit) ->
+                new Command.Completed(command.words(), 1, "", errors.removeFirst(), false, Duration.ZERO);
+
+        assertThat(monitor().reason()).endsWith("the files differ");
     }
 
     @Test
