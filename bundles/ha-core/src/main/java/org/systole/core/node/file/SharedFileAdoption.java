@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.api.process.Ticker;
 import org.systole.core.command.SharedFiles;
 import org.systole.core.model.SharedFileReport;
 import org.systole.core.node.operation.AgentAttributes;
@@ -33,6 +34,7 @@ public final class SharedFileAdoption implements NodeServices.Service {
     private final LocalSharedFiles local;
     private final SharedFiles files;
     private final AgentAttributes.Cluster cluster;
+    private final OverdueRestarts overdue = new OverdueRestarts(Ticker.system());
     private CompletableFuture<?> submitted = CompletableFuture.completedFuture(null);
 
     public SharedFileAdoption(
@@ -52,7 +54,9 @@ public final class SharedFileAdoption implements NodeServices.Service {
         ClusterState state = now.get().state();
         if (submitted.isDone() && state.level() >= LogLevel.STORED_FILES) {
             submitted = CompletableFuture.allOf(local.allReaders().entrySet().stream()
-                    .flatMap(file -> update(state, file.getKey(), file.getValue(), files).stream())
+                    .flatMap(file -> update(state, file.getKey(), file.getValue(), files)
+                            .or(() -> overdue.update(state, file.getKey(), file.getValue()))
+                            .stream())
                     .map(update -> cluster.submit(new Verb.StoreFile(update, "the running resources"), SUBMIT_LIMIT))
                     .toArray(CompletableFuture<?>[]::new));
         }

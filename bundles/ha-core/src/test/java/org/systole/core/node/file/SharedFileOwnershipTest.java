@@ -26,6 +26,7 @@ import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.agent.SharedConfiguration;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.api.process.Ticker;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.command.SharedFiles;
@@ -52,6 +53,18 @@ class SharedFileOwnershipTest {
             </resources><constraints/></configuration></cib>""";
 
     private final SharedFileInstaller installer = new SharedFileInstaller();
+    private long nanos;
+    private final OverdueRestarts overdue = new OverdueRestarts(new Ticker() {
+        @Override
+        public long nanos() {
+            return nanos;
+        }
+
+        @Override
+        public void pause(Duration duration) {
+            nanos += duration.toNanos();
+        }
+    });
     private StateBuilder cluster;
     private Path file;
 
@@ -221,13 +234,52 @@ class SharedFileOwnershipTest {
         assertThat(RestartPhase.among(cluster.node("n2").attributes())).isEmpty();
     }
 
-    private Optional<FileUpdate> adoption(String onFirst, String onSecond) {
+    private void report(String onFirst, String onSecond) {
         Map.of("n1", onFirst, "n2", onSecond)
                 .forEach((node, loaded) -> cluster.apply(new Entry.SetAttribute(
                         new NodeId(node),
                         SharedFileProblems.ATTRIBUTE + file,
                         Optional.of("true|" + digest("edit") + "|" + loaded + "|"),
                         100)));
+    }
+
+    private Optional<FileUpdate> overdue(String onFirst, String onSecond) {
+        report(onFirst, onSecond);
+        assertThat(overdue.update(cluster.state(), file.toString(), List.of(A, B)))
+                .as("the command may be alive")
+                .isEmpty();
+        nanos += OverdueRestarts.PATIENCE.plusSeconds(1).toNanos();
+        return overdue.update(cluster.state(), file.toString(), List.of(A, B));
+    }
+
+    @Test
+    void restartsTheOthersOnceIfTheCommandThatAddedAResourceIsLost() {
+        store(update("old"));
+        store(update("new"));
+        String outdated = "a=" + digest("old");
+        String added = "b=" + digest("new");
+
+        assertThat(overdue(outdated, "")).isEmpty();
+        assertThat(overdue(outdated, "b=" + digest("old"))).isEmpty();
+        assertThat(overdue("a=" + digest("newer than a restored backup"), added))
+                .isEmpty();
+        assertThat(overdue(outdated, added).orElseThrow().restarted()).containsExactly(A);
+        assertThat(overdue(outdated, added)).isEmpty();
+    }
+
+    @Test
+    void requestsNoRestartOfAnUnmanagedResource() throws Xml.Malformed {
+        cluster = cluster(Xml.parse("test", CIB.replace("<crm_config/>", """
+                <crm_config><cluster_property_set id='options'>
+                <nvpair id='hold' name='maintenance-mode' value='true'/></cluster_property_set></crm_config>""")));
+        store(update("old"));
+        store(update("new"));
+
+        assertThat(overdue("a=" + digest("old"), "b=" + digest("new"))).isEmpty();
+    }
+
+    private Optional<FileUpdate> adoption(String onFirst, String onSecond) {
+        report(onFirst, onSecond);
         return SharedFileAdoption.update(cluster.state(), file.toString(), List.of(A, B), new NamedCopies());
     }
 
