@@ -11,6 +11,7 @@ import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.syntax.SubcommandTable;
 import org.systole.core.command.words.UsageError;
+import org.systole.pvfs2.command.file.FileSource;
 import org.systole.pvfs2.command.file.Pvfs2File;
 import org.systole.pvfs2.command.file.Pvfs2NewServer;
 import org.systole.pvfs2.command.file.Pvfs2Server;
@@ -66,13 +67,10 @@ public record Pvfs2AddServer(Session session, SubcommandTable table) {
     /** The stored version, because this node's file may be missing or edited. */
     private Pvfs2File current(String operand) throws Refusal, UsageError {
         String path = Pvfs2Server.normalized(operand);
-        Optional<byte[]> stored = session.cluster()
-                .sharedFiles()
-                .flatMap(files -> files.stored().of(path))
-                .flatMap(file -> file.current().content());
+        Optional<byte[]> stored = FileSource.stored(session, path);
         return stored.isPresent()
                 ? new Pvfs2File(path, stored.get())
-                : Pvfs2File.ofOperand(session.terminal(), operand);
+                : Pvfs2File.ofOperand(session.terminal()::read, operand);
     }
 
     /** The disk for file data, and then any for metadata. */

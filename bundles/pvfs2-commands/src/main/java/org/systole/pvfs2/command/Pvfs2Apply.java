@@ -23,7 +23,7 @@ import org.systole.support.CommandLines;
 public record Pvfs2Apply(Session session) {
     public ExitCode run() throws Refusal, UsageError {
         List<String> operands = session.words().operands();
-        Pvfs2File file = Pvfs2File.ofOperand(session.terminal(), operands.size() == 3 ? operands.get(2) : "");
+        Pvfs2File file = Pvfs2File.ofOperand(session.terminal()::read, operands.size() == 3 ? operands.get(2) : "");
         List<Pvfs2Server> servers = servers(file);
         SharedFiles files = FileCopies.require(session);
         Pvfs2Review review = new Pvfs2Review(session, file);

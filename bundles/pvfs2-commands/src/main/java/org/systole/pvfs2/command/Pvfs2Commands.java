@@ -12,6 +12,7 @@ import org.systole.core.command.session.Session;
 import org.systole.core.command.syntax.CommandExtension;
 import org.systole.core.command.syntax.SubcommandTable;
 import org.systole.core.command.words.Option;
+import org.systole.pvfs2.command.file.FileSource;
 import org.systole.pvfs2.command.file.Pvfs2FileFindings;
 import org.systole.pvfs2.command.file.Pvfs2Installation;
 import org.systole.pvfs2.command.file.Pvfs2ParameterFindings;
@@ -70,9 +71,10 @@ public final class Pvfs2Commands implements CommandExtension {
 
     @Override
     public List<Finding> verify(Element cib, Origin origin, Session session) {
+        FileSource files = origin == Origin.CLUSTER ? FileSource.localOrStored(session) : session.terminal()::read;
         List<Finding> findings = new ArrayList<>(Pvfs2ParameterFindings.of(cib));
-        findings.addAll(Pvfs2FileFindings.of(cib, session.terminal()));
-        findings.addAll(new Pvfs2StartCheck(cib, session.terminal(), Pvfs2Installation.local())
+        findings.addAll(Pvfs2FileFindings.of(cib, files));
+        findings.addAll(new Pvfs2StartCheck(cib, files, Pvfs2Installation.local())
                 .findings(origin == Origin.IMPORTED_FILE));
         // A warning would make crm_verify fail for a working cluster.
         if (origin == Origin.CLUSTER && session.program().equals("systole")) {

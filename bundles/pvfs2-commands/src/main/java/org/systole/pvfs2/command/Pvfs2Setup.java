@@ -30,6 +30,7 @@ import org.systole.core.command.words.DidYouMean;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.request.Verb;
+import org.systole.pvfs2.command.file.FileSource;
 import org.systole.pvfs2.command.file.Pvfs2File;
 import org.systole.pvfs2.command.file.Pvfs2Server;
 import org.systole.pvfs2.command.file.Pvfs2Services;
@@ -44,7 +45,8 @@ public record Pvfs2Setup(Session session, SubcommandTable table) {
 
     public ExitCode run() throws Refusal, UsageError {
         List<String> operands = session.words().operands();
-        Pvfs2File file = Pvfs2File.ofOperand(session.terminal(), operands.size() < 3 ? "" : operands.get(2));
+        Pvfs2File file =
+                Pvfs2File.ofOperand(FileSource.localOrStored(session), operands.size() < 3 ? "" : operands.get(2));
         return run(file, operands.subList(3, operands.size()));
     }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Refusal;
-import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.SharedFileReport;
 import org.systole.pvfs2.support.Pvfs2Configuration;
@@ -23,17 +22,17 @@ public final class Pvfs2File {
         this.settings = Pvfs2Parser.parse(path, text());
     }
 
-    static Pvfs2File read(Terminal terminal, String path) throws IOException {
-        return new Pvfs2File(path, InputLimit.SETTINGS.check(path, terminal.read(path)));
+    static Pvfs2File read(FileSource files, String path) throws IOException {
+        return new Pvfs2File(path, InputLimit.SETTINGS.check(path, files.read(path)));
     }
 
     /** The file that the operand after a subcommand of {@code systole pvfs2} names. */
-    public static Pvfs2File ofOperand(Terminal terminal, String operand) throws Refusal, UsageError {
+    public static Pvfs2File ofOperand(FileSource files, String operand) throws Refusal, UsageError {
         if (!operand.matches("/\\P{Cntrl}{1,4000}") || operand.contains("/../")) {
             throw new UsageError("specify the absolute path of the file system's configuration");
         }
         try {
-            return read(terminal, Pvfs2Server.normalized(operand));
+            return read(files, Pvfs2Server.normalized(operand));
         } catch (IOException e) {
             throw new Refusal(ExitCode.NO_INPUT, e.getMessage());
         }

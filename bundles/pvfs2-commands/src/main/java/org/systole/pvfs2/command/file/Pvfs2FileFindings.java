@@ -10,7 +10,6 @@ import org.systole.cib.Element;
 import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Finding.Severity;
 import org.systole.cib.view.Configuration;
-import org.systole.core.command.session.Terminal;
 import org.systole.core.model.NodeRanges;
 import org.systole.pvfs2.support.Pvfs2Setting;
 
@@ -18,7 +17,7 @@ import org.systole.pvfs2.support.Pvfs2Setting;
 public final class Pvfs2FileFindings {
     private Pvfs2FileFindings() {}
 
-    public static List<Finding> of(Element cib, Terminal files) {
+    public static List<Finding> of(Element cib, FileSource files) {
         Configuration configuration = Configuration.of(cib);
         Map<String, Pvfs2Server> firstServers = new TreeMap<>();
         Pvfs2Server.allOf(configuration).stream()

@@ -12,21 +12,20 @@ import org.systole.cib.verify.Finding.Severity;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
-import org.systole.core.command.session.Terminal;
 import org.systole.pvfs2.support.Pvfs2Configuration;
 import org.systole.pvfs2.support.Pvfs2Programs;
 
 /** Reports in advance why the PVFS2 agent would not start a server with this machine's files and programs. */
 public final class Pvfs2StartCheck {
     private final List<Resource> resources;
-    private final Terminal files;
+    private final FileSource files;
     private final Pvfs2Installation installation;
     private final Map<String, Optional<Pvfs2Configuration>> parsed = new TreeMap<>();
 
     /** Findings that several servers have in common, by their message. */
     private final Map<String, Finding> shared = new TreeMap<>();
 
-    public Pvfs2StartCheck(Element cib, Terminal files, Pvfs2Installation installation) {
+    public Pvfs2StartCheck(Element cib, FileSource files, Pvfs2Installation installation) {
         this.resources = Configuration.of(cib).resources();
         this.files = files;
         this.installation = installation;

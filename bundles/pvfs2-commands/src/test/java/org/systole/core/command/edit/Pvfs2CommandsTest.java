@@ -22,6 +22,7 @@ class Pvfs2CommandsTest {
                     MetadataStorageSpace /lun/1/meta"""));
     private final EditedCluster cluster = new EditedCluster()
             .withAgent("ocf:heartbeat:Filesystem", "device", "directory", "san_paths", "options")
+            .withAgent("ocf:external:PVFS2-client", "fsconfig", "fsname")
             .withAgent("ocf:external:PVFS2", "fsconfig", "alias", "port", "storage_mount", "metadata_mount");
 
     @BeforeEach
@@ -77,6 +78,19 @@ class Pvfs2CommandsTest {
 
         assertThat(terminal.err()).contains(message);
         assertThat(cluster.snapshot().cib()).isEqualTo(before);
+    }
+
+    @Test
+    void aNodeWithoutACopyUsesTheStoredFile() {
+        cluster.run("resource update pvfs2-io1-server fsconfig=/stored.conf");
+        systole("verify -V");
+        assertThat(terminal.out()).contains("pvfs2-file-missing");
+
+        cluster.withSharedFiles(new FakeSharedFiles());
+
+        systole("verify -V");
+        assertThat(terminal.out()).contains("/stored.conf").doesNotContain("pvfs2-file-missing");
+        assertThat(systole("pvfs2 setup /stored.conf")).isNotEqualTo(ExitCode.NO_INPUT);
     }
 
     @Test

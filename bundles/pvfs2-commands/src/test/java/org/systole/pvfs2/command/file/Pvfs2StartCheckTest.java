@@ -50,7 +50,7 @@ class Pvfs2StartCheckTest {
                 programs::contains,
                 () -> generation,
                 host -> Optional.ofNullable(HOSTS.get(host)).map(Set::of).or(() -> Optional.of(Set.of())));
-        return new Pvfs2StartCheck(Xml.parse("cib.xml", cib), files, installation).findings(false);
+        return new Pvfs2StartCheck(Xml.parse("cib.xml", cib), files::read, installation).findings(false);
     }
 
     private static String primitive(String id, String provider, String type, String parameters) {

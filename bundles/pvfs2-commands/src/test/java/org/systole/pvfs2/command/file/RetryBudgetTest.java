@@ -31,7 +31,7 @@ class RetryBudgetTest {
                             </primitive>
                           </group></resources>
                         </configuration></cib>
-                        """.formatted(startTimeout)), files).stream()
+                        """.formatted(startTimeout)), files::read).stream()
                 .filter(finding -> finding.code().equals(code))
                 .toList();
     }
