@@ -95,7 +95,8 @@ class PluginApiPageIT {
             assertThat(sentMessages()).containsPattern("\"value\":[1-9]");
         });
         shell.type(blocks.get(2).commands());
-        node.awaitPrinted("Chat messages are now sent as Storage cluster.");
+        node.awaitPrinted("Chat messages are sent as Storage cluster.");
+        node.awaitPrinted("Removed chat-notifier "); // the copy with the previous settings
         shell.type("systole notify test chat");
         assertThat(posts).anyMatch(post -> post.contains("\"sender\":\"Storage cluster\""));
         shell.type("systole standby n1");
