@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Set;
+import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
@@ -13,16 +14,24 @@ import java.util.stream.Stream;
 record BundlePackages(Set<String> exported, Set<String> imported) {
     static final BundlePackages NONE = new BundlePackages(Set.of(), Set.of());
 
-    /** Reads the manifest. A file that is no longer readable has no packages. */
+    /** A plain jar exports all its packages. A file that is no longer readable has no packages. */
     static BundlePackages of(Path jar) {
         try (JarFile file = new JarFile(jar.toFile(), false)) {
             Manifest manifest = file.getManifest();
-            return manifest == null
-                    ? NONE
+            return manifest == null || manifest.getMainAttributes().getValue("Bundle-SymbolicName") == null
+                    ? new BundlePackages(contained(file), Set.of())
                     : new BundlePackages(names(manifest, "Export-Package"), names(manifest, "Import-Package"));
         } catch (IOException e) {
             return NONE;
         }
+    }
+
+    private static Set<String> contained(JarFile file) {
+        return file.stream()
+                .map(JarEntry::getName)
+                .filter(name -> name.endsWith(".class") && name.contains("/"))
+                .map(name -> name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
+                .collect(Collectors.toSet());
     }
 
     /** Every part of the header that is not an attribute or a directive is a package. */

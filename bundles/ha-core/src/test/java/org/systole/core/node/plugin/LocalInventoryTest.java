@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ class LocalInventoryTest {
     private NodePlugins.Plugin bundle(String name, String exports, String imports) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes().putValue("Bundle-SymbolicName", name);
         manifest.getMainAttributes().putValue("Export-Package", exports);
         manifest.getMainAttributes().putValue("Import-Package", imports);
         Path file = directory.resolve(name + ".jar");
@@ -49,6 +51,18 @@ class LocalInventoryTest {
         assertThat(files).extracting(PluginFile::requiredBy).containsExactly(List.of("user"), List.of(), List.of());
         assertThat(files.get(0).services()).containsExactly("notifier library");
         assertThat(files.get(0).isActive()).isTrue();
+    }
+
+    @Test
+    void aPlainJarExportsThePackagesOfItsClasses() throws IOException {
+        NodePlugins.Plugin plain = bundle("plain", "", "");
+        try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(plain.file()))) {
+            jar.putNextEntry(new JarEntry("a/b/C.class"));
+        }
+
+        assertThat(new LocalInventory().describe(List.of(plain, bundle("user", "", "a.b"), bundle("other", "", "a"))))
+                .extracting(PluginFile::requiredBy)
+                .containsExactly(List.of("user"), List.of(), List.of());
     }
 
     @Test
