@@ -27,6 +27,7 @@ final class ChangeScope {
     private final SortedMap<String, SettingsFile> after;
     private final Function<PlugInFile, Source> sources;
     private final SettingsReaders readers;
+    private final ServiceLoaderUsers loading;
     private final Map<String, List<Service>> services = new TreeMap<>();
     private List<ActivePlugIn> replaced = List.of();
 
@@ -43,6 +44,7 @@ final class ChangeScope {
         this.after = new TreeMap<>(settings);
         this.sources = sources;
         this.readers = readers;
+        this.loading = new ServiceLoaderUsers(active.values(), sources);
         after.keySet().removeIf(this::isRemoved);
     }
 
@@ -90,8 +92,8 @@ final class ChangeScope {
     }
 
     /**
-     * Finds the running bundles that the set replaces, that read its settings or would import its packages, and those
-     * that need one of them.
+     * Finds the running bundles that the set replaces, that read its settings, would import its packages or load its
+     * providers, and those that need one of them.
      *
      * @return those of them that are not in the set, and so need a new copy
      */
@@ -100,6 +102,7 @@ final class ChangeScope {
         List<ActivePlugIn> direct = active.values().stream()
                 .filter(plugIn -> files.containsKey(plugIn.file().symbolicName())
                         || readers.reads(plugIn.installed(), pids)
+                        || added.stream().anyMatch(it -> loading.of(it).contains(plugIn))
                         || (plugIn.file().origin() != Origin.SHIPPED
                                 && added.stream().anyMatch(it -> Dependencies.wouldImport(plugIn.installed(), it))))
                 .toList();
@@ -112,9 +115,12 @@ final class ChangeScope {
                 .toList();
     }
 
-    private static List<ActivePlugIn> withUsers(List<ActivePlugIn> providers, Collection<ActivePlugIn> all) {
+    private List<ActivePlugIn> withUsers(List<ActivePlugIn> providers, Collection<ActivePlugIn> all) {
         return Dependencies.closure(
-                providers, all, (user, provider) -> Dependencies.needs(user.installed(), provider.installed()));
+                providers,
+                all,
+                (user, provider) -> Dependencies.needs(user.installed(), provider.installed())
+                        || loading.of(provider.bundle()).contains(user));
     }
 
     List<ActivePlugIn> replaced() {

@@ -54,7 +54,7 @@ final class Dependencies {
                         .anyMatch(it -> wires(user.bundle()).noneMatch(wire -> it.equals(wire.getRequirement())));
     }
 
-    private static boolean servesCore(Installed plugIn) {
+    static boolean servesCore(Installed plugIn) {
         return plugIn.references().stream()
                 .anyMatch(service -> !Installed.apiInterfaces(service).isEmpty());
     }
@@ -71,10 +71,13 @@ final class Dependencies {
         return included;
     }
 
-    /** Each bundle after those that it is wired to. A cycle is broken anywhere. */
+    /** Each bundle after those that it is wired to, and providers for {@code ServiceLoader} as early as possible. */
     static <T> List<T> providersFirst(Collection<T> all, Function<T, Bundle> bundle) {
         List<T> sorted = new ArrayList<>();
         Set<T> visited = new HashSet<>();
+        all.stream()
+                .filter(each -> !ServiceLoaderMediator.providedTypes(bundle.apply(each)).isEmpty())
+                .forEach(each -> visit(each, all, bundle, visited, sorted));
         all.forEach(each -> visit(each, all, bundle, visited, sorted));
         return sorted;
     }

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 
 /** Looks into the classes of a jar without loading them. */
 final class JarContents {
@@ -23,11 +24,12 @@ final class JarContents {
                 .toList();
     }
 
-    /** @param name of a class, such as {@code java/util/ServiceLoader} */
-    static boolean mentions(JarFile jar, String name) throws IOException {
+    /** Whether a class mentions one of these classes, such as {@code java/util/ServiceLoader}. */
+    static boolean mentions(JarFile jar, String... names) throws IOException {
         for (JarEntry entry : classes(jar)) {
             try (InputStream content = jar.getInputStream(entry)) {
-                if (new String(content.readNBytes(SEARCHED_BYTES), StandardCharsets.ISO_8859_1).contains(name)) {
+                String text = new String(content.readNBytes(SEARCHED_BYTES), StandardCharsets.ISO_8859_1);
+                if (Stream.of(names).anyMatch(text::contains)) {
                     return true;
                 }
             }

@@ -56,8 +56,9 @@ final class Removal {
                 Dependencies.providersFirst(plugIns, ActivePlugIn::bundle).reversed()) {
             runtime.isolation().remove(plugIn.bundle());
             runtime.gate().close(plugIn.bundle());
+            boolean mayServeAny = !ServiceLoaderMediator.providedTypes(plugIn.bundle()).isEmpty();
             List<Removal> users = all.stream()
-                    .filter(user -> Dependencies.isWired(user.installed.bundle(), plugIn.bundle()))
+                    .filter(user -> mayServeAny || Dependencies.isWired(user.installed.bundle(), plugIn.bundle()))
                     .toList();
             all.add(new Removal(runtime, plugIn, wereActive, users));
         }

@@ -3,6 +3,7 @@ package org.systole.launcher.deploy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Dictionary;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ public final class ServiceLoaderMediator {
 
     static final String SYMBOLIC_NAME = "org.apache.aries.spifly.dynamic.bundle";
 
+    private static final String SERVICES = "META-INF/services/";
+
     /** Keeps the logger, and so its level, from being collected. */
     private static Logger mediatorLog;
 
@@ -33,21 +36,45 @@ public final class ServiceLoaderMediator {
 
     /** Call this before the bundle is resolved. */
     static void prepare(PlugInRuntime runtime, Installed plugIn) throws BundleException, IOException {
-        Dictionary<String, String> headers = plugIn.bundle().getHeaders("");
-        boolean asks = String.valueOf(headers.get(Constants.REQUIRE_CAPABILITY)).contains("osgi.serviceloader");
-        if (!asks && isSelfContained(plugIn.bundle(), headers)) {
+        if (!takesPart(plugIn.bundle())) {
             return;
         }
         runtime.isolation().addMediated(plugIn.bundle());
-        if (!isActive(runtime) && (asks || callsServiceLoader(plugIn.file().path()))) {
+        if (!isActive(runtime) && (asks(plugIn.bundle()) || callsServiceLoader(plugIn.file().path()))) {
             start(runtime);
         }
     }
 
+    static boolean takesPart(Bundle bundle) {
+        return asks(bundle) || !isSelfContained(bundle);
+    }
+
+    private static boolean asks(Bundle bundle) {
+        return String.valueOf(bundle.getHeaders("").get(Constants.REQUIRE_CAPABILITY))
+                .contains("osgi.serviceloader");
+    }
+
+    /** The types of which other bundles get the bundle's providers. */
+    static List<String> providedTypes(Bundle bundle) {
+        return takesPart(bundle) ? serviceFiles(bundle) : List.of();
+    }
+
+    private static List<String> serviceFiles(Bundle bundle) {
+        try {
+            return Stream.ofNullable(bundle.getEntryPaths(SERVICES))
+                    .flatMap(paths -> Collections.list(paths).stream())
+                    .map(path -> path.substring(SERVICES.length()))
+                    .toList();
+        } catch (IllegalStateException uninstalled) {
+            return List.of();
+        }
+    }
+
     /** Such a bundle has private copies of interfaces, which the providers of other bundles do not implement. */
-    private static boolean isSelfContained(Bundle bundle, Dictionary<String, String> headers) {
+    private static boolean isSelfContained(Bundle bundle) {
+        Dictionary<String, String> headers = bundle.getHeaders("");
         return String.valueOf(headers.get(Constants.BUNDLE_CLASSPATH)).contains(".jar")
-                || (headers.get(Constants.EXPORT_PACKAGE) == null && bundle.getEntryPaths("META-INF/services") != null);
+                || (headers.get(Constants.EXPORT_PACKAGE) == null && !serviceFiles(bundle).isEmpty());
     }
 
     private static boolean callsServiceLoader(Path file) throws IOException {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceEvent;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.hooks.resolver.ResolverHook;
@@ -19,8 +20,9 @@ import org.osgi.framework.wiring.BundleRequirement;
 import org.osgi.framework.wiring.BundleRevision;
 
 /**
- * Framework hooks that keep the new bundles of a change and those that they replace from using each other's packages
- * and services. No other bundle is wired to a new one before the change has ended. Thread-safe.
+ * Framework hooks that keep the new bundles of a change and those that they replace from using each other's packages,
+ * services and {@code ServiceLoader} providers. No other bundle is wired to a new one before the change has ended.
+ * Thread-safe.
  */
 final class VersionSeparation implements ResolverHook, FindHook, EventListenerHook {
     private record Sides(Set<Bundle> replaced, Set<Bundle> candidates) {}
@@ -31,6 +33,23 @@ final class VersionSeparation implements ResolverHook, FindHook, EventListenerHo
     void register(BundleContext context) {
         context.registerService(ResolverHookFactory.class, _ -> this, null);
         context.registerService(new String[] {EventListenerHook.class.getName(), FindHook.class.getName()}, this, null);
+        context.registerService(org.osgi.framework.hooks.bundle.FindHook.class, this::hideProviders, null);
+    }
+
+    /** SPI Fly lists the bundles for each {@code ServiceLoader}. Only the stack shows on whose behalf it does. */
+    private void hideProviders(BundleContext finder, Collection<Bundle> providers) {
+        if (!ServiceLoaderMediator.SYMBOLIC_NAME.equals(finder.getBundle().getSymbolicName())) {
+            return;
+        }
+        List<Bundle> callers = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.map(frame -> FrameworkUtil.getBundle(frame.getDeclaringClass()))
+                        .filter(bundle -> bundle != null && Installed.isPlugIn(bundle))
+                        .toList());
+        providers.removeIf(provider -> callers.stream().anyMatch(caller -> areSeparated(caller, provider)));
+        Set<Bundle> hidden = untried;
+        if (callers.stream().noneMatch(hidden::contains)) {
+            providers.removeIf(hidden::contains);
+        }
     }
 
     /** Separates the two sides until one of them is uninstalled. */
