@@ -139,8 +139,13 @@ class PopularBundlesIT {
         restart();
         assertThatAllWork();
 
+        Path settings = Files.writeString(
+                work.resolve("systole.plugins.cfg"),
+                "stop-first = org.apache.felix.http.jetty12, org.apache.felix.webconsole\n");
+        systole("plugin", "install", settings.toString());
         installAll(Row::latest);
-        assertThatAllWorkExcept("Web Console", "Inventory"); // the previous Jetty had the port
+        assertThatAllWork();
+        assertThatNoPlugInIsAProblem();
         restart();
         assertThatAllWork();
 
@@ -240,16 +245,12 @@ class PopularBundlesIT {
     }
 
     private void assertThatAllWork() throws IOException {
-        assertThatAllWorkExcept();
-    }
-
-    private void assertThatAllWorkExcept(String... names) throws IOException {
         Path result = work.resolve("result");
         node.drop(caller, "caller.jar");
         await().atMost(SOON).until(() -> Files.exists(result));
         softly.assertThat(Files.readAllLines(result))
                 .hasSize(13)
-                .allMatch(line -> line.endsWith(" works") || Stream.of(names).anyMatch(line::startsWith));
+                .allMatch(line -> line.endsWith(" works"));
         Files.delete(result);
         long removals = removalsOfCaller();
         node.remove("caller.jar");
@@ -271,6 +272,10 @@ class PopularBundlesIT {
         await().atMost(SOON).untilAsserted(() -> systole("maintenance", "off"));
         systole("wait");
         assertThatTheServiceIsUntouched();
+        assertThatNoPlugInIsAProblem();
+    }
+
+    private void assertThatNoPlugInIsAProblem() {
         await().atMost(SOON)
                 .untilAsserted(
                         () -> assertThat(node.ask("systole", "status").text()).doesNotContain("plug-in", ".jar"));

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
+import org.osgi.framework.Constants;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.wiring.BundleWiring;
 
 /**
@@ -64,7 +66,7 @@ final class PlugInThreads extends ClassLoader {
     List<String> alive() {
         return Thread.getAllStackTraces().entrySet().stream()
                 .filter(entry -> equals(entry.getKey().getContextClassLoader()))
-                .filter(PlugInThreads::belongsToPlugIn)
+                .filter(entry -> belongsToPlugIn(entry) && !isOfRunningService(entry.getKey()))
                 .map(entry -> entry.getKey().getName())
                 .sorted()
                 .toList();
@@ -73,6 +75,14 @@ final class PlugInThreads extends ClassLoader {
     private static boolean belongsToPlugIn(Map.Entry<Thread, StackTraceElement[]> thread) {
         return DEFAULT_NAME.matcher(thread.getKey().getName()).matches()
                 || Stream.of(thread.getValue()).anyMatch(PlugInThreads::isPlugInCode);
+    }
+
+    /** A bundle with an activator, such as Felix Log, starts threads for its callers, and ends them when it stops. */
+    private static boolean isOfRunningService(Thread thread) {
+        Bundle owner = FrameworkUtil.getBundle(thread.getClass());
+        return owner != null
+                && owner.getState() == Bundle.ACTIVE
+                && owner.getHeaders("").get(Constants.BUNDLE_ACTIVATOR) != null;
     }
 
     /** The JDK's classes are in modules, and the loader of the class path has a name; a bundle's loader has none. */
