@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
 import org.systole.core.model.EventJournal;
 import org.systole.core.model.EventJournal.Event;
 import org.systole.core.model.EventType;
@@ -25,6 +27,9 @@ import org.systole.core.state.outage.OutageRules.Change;
 final class EventRecorder {
     private static final String MAINTENANCE = "maintenance";
     private static final String STANDBY = "standby";
+
+    /** Whether a check has a result makes no difference to its role. */
+    private static final List<InstanceActivity> STARTED = List.of(InstanceActivity.RUNNING, InstanceActivity.UNCHECKED);
 
     private final ClusterState before;
     private final ClusterState after;
@@ -48,6 +53,7 @@ final class EventRecorder {
             recorder.cluster();
             recorder.fencing();
             recorder.nodes();
+            recorder.management();
             changes.forEach(recorder::resource);
         }
         return recorder.journal.with(recorder.added);
@@ -188,10 +194,29 @@ final class EventRecorder {
         };
     }
 
+    private void management() {
+        if (after.resolvesLike(before)) {
+            return;
+        }
+        after.view().resources().stream().flatMap(Resource::primitives).forEach(now -> {
+            if (before.view()
+                    .primitive(now.id())
+                    .filter(was -> isManaged(was) != isManaged(now))
+                    .isPresent()) {
+                String id = now.id().value();
+                add(EventType.RESOURCE_CHANGED, id, id + (isManaged(now) ? " is managed again" : " is unmanaged"));
+            }
+        });
+    }
+
+    private static boolean isManaged(Primitive resource) {
+        return resource.managed() && !resource.maintenance();
+    }
+
     private void resource(Change change) {
         String on = " on " + change.after().node();
         switch (change.to()) {
-            case RUNNING, PROMOTED -> running(change);
+            case RUNNING, UNCHECKED, PROMOTED -> running(change);
             case INACTIVE -> stopped(change);
             case FAILED -> add(EventType.RESOURCE_FAILED, change, "failed" + on);
             case NO_CARRIER -> add(EventType.RESOURCE_CHANGED, change, "is Unreachable" + on);
@@ -203,6 +228,9 @@ final class EventRecorder {
     }
 
     private void running(Change change) {
+        if (STARTED.contains(change.from()) && STARTED.contains(change.to())) {
+            return;
+        }
         if (recordOf(change.after(), change)
                 .filter(now -> now.known() == Known.ARRIVING)
                 .isPresent()) {

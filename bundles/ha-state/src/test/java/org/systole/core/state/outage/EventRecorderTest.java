@@ -81,6 +81,43 @@ class EventRecorderTest {
                         "RESOURCE_CHANGED db is Unpromoted on n1.");
     }
 
+    private void meta(String resource, String name, String value) {
+        story.change("resources", "", all -> withMeta(all, resource, name, value));
+    }
+
+    private static Element withMeta(Element element, String id, String name, String value) {
+        return element.id().equals(id)
+                ? element.withChildren(List.of(Element.of("meta_attributes", "id", id + "-m")
+                        .and(Element.of("nvpair", "id", id + "-v", "name", name, "value", value))))
+                : element.mapChildren(child -> withMeta(child, id, name, value));
+    }
+
+    @Test
+    void aResourceChangesWhenItsManagementEndsOrBegins() {
+        meta("web", "is-managed", "false");
+        meta("web", "maintenance", "true");
+        meta("ip", "maintenance", "true");
+        meta("web", "priority", "1");
+
+        assertThat(news())
+                .filteredOn(event -> !event.startsWith("CONFIG_CHANGED"))
+                .containsExactly(
+                        "RESOURCE_CHANGED web is unmanaged.",
+                        "RESOURCE_CHANGED ip is unmanaged.",
+                        "RESOURCE_CHANGED web is managed again.");
+    }
+
+    @Test
+    void theCheckOfACompositeServiceStartsLikeAnyResource() {
+        meta("web", "part-of", "all");
+        news();
+        story.run("start", "every", "n3", 1);
+        assertThat(news()).containsExactly("RESOURCE_STARTED every is Started on n3.");
+
+        story.monitor("every", "n3", 0);
+        assertThat(news()).isEmpty();
+    }
+
     @Test
     void aLiveMigrationIsOneMove() {
         cluster.migrate("migrate_to", "web", "n2", "n3").result("web", "n2", 0);
