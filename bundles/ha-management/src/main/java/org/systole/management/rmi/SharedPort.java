@@ -1,6 +1,8 @@
 package org.systole.management.rmi;
 
 import java.io.IOException;
+import java.net.BindException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -12,7 +14,9 @@ import java.rmi.server.RMIServerSocketFactory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,17 +83,19 @@ final class SharedPort implements RMIServerSocketFactory, StrandedClients.Port {
      * acknowledgement of that connection, and ours answers that with a reset (RFC 9293, section 3.5.1).
      */
     @Override
-    public boolean reset(Subscriber subscriber) {
+    public Optional<Future<?>> reset(Subscriber subscriber) {
+        CompletableFuture<Void> answer = new CompletableFuture<>();
         try {
             if (NetworkInterface.getByInetAddress(subscriber.server()) == null) {
-                return false;
+                return Optional.empty();
             }
             Socket socket = boundBeside(listening.orElseThrow(), subscriber.server());
-            Thread.ofVirtual().name("systole-jmx-reset").start(() -> connect(socket, subscriber));
+            Thread.ofVirtual().name("systole-jmx-reset").start(() -> connect(socket, subscriber, answer));
         } catch (IOException e) {
             log.debug("Cannot reset the JMX connection {}: {}", subscriber, e.getMessage());
+            answer.complete(null); // another attempt would fail in the same way
         }
-        return true;
+        return Optional.of(answer);
     }
 
     /** The port is shared only for this moment, so that a second process still finds it taken. */
@@ -109,13 +115,17 @@ final class SharedPort implements RMIServerSocketFactory, StrandedClients.Port {
         }
     }
 
-    private static void connect(Socket socket, Subscriber subscriber) {
+    private static void connect(Socket socket, Subscriber subscriber, CompletableFuture<Void> answer) {
         try (socket) {
             socket.connect(subscriber.client(), RESET_MILLIS);
-        } catch (IOException e) {
+        } catch (ConnectException | BindException e) {
             // "Connection refused" is the usual end: the client no longer has the connection.
             log.debug("Reset of the JMX connection {} of another node: {}", subscriber, e.getMessage());
+        } catch (IOException e) {
+            log.debug("The client of the JMX connection {} does not answer: {}", subscriber, e.getMessage());
+            answer.completeExceptionally(e);
         }
+        answer.complete(null);
     }
 
     /** RMI closes only the listening socket. */

@@ -2,8 +2,13 @@ package org.systole.management.rmi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.systole.management.bean.FakeInstruments;
 import org.systole.management.event.FakeConsole;
@@ -16,21 +21,29 @@ class StrandedClientsTest {
     private List<Subscriber> own = List.of();
     private boolean hasAddress;
     private int updates;
+    private long nanos;
+    private Future<?> answer = CompletableFuture.completedFuture(null);
 
-    private final StrandedClients clients = new StrandedClients(instruments, new StrandedClients.Port() {
+    private final StrandedClients.Port port = new StrandedClients.Port() {
         @Override
         public List<Subscriber> subscribers() {
             return own;
         }
 
         @Override
-        public boolean reset(Subscriber subscriber) {
-            return hasAddress && reset.add(subscriber);
+        public Optional<Future<?>> reset(Subscriber subscriber) {
+            return hasAddress && reset.add(subscriber) ? Optional.of(answer) : Optional.empty();
         }
-    });
+    };
+
+    private final StrandedClients clients = new StrandedClients(instruments, port, () -> nanos);
 
     private void commit() {
         updates++;
+        look();
+    }
+
+    private void look() {
         clients.seen(FakeConsole.view(List.of(), List.of(), List.of(), true, "0.1." + updates), List.of());
     }
 
@@ -47,6 +60,41 @@ class StrandedClientsTest {
         commit();
 
         assertThat(Subscriber.format(reset)).isEqualTo(CONNECTION);
+    }
+
+    /** Returns the number of resets in that time, during which nothing is committed. */
+    private int resetsIn(Duration time) {
+        reset.clear();
+        for (long second = 0; second < time.toSeconds(); second++) {
+            nanos += Duration.ofSeconds(1).toNanos();
+            look();
+        }
+        return reset.size();
+    }
+
+    private void strandSilentClient() {
+        instruments.jmxSubscribers().put("node2", CONNECTION);
+        hasAddress = true;
+        answer = CompletableFuture.failedFuture(new SocketTimeoutException());
+        commit();
+    }
+
+    @Test
+    void aClientBehindAPartitionIsResetWhenItAnswersAgain() {
+        strandSilentClient();
+        assertThat(resetsIn(Duration.ofMinutes(1))).isBetween(5, 20);
+
+        answer = CompletableFuture.completedFuture(null);
+        assertThat(resetsIn(Duration.ofSeconds(16))).isOne();
+        assertThat(resetsIn(Duration.ofMinutes(5))).isZero();
+    }
+
+    @Test
+    void aClientThatNeverAnswersIsGivenUp() {
+        strandSilentClient();
+        assertThat(resetsIn(Duration.ofMinutes(135))).isBetween(135, 170);
+        commit();
+        assertThat(resetsIn(Duration.ofMinutes(5))).isZero();
     }
 
     @Test
