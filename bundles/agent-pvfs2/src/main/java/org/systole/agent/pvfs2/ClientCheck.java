@@ -140,12 +140,30 @@ final class ClientCheck {
         } else if (!listing.ok() || listing.err().contains("PVFS_sys_")) {
             throw new Unsuccessful(failure("list a directory", listing));
         }
+        requireAllServers(servers, listing.out());
         return listing.out()
                 .lines()
                 .map(String::strip)
                 .filter(name -> name.matches(servers + "-[1-9][0-9]{0,11}"))
                 .map(name -> Long.parseLong(name.substring(name.indexOf('-') + 1)))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** A configuration from before a server was added, as in an old backup, works except for that server's files. */
+    private static void requireAllServers(int servers, String listing) throws Unsuccessful {
+        int most = listing.lines()
+                .map(String::strip)
+                .filter(name -> name.matches("[1-9][0-9]{0,3}-[0-9]+"))
+                .mapToInt(name -> Integer.parseInt(name.substring(0, name.indexOf('-'))))
+                .max()
+                .orElse(0);
+        if (most > servers) {
+            throw new Unsuccessful(new Result(
+                    Status.DEGRADED,
+                    "the file system once had " + most + " servers, and now has " + servers + ", so files may be"
+                            + " unreadable; add the others with systole pvfs2 setup, or delete /.systole-check/" + most
+                            + "-* in the file system if they were retired"));
+        }
     }
 
     /** {@code pvfs2-cp} can exit with 0 after a failed read. */

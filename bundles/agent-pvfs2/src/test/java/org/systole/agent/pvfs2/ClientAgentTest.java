@@ -156,6 +156,20 @@ class ClientAgentTest {
     }
 
     @Test
+    void aFileSystemThatOnceHadMoreServersDoesNotPass() throws Exception {
+        startServers();
+        CommandRunner real = commands;
+        commands = (command, limit) -> command.words().getFirst().endsWith("pvfs2-ls")
+                ? new Command.Completed(command.words(), 0, "3-1700000000\n", "", false, limit)
+                : real.run(command, limit);
+
+        Result result = monitor();
+
+        assertThat(result.status()).isEqualTo(Status.DEGRADED);
+        assertThat(result.reason()).contains("once had 3 servers, and now has 2");
+    }
+
+    @Test
     void aServerThatOnlyTheLocalFileHasDoesNotCountYet() throws Exception {
         startServers();
         Files.writeString(file(), Files.readString(file()) + "<Aliases>\nAlias c tcp://127.0.0.1:1\n</Aliases>\n");
