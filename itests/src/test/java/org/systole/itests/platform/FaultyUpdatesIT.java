@@ -218,7 +218,11 @@ class FaultyUpdatesIT {
     @Test
     @Tag("slow")
     void faultySettingsLibrariesAndSetsChangeNothingNotEvenAfterARestart() throws Throwable {
-        record Case(String cause, Path... files) {}
+        record Case(String cause, List<Path> files) {
+            Case(String cause, Path... files) {
+                this(cause, List.of(files));
+            }
+        }
         String cfg = "demo.Sample.cfg";
         Path first = bundles.library("1.0.0", "return \"one\";");
         Path major = bundles.library("2.0.0", "return \"two\";");
@@ -237,7 +241,7 @@ class FaultyUpdatesIT {
                 new Case("below 3.0.0, but this node has version 1.0.0", second),
                 new Case("it says 2.0.0 two 13", major, second, settings(cfg, "port=13")),
                 new Case("no license file", major, second, bundles.constructor("other", "1.0.0", THROW)))) {
-            NodePlugins.Outcome outcome = install(faulty.files());
+            NodePlugins.Outcome outcome = install(faulty.files().toArray(Path[]::new));
             assertThat(outcome.message()).contains(faulty.cause());
             assertThat(outcome.succeeded()).isFalse();
             assertThat(platform.notifier("chat")).contains("1.0.0 one 1");

@@ -69,7 +69,7 @@ class NodeProcessIT {
     void aShutdownDuringTheStartStopsWhatAnEarlierProcessLeftRunning() throws Exception {
         assertThat(node.ask("systole", "wait").code()).isZero();
         node.kill();
-        try (ServerSocket hold = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket hold = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             hold.setSoTimeout((int) SOON.toMillis());
             String waits = "new java.net.Socket(\"127.0.0.1\", %d).getInputStream().read();";
             node.drop(

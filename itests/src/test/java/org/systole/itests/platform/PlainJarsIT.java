@@ -75,8 +75,7 @@ class PlainJarsIT {
         Path user = new SampleBundles(work, api)
                 .constructor("user", "1.0.0", "text = org.example.greeting.Greeting.all();");
 
-        assertThat(install(provider))
-                .isEqualTo(new Outcome(true, "org.example.english 1.2.0.beta is active"));
+        assertThat(install(provider)).isEqualTo(new Outcome(true, "org.example.english 1.2.0.beta is active"));
         assertThat(platform.bundle(MEDIATOR)).isEmpty();
         assertThat(install(api).succeeded()).isTrue();
         platform.drop(user, "user.jar");
@@ -102,13 +101,14 @@ class PlainJarsIT {
                         .succeeded())
                 .isTrue();
         List<String> seen = new CopyOnWriteArrayList<>();
-        platform.plugins().checkUpdatesWith(
-                (previous, candidates) -> {
-                    seen.add(platform.notifier("user").orElseThrow() + " -> " + candidates.values());
-                    return Optional.of("it is rude")
-                            .filter(_ -> !candidates.values().toString().contains("h"));
-                },
-                () -> true);
+        platform.plugins()
+                .checkUpdatesWith(
+                        (previous, candidates) -> {
+                            seen.add(platform.notifier("user").orElseThrow() + " -> " + candidates.values());
+                            return Optional.of("it is rude")
+                                    .filter(_ -> !candidates.values().toString().contains("h"));
+                        },
+                        () -> true);
 
         assertThat(install(provider(api, "go away")).message()).contains("it is rude");
         assertThat(platform.notifier("user")).contains("[hello]");

@@ -248,9 +248,7 @@ class PopularBundlesIT {
         Path result = work.resolve("result");
         node.drop(caller, "caller.jar");
         await().atMost(SOON).until(() -> Files.exists(result));
-        softly.assertThat(Files.readAllLines(result))
-                .hasSize(13)
-                .allMatch(line -> line.endsWith(" works"));
+        softly.assertThat(Files.readAllLines(result)).hasSize(13).allMatch(line -> line.endsWith(" works"));
         Files.delete(result);
         long removals = removalsOfCaller();
         node.remove("caller.jar");

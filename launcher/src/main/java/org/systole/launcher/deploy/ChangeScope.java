@@ -128,7 +128,7 @@ final class ChangeScope {
     }
 
     boolean changesWhatIsInUse() {
-        return !replaced.isEmpty() || files.keySet().stream().anyMatch(before::containsKey);
+        return !replaced.isEmpty() || files.keySet().stream().anyMatch(name -> before.containsKey(name));
     }
 
     boolean hasSuccessors() {

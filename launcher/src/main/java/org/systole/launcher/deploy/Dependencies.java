@@ -76,7 +76,8 @@ final class Dependencies {
         List<T> sorted = new ArrayList<>();
         Set<T> visited = new HashSet<>();
         all.stream()
-                .filter(each -> !ServiceLoaderMediator.providedTypes(bundle.apply(each)).isEmpty())
+                .filter(each ->
+                        !ServiceLoaderMediator.providedTypes(bundle.apply(each)).isEmpty())
                 .forEach(each -> visit(each, all, bundle, visited, sorted));
         all.forEach(each -> visit(each, all, bundle, visited, sorted));
         return sorted;

@@ -5,7 +5,6 @@ import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.framework.InvalidSyntaxException;
@@ -32,7 +31,9 @@ record ForeignService(Class<?> type, Object target) {
         try {
             return Stream.ofNullable(context.getAllServiceReferences(name, null))
                     .<ServiceReference<?>>flatMap(Stream::of)
-                    .filter(reference -> reference.getBundle() instanceof Bundle owner && !Installed.isPlugIn(owner))
+                    .filter(reference -> Optional.ofNullable(reference.getBundle())
+                            .filter(owner -> !Installed.isPlugIn(owner))
+                            .isPresent())
                     .min(Comparator.comparing(reference -> (Long) reference.getProperty(Constants.SERVICE_BUNDLEID)));
         } catch (InvalidSyntaxException e) {
             throw new IllegalStateException("invalid filter, although none was specified", e);

@@ -56,7 +56,8 @@ final class Removal {
                 Dependencies.providersFirst(plugIns, ActivePlugIn::bundle).reversed()) {
             runtime.isolation().remove(plugIn.bundle());
             runtime.gate().close(plugIn.bundle());
-            boolean mayServeAny = !ServiceLoaderMediator.providedTypes(plugIn.bundle()).isEmpty();
+            boolean mayServeAny =
+                    !ServiceLoaderMediator.providedTypes(plugIn.bundle()).isEmpty();
             List<Removal> users = all.stream()
                     .filter(user -> mayServeAny || Dependencies.isWired(user.installed.bundle(), plugIn.bundle()))
                     .toList();

@@ -40,7 +40,8 @@ public final class ServiceLoaderMediator {
             return;
         }
         runtime.isolation().addMediated(plugIn.bundle());
-        if (!isActive(runtime) && (asks(plugIn.bundle()) || callsServiceLoader(plugIn.file().path()))) {
+        if (!isActive(runtime)
+                && (asks(plugIn.bundle()) || callsServiceLoader(plugIn.file().path()))) {
             start(runtime);
         }
     }
@@ -74,7 +75,8 @@ public final class ServiceLoaderMediator {
     private static boolean isSelfContained(Bundle bundle) {
         Dictionary<String, String> headers = bundle.getHeaders("");
         return String.valueOf(headers.get(Constants.BUNDLE_CLASSPATH)).contains(".jar")
-                || (headers.get(Constants.EXPORT_PACKAGE) == null && !serviceFiles(bundle).isEmpty());
+                || (headers.get(Constants.EXPORT_PACKAGE) == null
+                        && !serviceFiles(bundle).isEmpty());
     }
 
     private static boolean callsServiceLoader(Path file) throws IOException {

@@ -43,7 +43,7 @@ public final class Loggers implements ILoggerFactory {
         return levels;
     }
 
-    /** @param level empty for the level that the process started with */
+    /** Without a level, returns to the one that the process started with. */
     public synchronized void setLevel(String prefix, Optional<String> level) {
         current = level.map(word -> current.with(prefix, Threshold.level(word)))
                 .orElseGet(() -> current.restore(prefix, initial));

@@ -108,6 +108,8 @@ class SupportLibraryTest {
                         "NodeDirectory.java",
                         // The name of a file in the inbox is its state.
                         "PluginInbox.java",
+                        // The name of an upload is its checksum, which is known only at its end.
+                        "JarStore.java",
                         // keytool writes the temporary file.
                         "Certificates.java",
                         // These rotate or quarantine existing files.

@@ -65,7 +65,7 @@ final class SpaceWatch implements AutoCloseable {
             for (SpaceLeft.Disk disk : disks) {
                 spaces.add(disk.measure(reserve));
             }
-            return spaces;
+            return List.copyOf(spaces);
         } catch (IOException e) {
             return List.of();
         }

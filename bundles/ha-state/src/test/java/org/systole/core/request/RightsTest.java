@@ -30,6 +30,7 @@ import org.systole.cib.change.NodesChange;
 import org.systole.cib.change.TicketChange;
 import org.systole.cib.patch.CibPatch;
 import org.systole.core.model.Role;
+import org.systole.core.plugin.PluginSet;
 import org.systole.core.state.FileUpdate;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LoginUpdate;
@@ -94,6 +95,7 @@ class RightsTest {
                 request("<primitive id='mail' description='changed'/>")));
         samples.put(LoginUpdate.class, new LoginUpdate.Logout("ola", "id", 9));
         samples.put(FileUpdate.class, FileUpdate.of("/f", 0, new byte[0], List.of()));
+        samples.put(PluginSet.class, PluginSet.of("demo", Optional.empty()));
         samples.put(KeptSecrets.class, KeptSecrets.NONE);
         samples.put(List.class, List.of("10.0.0.2"));
         samples.put(NodesChange.class, new NodesChange.Witness(new NodeId("node2"), true));

@@ -74,8 +74,8 @@ public final class Pvfs2Commands implements CommandExtension {
         FileSource files = origin == Origin.CLUSTER ? FileSource.localOrStored(session) : session.terminal()::read;
         List<Finding> findings = new ArrayList<>(Pvfs2ParameterFindings.of(cib));
         findings.addAll(Pvfs2FileFindings.of(cib, files));
-        findings.addAll(new Pvfs2StartCheck(cib, files, Pvfs2Installation.local())
-                .findings(origin == Origin.IMPORTED_FILE));
+        findings.addAll(
+                new Pvfs2StartCheck(cib, files, Pvfs2Installation.local()).findings(origin == Origin.IMPORTED_FILE));
         // A warning would make crm_verify fail for a working cluster.
         if (origin == Origin.CLUSTER && session.program().equals("systole")) {
             findings.addAll(new Pvfs2Services(cib).findings());

@@ -30,7 +30,8 @@ class GeneratorCoverageTest {
     /** By a pattern for the names of subcommands, programs and requests. */
     private static final Map<String, String> NOT_GENERATED = Map.of(
             "systole plugin .*|ChangePlugin", "the launcher and its bundles are not simulated",
-            "systole pvfs2 .*", "the simulated machines have no files of services",
+            "systole file apply|StoreFile", "the simulated machines have no files of services",
+            "systole log level", "no decision depends on it",
             "systole stonith (remove-op|enable|disable|manage|unmanage)",
                     "it is the code of the same subcommand of resource",
             "systole invite", "it opens a port; the step 'join' sends the request that follows",

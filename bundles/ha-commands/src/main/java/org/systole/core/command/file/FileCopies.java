@@ -146,7 +146,7 @@ public final class FileCopies {
                             ExitCode.UNAVAILABLE,
                             "Nothing was changed: " + node + " did not send its version of " + path + ". Try again.")));
         }
-        return contents;
+        return List.copyOf(contents);
     }
 
     public static String list(Collection<NodeId> nodes) {

@@ -189,7 +189,7 @@ final class PluginReconciler {
         }
         List<SortedSet<String>> sets = differing.stream()
                 .<SortedSet<String>>map(name -> Stream.concat(Stream.of(name), wanted.changedWith(name).stream())
-                        .filter(differing::contains)
+                        .filter(other -> differing.contains(other))
                         .collect(Collectors.toCollection(TreeSet::new)))
                 .distinct()
                 .toList();

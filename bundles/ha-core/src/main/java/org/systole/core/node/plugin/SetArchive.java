@@ -20,7 +20,7 @@ final class SetArchive {
 
     /** Takes one file of the set, and limits how much of it is read. */
     interface Receiver {
-        /** @param label names the entry in messages */
+        /** Takes one entry, which the label names in messages. */
         void accept(String label, String fileName, InputStream content) throws IOException;
     }
 

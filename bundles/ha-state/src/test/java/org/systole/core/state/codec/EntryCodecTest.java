@@ -25,6 +25,7 @@ import org.systole.core.state.DeviceReport;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.FencingOrder;
+import org.systole.core.state.FileUpdate;
 import org.systole.core.state.LoginUpdate;
 import org.systole.core.state.StateBuilder;
 import org.systole.core.state.operation.Intent;
@@ -157,6 +158,7 @@ class EntryCodecTest {
                 new Entry.Claim(NODE, StateBuilder.life("n1", 1, 1), WEB, IntentId.NONE, text, 100),
                 new Entry.Secret(WEB, text, Optional.of(text), 100),
                 new Entry.Plugins(new PluginChange.Progress(text, 1, PluginChange.Step.FAILED, text), 100),
+                new Entry.StoreFile(FileUpdate.of(text, 1, new byte[] {1}, List.of(WEB)), text, 100),
                 new Entry.Login(new LoginUpdate.Rehash(text, text, text), 100),
                 new Entry.User(text, Optional.of(new ClusterUsers.User(Role.OPERATOR, text)), 100));
     }

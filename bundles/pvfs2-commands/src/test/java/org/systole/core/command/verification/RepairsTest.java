@@ -20,12 +20,15 @@ class RepairsTest {
             """;
 
     private final FakeCluster cluster = FakeCluster.of(FakeCluster.document("/commands/healthy.xml"));
-    private final FakeTerminal terminal = new FakeTerminal()
-            .file("cib.xml", HEARTBEAT)
-            .file(
-                    "/etc/fs.conf",
-                    "<Aliases>\nAlias one_tcp1 tcp://127.0.0.1:1\n</Aliases>\n"
-                            + "<Defaults>\nStorageSpace /lun\n</Defaults>\n");
+    private final FakeTerminal terminal =
+            new FakeTerminal().file("cib.xml", HEARTBEAT).file("/etc/fs.conf", """
+                    <Aliases>
+                    Alias one_tcp1 tcp://127.0.0.1:1
+                    </Aliases>
+                    <Defaults>
+                    StorageSpace /lun
+                    </Defaults>
+                    """);
 
     private ExitCode verify(String options) {
         terminal.clear();
