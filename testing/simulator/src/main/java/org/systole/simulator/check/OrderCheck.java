@@ -161,11 +161,20 @@ public final class OrderCheck implements Check {
                 .filter(order -> order.kind() == Dependency.Kind.ORDER
                         || order.dependent().primitives().get(0).id().equals(resource.id()))
                 .filter(order -> order.kind() == Dependency.Kind.ORDER || !hasChanged(order.primary()))
-                .filter(order -> order.primary().primitives().stream()
-                        .map(primitive -> facts.places(primitive.id(), order.primaryPromoted()))
-                        .anyMatch(places -> isLocal(configured, order) ? !places.contains(node) : places.isEmpty()))
+                .filter(order -> order.primary().primitives().stream().anyMatch(member -> {
+                    List<NodeId> places = facts.places(member.id(), order.primaryPromoted());
+                    return isNeededLocally(configured, order, member) ? !places.contains(node) : places.isEmpty();
+                }))
                 .findFirst()
                 .map(order -> "breaks the order '" + order + "'");
+    }
+
+    /** As in Pacemaker, a colocation with a cloned group is met by an instance whose first member runs. */
+    private static boolean isNeededLocally(Configured configured, Dependency order, Resource member) {
+        return isLocal(configured, order)
+                && (order.isInterleaved()
+                        || !order.primary().isCloned()
+                        || order.primary().primitives().getFirst().id().equals(member.id()));
     }
 
     /** Whether it has stopped in this episode, perhaps after the dependent's start was decided. */
