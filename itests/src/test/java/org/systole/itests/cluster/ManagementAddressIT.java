@@ -45,7 +45,7 @@ class ManagementAddressIT {
     private final NavigableMap<Long, String> polled = new TreeMap<>();
 
     private long cursor;
-    private long firstFailedPoll;
+    private long noticedByPoll;
 
     @Test
     void clientsGetEveryEventOfTheFailoverOfTheirNode() throws IOException, URISyntaxException {
@@ -204,8 +204,9 @@ class ManagementAddressIT {
 
     private NavigableMap<Long, String> eventsAt(String target, long last) throws IOException {
         String answer = onClient(target, "last=" + last + "\n" + step("eventsSince"));
-        if (answer.startsWith("curl:") && firstFailedPoll == 0) {
-            firstFailedPoll = System.currentTimeMillis();
+        // A request that is still being retried when the address moves gets the new node's answer.
+        if ((answer.startsWith("curl:") || answer.contains("node.lost")) && noticedByPoll == 0) {
+            noticedByPoll = System.currentTimeMillis();
         }
         assertThat(answer).contains("\"status\":200").doesNotContain("events.missed");
         NavigableMap<Long, String> events = new TreeMap<>();
@@ -241,8 +242,8 @@ class ManagementAddressIT {
         long jmx = number(client.printed("jmx"), "noticed (\\d+)");
         System.out.printf(
                 "After the power cut: Jolokia noticed in %d ms, the address moved in %d ms, JMX noticed in %d ms%n",
-                firstFailedPoll - cut, moved - cut, jmx - cut);
-        assertThat(firstFailedPoll - cut).isBetween(0L, 10_000L);
+                noticedByPoll - cut, moved - cut, jmx - cut);
+        assertThat(noticedByPoll - cut).isBetween(0L, 10_000L);
         assertThat(jmx).isBetween(cut, moved + AFTER_THE_MOVE.toMillis());
     }
 }

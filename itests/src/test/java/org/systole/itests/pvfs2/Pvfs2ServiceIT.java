@@ -86,7 +86,7 @@ class Pvfs2ServiceIT {
     }
 
     private void aFaultThatOnlyClientsSeeIsAnOutageAndRestartsNothing() {
-        cluster.require("node1", "umount " + CLIENT);
+        cluster.require("node1", "umount --lazy " + CLIENT);
         awaitStatus("HEALTHY");
         route("add");
         assertThat(awaitStatus("service-down:pvfs2-fs")).containsPattern("pvfs2-fs +DOWN");
