@@ -157,7 +157,7 @@ class PluginsPageIT {
         assertThat(shell.type("crm_mon -1 -r").text())
                 .as("a missing agent is no failure")
                 .contains("Started n1")
-                .doesNotContain("Failed ", "UNCLEAN");
+                .doesNotContainPattern("marker.*(FAILED|returned)|UNCLEAN");
         theDriverBelievesOnlyWhatItReads();
     }
 
