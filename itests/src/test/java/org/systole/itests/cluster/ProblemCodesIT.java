@@ -35,9 +35,11 @@ class ProblemCodesIT {
      * These need a PVFS2 set-up, a pair, further machines, a replaced Raft log, an unfinished upgrade, or last
      * only for a moment. {@link FailoverTargetsIT} provokes the failed check, with a stock agent,
      * {@link PossiblyActiveIT} the crash loop, and {@link RebootIT} the unreachable service, with a second network.
-     * {@link FailoverEvidenceIT} has the failed disk and the unfenced mount.
+     * {@link FailoverEvidenceIT} has the failed disk and the unfenced mount, and the tests in the package
+     * {@code pvfs2} have the problems of files, data and composite services.
      */
     private static final List<String> NOT_PROVOKED = List.of(
+            "client-check-failed",
             "data-at-risk",
             "disk-failed",
             "diverged-logs",
@@ -49,6 +51,7 @@ class ProblemCodesIT {
             "pvfs2-server-missing",
             "resource-crashing",
             "resource-unreachable",
+            "service-down",
             "shared-file",
             "shared-file-conflict",
             "storage-creation",

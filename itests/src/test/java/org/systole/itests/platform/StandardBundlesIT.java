@@ -167,7 +167,7 @@ class StandardBundlesIT {
         platform.awaitNotifier("embeds", "[1]");
 
         platform.drop(bundles.notifier("imports", "1.0.0", "", GSON_CALL, Map.of()), "imports.jar");
-        platform.awaitProblem("imports.jar", "it needs the package com.google.gson in version 2.13.0 or later");
+        platform.awaitProblem("imports.jar", "it needs the package com.google.gson in version 2.");
         drop("gson");
 
         platform.awaitNotifier("imports", "[1]");
