@@ -38,3 +38,4 @@ configure crm_resource -r r2c --utilization -p cpu -v 1
 configure crm_attribute -N node1 -z -n cpu -v 3
 configure crm_attribute -N node2 -z -n cpu -v 4
 configure systole property set placement-strategy=minimal
+idle: root@node1$ systole status
