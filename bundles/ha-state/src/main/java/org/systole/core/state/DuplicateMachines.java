@@ -73,6 +73,20 @@ public final class DuplicateMachines {
         return new AddDuplicate(node, entryOf(boot), "");
     }
 
+    /** The entries of those boots, as {@link AddDuplicate#machine} has them. */
+    public static List<String> uncontrolledBoots(ClusterState state, NodeId node) {
+        return entries(state, node, true).stream().map(Duplicate::machine).toList();
+    }
+
+    /** Adds such entries from a backup. */
+    public static ClusterState withUncontrolledBoots(ClusterState state, NodeId node, List<String> saved) {
+        List<Duplicate> boots = saved.stream()
+                .filter(entry -> isBoot(state, entry))
+                .map(entry -> new Duplicate(entry, "", true))
+                .toList();
+        return boots.isEmpty() ? state : with(state, node, of(state, node), boots);
+    }
+
     public static boolean isUncontrolled(ClusterState state, NodeId node, Incarnation candidate) {
         return state.roll().duplicates().containsKey(node)
                 && state.node(node).incarnation().filter(candidate::sameBoot).isEmpty()

@@ -33,6 +33,9 @@ public final class LogLevel {
     /** A worker is not fenced while a machine with its identifiers is being refused. */
     public static final int IDENTICAL_COPIES = 7;
 
+    /** A restored cluster keeps out the boots that a worker's power switch does not control. */
+    public static final int RESTORED_COPIES = 7;
+
     /** A node runs the agent's recommended monitor where none is configured. No entry depends on it. */
     public static final int RECOMMENDED_MONITORS = 7;
 

@@ -12,6 +12,7 @@ import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginCodec;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.ClusterUsers;
+import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.KeptSecrets;
 import org.systole.core.state.LogLevel;
 import org.systole.core.state.NodeRecord;
@@ -32,6 +33,8 @@ public final class BackupState {
     /** The attribute of the CIB that names the shared files which the backup lacks. */
     public static final String UNSTORED_FILES = "unstored-files";
 
+    private static final String UNCONTROLLED = "uncontrolled";
+
     private BackupState() {}
 
     public static Element of(ClusterState state) {
@@ -43,9 +46,32 @@ public final class BackupState {
                                 state.secrets().write(),
                                 state.users().write(),
                                 state.files().write(),
-                                PluginCodec.write(installed))
+                                PluginCodec.write(installed),
+                                uncontrolledBoots(state))
                         .flatMap(part -> part)
                         .toList());
+    }
+
+    /** Such a machine outlives the voters, and a fencing of its name would be confirmed while it runs. */
+    private static Stream<Element> uncontrolledBoots(ClusterState state) {
+        return state.roll().workers().stream()
+                .flatMap(worker -> DuplicateMachines.uncontrolledBoots(state, worker).stream()
+                        .map(boot -> Element.of(UNCONTROLLED, "node", worker.value(), "boot", boot)));
+    }
+
+    private static ClusterState withUncontrolledBoots(ClusterState state, Element saved) {
+        if (state.level() < LogLevel.RESTORED_COPIES) {
+            return state;
+        }
+        ClusterState next = state;
+        for (NodeId worker : state.roll().workers()) {
+            List<String> boots = saved.children(UNCONTROLLED)
+                    .filter(entry -> entry.attribute("node", "").equals(worker.value()))
+                    .map(entry -> entry.attribute("boot", ""))
+                    .toList();
+            next = DuplicateMachines.withUncontrolledBoots(next, worker, boots);
+        }
+        return next;
     }
 
     /** Adds what the initial CIB of a restored cluster carries. */
@@ -56,8 +82,8 @@ public final class BackupState {
         Element saved = cib.childOrEmpty(ELEMENT);
         SortedSet<NodeId> witnesses = new TreeSet<>(StoredXml.nodes(saved.attribute("witnesses", "")));
         witnesses.retainAll(state.nodes().keySet());
-        ClusterState withWorkers =
-                WorkerRecords.registered(state, StoredXml.nodes(saved.attribute("workers", "")), true);
+        ClusterState withWorkers = withUncontrolledBoots(
+                WorkerRecords.registered(state, StoredXml.nodes(saved.attribute("workers", "")), true), saved);
         // The backup may be older than a change that moved a resource out of a worker's scope.
         Roll roll = withWorkers.roll().withUnreported(withWorkers.roll().workers());
         for (NodeId witness : witnesses) {

@@ -6,9 +6,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
+import org.systole.core.model.Incarnation;
 import org.systole.core.model.Position;
 import org.systole.core.replay.Replay;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.DuplicateMachines;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
@@ -34,6 +36,28 @@ class BackupStateTest {
 
         assertThat(restored.isWorker(WORKER)).isTrue();
         assertThat(restored.level()).isEqualTo(LogLevel.NEWEST);
+    }
+
+    @Test
+    void aBootThatThePowerSwitchDoesNotControlStaysOutAfterARestore() {
+        ClusterState before = DuplicateMachines.added(
+                WorkerRecords.registered(upToDateVoter(), List.of(WORKER), false),
+                DuplicateMachines.uncontrolled(WORKER, "copy"));
+        Element cib = StateBuilder.cib().and(BackupState.of(before));
+
+        ClusterState restored = seeded(cib, LogLevel.NEWEST);
+
+        assertThat(DuplicateMachines.isUncontrolled(restored, WORKER, new Incarnation("uuid", "copy", 1)))
+                .isTrue();
+        assertThat(DuplicateMachines.isUncontrolled(restored, WORKER, new Incarnation("uuid", "other", 1)))
+                .isFalse();
+        assertThat(seeded(cib, LogLevel.RESTORED_COPIES - 1).roll().duplicates())
+                .isEmpty();
+    }
+
+    private static ClusterState seeded(Element cib, int level) {
+        Entry seed = new Entry.Seed("id", cib, List.of(VOTER), 100, level);
+        return Replay.apply(ClusterState.empty(), new Position(1, 1), seed).state();
     }
 
     private static NodeRecord restoredWitness(int level) {
