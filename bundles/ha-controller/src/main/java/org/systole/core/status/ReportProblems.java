@@ -156,12 +156,20 @@ final class ReportProblems {
     private void instance(Instance instance, boolean activeSomewhere) {
         String id = instance.id();
         String primitive = instance.primitive();
+        boolean migrates =
+                instance.places().stream().anyMatch(place -> place.role().equals("Migrating"));
+        boolean interrupted = migrates && !instance.managed();
+        if (interrupted) {
+            found.add(ProblemCode.RESOURCE_CHANGING
+                    .of(primitive, "the live migration of " + id + " cannot finish while it is unmanaged")
+                    .withRemedy("End the maintenance, or run: systole resource manage " + primitive));
+        }
         if (instance.failed()) {
             found.add(ProblemCode.RESOURCE_FAILED.of(primitive, id + " failed"));
         } else if (!activeSomewhere && !instance.disabled()) {
             found.add(ProblemCode.RESOURCE_STOPPED.of(
                     primitive, id + " is stopped" + (instance.note().isEmpty() ? "" : " (" + instance.note() + ")")));
-        } else if (TRANSITIONS.contains(instance.role()) && !instance.disabled()) {
+        } else if (TRANSITIONS.contains(instance.role()) && !instance.disabled() && !interrupted) {
             found.add(ProblemCode.RESOURCE_CHANGING.of(
                     primitive, id + " is " + instance.role().toLowerCase(Locale.ROOT)));
         }
@@ -177,9 +185,7 @@ final class ReportProblems {
         long nodes = instance.places().stream()
                 .filter(place -> !device || !place.unclean())
                 .count();
-        if (nodes > 1) {
-            boolean migrates =
-                    instance.places().stream().anyMatch(place -> place.role().equals("Migrating"));
+        if (nodes > 1 && !interrupted) {
             found.add((migrates ? ProblemCode.RESOURCE_CHANGING : ProblemCode.RESOURCE_MULTIPLE_ACTIVE)
                     .of(primitive, id + " is active on " + nodes + " nodes"));
         }

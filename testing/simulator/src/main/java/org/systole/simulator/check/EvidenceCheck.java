@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
+import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.simulator.cluster.Machine;
@@ -183,8 +184,17 @@ public final class EvidenceCheck implements Check {
                 .flatMap(node -> cluster.process(node).stream())
                 .flatMap(process -> process.access().snapshot().status().health().problems().stream())
                 .filter(problem -> OF_DAMAGE.contains(problem.code()))
-                .filter(problem -> !cluster.devices.isDeadByDesign(problem.subject()))
+                .filter(problem -> !cluster.devices.isDeadByDesign(problem.subject()) && !isHeldMigration(problem))
                 .findFirst()
                 .map(problem -> new Violation("false-alarm/" + problem.code().key(), problem.cause()));
+    }
+
+    /** A hold also stops a live migration between its halves, and the status must say that. */
+    private boolean isHeldMigration(Problem problem) {
+        return problem.cause().endsWith("cannot finish while it is unmanaged")
+                && facts.configured()
+                        .resource(problem.subject())
+                        .filter(resource -> facts.isHeld(resource) || facts.mayBeUnmanaged(resource))
+                        .isPresent();
     }
 }
