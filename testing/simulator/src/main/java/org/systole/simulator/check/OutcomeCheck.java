@@ -27,6 +27,9 @@ public final class OutcomeCheck implements Check {
 
     private long stepBegan;
 
+    /** Commands share one thread, so an earlier one cannot continue until all later ones have ended. */
+    private long lastCommandEnded;
+
     /** When an operation was last decided. Those of fence devices leave no observation. */
     private long lastIntents;
 
@@ -65,6 +68,7 @@ public final class OutcomeCheck implements Check {
         if (isAtStandstill() && shouldHaveEnded(step, result)) {
             facts.cluster.report("waited-in-vain", "'" + step.text() + "' has waited although nothing could proceed");
         }
+        lastCommandEnded = facts.cluster.agenda.now();
         if (step.startsWith(MOVE)
                 && result.code() == ExitCode.TIMEOUT
                 && result.errors().contains("has failed on")) {
@@ -98,6 +102,7 @@ public final class OutcomeCheck implements Check {
     private boolean isAtStandstill() {
         long since = facts.cluster.agenda.now() - IN_VAIN_MILLIS;
         return Math.max(stepBegan, lastIntents) < since
+                && lastCommandEnded < since
                 && facts.episode().observations.stream()
                         .noneMatch(seen -> seen.at() > since && seen.kind() != Observation.Kind.FENCE_COMMAND)
                 && !facts.cluster.isBusy()
