@@ -79,6 +79,7 @@ public final class Participant {
     private OptionalLong questionedAt = OptionalLong.empty();
     private OptionalLong proofTerm = OptionalLong.empty();
     private long quietUntil;
+    private long nextProof = Long.MIN_VALUE;
     private long gatherUntil = Long.MIN_VALUE;
     private long drainedSince = -1;
     private OptionalLong lastDrainedAt = OptionalLong.empty();
@@ -307,7 +308,8 @@ public final class Participant {
         boolean wanted = proofNeeded || membershipDoubted || questioned;
         // A replaced leader may not respond before the watchdog expires, so each new one is asked at once.
         OptionalLong term = OptionalLong.of(known.leadership.term());
-        if (wanted && !proofTerm.equals(term) && known.quorate() && known.nowMillis >= quietUntil) {
+        boolean due = known.nowMillis >= Math.max(quietUntil, nextProof);
+        if (wanted && !proofTerm.equals(term) && known.quorate() && due) {
             proofTerm = term;
             offer(s -> {
                 if (!proofTerm.equals(term)) {
@@ -324,7 +326,10 @@ public final class Participant {
                 if (questioned && !membershipDoubted) {
                     questionedAt = OptionalLong.empty();
                 }
-                quietUntil = known.nowMillis + RESEND_MILLIS;
+                nextProof = known.nowMillis + RESEND_MILLIS;
+                if (membershipDoubted) {
+                    quietUntil = nextProof; // the log would refuse this node's results too
+                }
             });
         }
     }
