@@ -43,7 +43,7 @@ final class TwoNodeQuorum {
     private TakeoverFencing fencing;
     private OptionalLong requestedInView = OptionalLong.empty();
     private boolean warned;
-    private long notBefore = Long.MIN_VALUE;
+    private OptionalLong resumedAt = OptionalLong.empty();
 
     TwoNodeQuorum(Knowledge known, RebootCompletion reboots) {
         this.reboots = reboots;
@@ -73,8 +73,22 @@ final class TwoNodeQuorum {
                 || !me.watchedBySbd().isEmpty()) {
             vote.revoke();
         }
-        // The peer may be fencing this node right now.
-        notBefore = known.nowMillis + Takeover.GRACE_MILLIS;
+        resumedAt = OptionalLong.of(known.nowMillis);
+        if (takeover.filter(waiting -> !waiting.isOnTimeAfterPause(millis)).isPresent()) {
+            cancelTakeover();
+        }
+    }
+
+    private void cancelTakeover() {
+        takeover.ifPresent(Takeover::cancel);
+        takeover = Optional.empty();
+    }
+
+    /** After a pause, the peer may be fencing this node right now. */
+    private boolean isPeersTurn() {
+        return resumedAt.isPresent()
+                && known.nowMillis - resumedAt.getAsLong()
+                        < fencing().delays().afterPause().toMillis();
     }
 
     /** Returns false if the request is for the coordinator. */
@@ -132,15 +146,11 @@ final class TwoNodeQuorum {
         } else {
             vote.revoke();
         }
-        boolean due = vote.mayTakeOver()
-                && isWithoutPeer()
-                && obstacle().isEmpty()
-                && (known.nowMillis >= notBefore || confirmed);
+        boolean due = vote.mayTakeOver() && isWithoutPeer() && obstacle().isEmpty();
         if (takeover.isPresent() && !(due && takeover.get().isCurrent())) {
-            takeover.get().cancel();
-            takeover = Optional.empty();
+            cancelTakeover();
         }
-        if (due && takeover.isEmpty()) {
+        if (due && takeover.isEmpty() && (confirmed || !isPeersTurn())) {
             takeover = Optional.of(new Takeover(known, this::fencing, reboots));
         }
         takeover.ifPresent(Takeover::decide);

@@ -192,6 +192,11 @@ public final class OneOfTwo {
         return this;
     }
 
+    public OneOfTwo pause(int seconds) {
+        millis += seconds * 1000L;
+        return tell(new Event.Paused(seconds * 1000L));
+    }
+
     /** Steps the wall clocks of both nodes. */
     public OneOfTwo stepClocks(long seconds) {
         clockStep += seconds;

@@ -15,6 +15,8 @@ import org.systole.simulator.story.Step;
 
 /** The survivor of a healthy pair takes over, and other nodes without quorum follow {@code no-quorum-policy}. */
 public final class QuorumLossCheck implements Check {
+    private static final long SHORT_PAUSE_MILLIS = 10_000;
+
     private final Facts facts;
     private final SimulatedCluster cluster;
 
@@ -70,12 +72,25 @@ public final class QuorumLossCheck implements Check {
                 .filter(node -> cluster.log.committed().node(node).life() == Life.ONLINE
                         && !cluster.log.committed().node(node).draining())
                 .toList();
-        boolean onlyTheLinkBroke = facts.episode()
-                .onlyCause()
-                .filter(step -> step.startsWith("isolate|unplug") && cluster.devices.switchMillis() < 5000)
-                .isPresent();
         return Optional.of(new Violation("no-takeover", "neither node of a healthy pair has continued"))
-                .filter(any -> !unharmed.isEmpty() || onlyTheLinkBroke);
+                .filter(any -> !unharmed.isEmpty() || hasOnlyTheLinkBroken());
+    }
+
+    /** One short pause before or after it must not make both nodes fence at the same time either. */
+    private boolean hasOnlyTheLinkBroken() {
+        Episode episode = facts.episode();
+        long cuts = episode.steps.stream()
+                .filter(step -> step.startsWith("isolate|unplug"))
+                .count();
+        boolean paused = episode.steps.stream()
+                .anyMatch(step ->
+                        step.startsWith("pause") && Long.parseLong(step.words().get(2)) <= SHORT_PAUSE_MILLIS);
+        boolean reset = episode.seen(Observation.Kind.POWER_LOST)
+                .anyMatch(seen -> seen.detail().equals("watchdog"));
+        return episode.beganCalm
+                && cuts == 1
+                && episode.steps.size() == (paused && !reset ? 2 : 1)
+                && cluster.devices.switchMillis() < 5000;
     }
 
     /** With dynamic voters, two nodes keep quorum when the others shut down, even if they do so together. */

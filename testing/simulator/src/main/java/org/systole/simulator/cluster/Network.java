@@ -133,9 +133,9 @@ public final class Network {
         }
     }
 
-    /** A process that was paused has heard nobody, but that is no evidence against the others. */
-    void resumed(NodeProcess process) {
-        silence(process).clear();
+    /** Silence counts only while a process runs, as in JGroups, which counts the rounds of its timer. */
+    void resumed(NodeProcess process, long pausedMillis) {
+        silence(process).replaceAll((_, since) -> Math.min(cluster.agenda.now(), since + pausedMillis));
         changed();
     }
 }

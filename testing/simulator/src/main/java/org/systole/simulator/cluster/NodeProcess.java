@@ -222,7 +222,7 @@ public final class NodeProcess implements Effect.Visitor<Void> {
             held.clear();
             waiting.forEach(this::run);
             if (alive) {
-                cluster.network.resumed(this);
+                cluster.network.resumed(this, millis);
             }
         });
     }

@@ -24,10 +24,13 @@ import org.systole.core.transition.Walk;
  */
 public final class Takeover {
     /** For an election that is due, and for a peer that has announced a new incarnation. */
-    public static final long GRACE_MILLIS = 15_000;
+    static final long GRACE_MILLIS = 15_000;
 
     /** A device that responds again suggests a repaired network, so the nodes get time to find each other. */
     static final long MERGE_MILLIS = 5000;
+
+    /** Two nodes whose link was repaired during a pause find each other within this time. */
+    private static final long RESUME_MILLIS = 2000;
 
     private final Knowledge known;
     private final Supplier<TakeoverFencing> fencing;
@@ -36,6 +39,11 @@ public final class Takeover {
 
     /** The switch may be rebooting. If it returns late in the delay, the nodes still need time to find each other. */
     private final boolean checksFirst;
+
+    private final long began;
+
+    /** When the first step is due. */
+    private final long turn;
 
     private long notBefore;
     private int failures;
@@ -50,10 +58,12 @@ public final class Takeover {
         this.fencing = fencing;
         this.view = known.view.number();
         this.checksFirst = !known.serviceNetworkUp;
-        this.notBefore = known.nowMillis
+        this.began = known.nowMillis;
+        this.turn = began
                 + delay().toMillis()
                 + (expectsQuorum() ? GRACE_MILLIS : 0)
                 - (checksFirst ? MERGE_MILLIS : 0);
+        this.notBefore = turn;
     }
 
     public static TakeoverStep becomeSoleVoter(Knowledge known, boolean giveUpPeerLog) {
@@ -88,6 +98,11 @@ public final class Takeover {
 
     public boolean isCurrent() {
         return view == known.view.number();
+    }
+
+    /** Whether the pause that has just ended lay within the first wait, so that it has made no step late. */
+    public boolean isOnTimeAfterPause(long millis) {
+        return began <= known.nowMillis - millis && known.nowMillis + RESUME_MILLIS <= turn;
     }
 
     public void cancel() {

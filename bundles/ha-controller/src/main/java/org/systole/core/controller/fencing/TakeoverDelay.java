@@ -31,6 +31,8 @@ public final class TakeoverDelay {
 
     private static final Duration TIME_TO_SWITCH = Duration.ofSeconds(7);
 
+    private static final Duration PEER_SWITCHES_WITHIN = Duration.ofSeconds(5);
+
     /** Even, so that the preferred node's multiple stays even, and the other's odd. */
     private static final int UNABLE_TO_SERVE = 2;
 
@@ -48,6 +50,11 @@ public final class TakeoverDelay {
         int rank = ranking().compare(node, peer) > 0 ? 0 : 1;
         boolean unable = !serviceNetworkUp || (isInStandby(node) && rank > 0);
         return commonDelay().plus(headStart().multipliedBy(rank + (unable ? UNABLE_TO_SERVE : 0L)));
+    }
+
+    /** A paused node may have used up its head start, so it lets its peer's turn pass before it begins to wait. */
+    public Duration afterPause() {
+        return Collections.max(List.of(DEFAULT_HEAD_START, headStart())).plus(PEER_SWITCHES_WITHIN);
     }
 
     Duration headStart() {

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.systole.core.controller.Members;
 import org.systole.core.controller.OneOfTwo;
 import org.systole.core.controller.event.Event;
+import org.systole.core.controller.event.Event.Submission.How;
 import org.systole.core.request.Verb;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.Fencing;
@@ -117,10 +118,30 @@ class OwnVoteTest {
     }
 
     @Test
-    void aShortPauseOnlyDelaysATakeoverByPower() {
+    void aPauseThatBeganBeforeTheLossDelaysATakeover() {
         OneOfTwo node = new OneOfTwo(NODE1, ON).losePeer().tell(new Event.Paused(4000));
         assertThat(node.after(24).steps).isEmpty();
         assertThat(node.after(1).stepNames()).containsExactly("PowerOff");
+    }
+
+    /** The turn of node1 comes 10 s after the loss. If it is late, it waits for 15 s and a head start. */
+    @ParameterizedTest
+    @CsvSource({"4, 10", "8, 10", "9, 34", "12, 37"})
+    void aPauseWithinTheHeadStartCostsNothing(int resumesAt, int fencesAt) {
+        OneOfTwo node = new OneOfTwo(NODE1, ON).losePeer().after(resumesAt - 4).pause(4);
+
+        assertThat(node.after(fencesAt - resumesAt - 1).steps).isEmpty();
+        assertThat(node.after(1).stepNames()).containsExactly("PowerOff");
+    }
+
+    @Test
+    void aPausedSurvivorReportsTheFencingAtOnce() {
+        OneOfTwo node = new OneOfTwo(NODE1, ON).losePeer().pause(4).after(6);
+        node.endStep(How.ACCEPTED).endStep(How.ACCEPTED);
+
+        node.tell(new Event.FencingEnded(node.state.fencings().get(NODE2), Fencing.Outcome.CONFIRMED, ""));
+
+        assertThat(node.state.node(NODE2).fenced()).isTrue();
     }
 
     @Test
