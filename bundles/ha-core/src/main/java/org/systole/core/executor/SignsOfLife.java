@@ -56,12 +56,16 @@ public final class SignsOfLife implements AutoCloseable {
     private final Map<ResourceId, Long> lastAlive = new HashMap<>();
     private final Map<ResourceId, Long> lastAliveOfFailed = new ConcurrentHashMap<>();
     private final Set<ResourceId> toSearch = new HashSet<>();
+
+    /** Reported as lost, and the agent's sign has not appeared since. It may not work for that resource. */
+    private final Set<ResourceId> unconfirmed = ConcurrentHashMap.newKeySet();
+
     private long nextSearch;
     private long nextEvent;
     private boolean looking;
     private final Set<KernelEvents.Kind> events = EnumSet.noneOf(KernelEvents.Kind.class);
 
-    /** What one resource shows; an absent sign counts only once it was there. */
+    /** What one resource shows; an absent sign counts only if it is known to have been there. */
     private static final class Signs {
         private final List<Sign> all = new ArrayList<>();
     }
@@ -71,10 +75,10 @@ public final class SignsOfLife implements AutoCloseable {
         private final boolean ofAgent;
         private boolean seen;
 
-        private Sign(BooleanSupplier there, boolean ofAgent) {
+        private Sign(BooleanSupplier there, boolean ofAgent, boolean seen) {
             this.there = there;
             this.ofAgent = ofAgent;
-            this.seen = !ofAgent; // processes were there when they were found
+            this.seen = seen;
         }
 
         private boolean hasGone() {
@@ -147,9 +151,19 @@ public final class SignsOfLife implements AutoCloseable {
         }
         signs.all.removeIf(sign -> sign.ofAgent);
         if (ofAgent.isPresent()) {
-            signs.all.add(new Sign(ofAgent.get(), true));
+            signs.all.add(new Sign(() -> confirm(resource, ofAgent.get()), true, !unconfirmed.contains(resource)));
         }
-        lookLater(LOOK);
+        if (!signs.all.isEmpty() || !toSearch.isEmpty()) {
+            lookLater(LOOK);
+        }
+    }
+
+    private boolean confirm(ResourceId resource, BooleanSupplier sign) {
+        boolean there = sign.getAsBoolean();
+        if (there) {
+            unconfirmed.remove(resource);
+        }
+        return there;
     }
 
     /** A recurring monitor did not find the resource running. */
@@ -175,12 +189,13 @@ public final class SignsOfLife implements AutoCloseable {
         watched.remove(resource);
         toSearch.remove(resource);
         told.remove(resource);
+        unconfirmed.remove(resource);
         lastAlive.remove(resource);
         lastAliveOfFailed.remove(resource);
     }
 
     private void lookLater(Duration pause) {
-        if (!looking && !watched.isEmpty()) {
+        if (!looking) {
             looking = true;
             timers.after(pause, this::look);
         }
@@ -200,7 +215,9 @@ public final class SignsOfLife implements AutoCloseable {
         List<ResourceId> lost = lost(begun);
         synchronized (this) {
             looking = false;
-            lookLater(pause(before, LOOK));
+            if (!toSearch.isEmpty() || watched.values().stream().anyMatch(signs -> !signs.all.isEmpty())) {
+                lookLater(pause(before, LOOK));
+            }
         }
         lost.forEach(gone);
     }
@@ -244,6 +261,7 @@ public final class SignsOfLife implements AutoCloseable {
             lost.forEach(resource -> {
                 toSearch.remove(resource);
                 told.put(resource, now);
+                unconfirmed.add(resource);
                 lastAlive.put(resource, now);
             });
         }
@@ -259,7 +277,7 @@ public final class SignsOfLife implements AutoCloseable {
     private void search() {
         leftRunning
                 .look(toSearch)
-                .forEach((resource, sign) -> watched.get(resource).all.add(new Sign(sign, false)));
+                .forEach((resource, sign) -> watched.get(resource).all.add(new Sign(sign, false, true)));
         toSearch.clear();
     }
 

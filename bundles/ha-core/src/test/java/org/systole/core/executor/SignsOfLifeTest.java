@@ -76,12 +76,41 @@ class SignsOfLifeTest {
     }
 
     @Test
-    void whatWasNeverThereHasNotGone() {
-        signs.runs(WEB, Optional.of(() -> false));
+    void noticesASignThatDisappearsBetweenTheMonitorAndTheFirstCheck() {
+        AtomicBoolean there = new AtomicBoolean(true);
+        signs.runs(WEB, Optional.of(there::get));
+        there.set(false);
+
+        look();
+
+        assertThat(gone).containsExactly(WEB);
+    }
+
+    @Test
+    void aSignThatTheMonitorContradictsIsIgnoredUntilItAppears() {
+        AtomicBoolean there = new AtomicBoolean();
+        for (int monitor = 0; monitor < 3; monitor++) {
+            signs.runs(WEB, Optional.of(there::get));
+            lookThoroughly();
+        }
+        assertThat(gone).hasSize(1);
+
+        there.set(true);
+        look();
+        signs.runs(WEB, Optional.of(there::get));
+        there.set(false);
+        look();
+
+        assertThat(gone).hasSize(2);
+    }
+
+    @Test
+    void aResourceWithoutSignsIsNotPolled() {
+        signs.runs(WEB, Optional.empty());
 
         lookThoroughly();
 
-        assertThat(gone).isEmpty();
+        assertThat(time.planned()).isZero();
     }
 
     @Test
