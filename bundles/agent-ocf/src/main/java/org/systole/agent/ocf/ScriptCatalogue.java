@@ -1,6 +1,7 @@
 package org.systole.agent.ocf;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Dictionary;
 import java.util.Hashtable;
@@ -9,8 +10,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.osgi.service.component.ComponentContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -19,19 +19,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent;
 import org.systole.support.DaemonThreads;
-import org.systole.support.FileChanges;
-import org.systole.support.PeriodicExecutor;
+import org.systole.support.FileWatch;
 
 /**
- * Keeps one service per script on this machine: directories are looked at when the bundle starts, and every two
- * seconds. A script goes before a native agent of its name; where the settings keep the name for the native agent, the
+ * Keeps one service per script on this machine: directories are looked at when the bundle starts, and when they
+ * change. A script goes before a native agent of its name; where the settings keep the name for the native agent, the
  * script is set aside, and does not answer either when that agent is missing: what one has started is not for the
  * other.
  */
 @Component(service = {})
 public final class ScriptCatalogue {
     private static final Logger log = LoggerFactory.getLogger(ScriptCatalogue.class);
-    private static final long LOOK_SECONDS = 2;
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     /** A native agent has none, which is 0. */
     private static final int BEFORE_NATIVE = 10;
@@ -42,9 +41,7 @@ public final class ScriptCatalogue {
     private final Services services;
     private final Surroundings surroundings;
     private final SortedMap<String, Registered> registered = new TreeMap<>();
-    private final ScheduledThreadPoolExecutor clock;
-    private final FileChanges settingsChanges;
-    private final ScanFilter scans = new ScanFilter();
+    private final FileWatch changes = new FileWatch("systole-scripts", this::paths, INTERVAL, this::look);
     private Settings settings = Settings.defaults();
     private boolean closed;
 
@@ -63,17 +60,13 @@ public final class ScriptCatalogue {
                 (agent, properties) ->
                         context.getBundleContext().registerService(ResourceAgent.class, agent, properties)::unregister,
                 Surroundings.local(directory(context, "systole.home"), directory(context, "systole.base")));
-        clock.scheduleWithFixedDelay(this::lookIfChanged, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        watch();
     }
 
     /** Looks once. */
     ScriptCatalogue(Services services, Surroundings surroundings) {
         this.services = services;
         this.surroundings = surroundings;
-        this.settingsChanges = new FileChanges(settingsFiles());
-        this.clock = new PeriodicExecutor(DaemonThreads.factory("systole-scripts"));
-        takeSettings();
-        scans.start(new ScriptFinder(settings).directories());
         look();
     }
 
@@ -84,17 +77,18 @@ public final class ScriptCatalogue {
     @Deactivate
     public synchronized void close() {
         closed = true;
-        clock.shutdownNow();
+        changes.close();
         registered.values().forEach(old -> old.remove().run());
         registered.clear();
     }
 
-    /** The periodic check, which is cheap while the settings and the directories stay the same. */
-    synchronized void lookIfChanged() {
-        if ((settingsChanges.mayHaveChanged() && !readSettings().equals(settings))
-                || scans.shouldScan(new ScriptFinder(settings).directories())) {
-            look();
-        }
+    void watch() {
+        changes.start();
+    }
+
+    private synchronized List<Path> paths() {
+        return Stream.concat(settingsFiles().stream(), new ScriptFinder(settings).directories().stream())
+                .toList();
     }
 
     /** Makes the services equal to what is there. */
@@ -126,10 +120,6 @@ public final class ScriptCatalogue {
         tell(came, gone);
     }
 
-    private Settings readSettings() {
-        return Settings.read(settingsFiles());
-    }
-
     private List<Path> settingsFiles() {
         List<Path> candidates = new ArrayList<>();
         if (surroundings.hasBase()) {
@@ -140,7 +130,7 @@ public final class ScriptCatalogue {
     }
 
     private void takeSettings() {
-        Settings now = readSettings();
+        Settings now = Settings.read(settingsFiles());
         if (!now.problems().equals(settings.problems())) {
             now.problems().forEach(problem -> log.warn("SY-1415 {}", problem));
         }

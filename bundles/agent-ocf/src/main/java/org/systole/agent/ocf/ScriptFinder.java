@@ -44,6 +44,7 @@ final class ScriptFinder {
     /** The directories whose entries {@link #find} reads. */
     List<Path> directories() {
         List<Path> directories = new ArrayList<>(list(settings.ocfRoot().resolve("resource.d")));
+        directories.add(settings.ocfRoot().resolve("resource.d"));
         directories.add(settings.lsbDirectory());
         if (unitsCount()) {
             directories.addAll(settings.systemdUnits());

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.agent.ResourceAgent;
 
 class ScriptCatalogueTest {
+    private static final Duration BEFORE_FALLBACK = Duration.ofSeconds(25);
+
     @TempDir
     Path dir;
 
@@ -112,33 +113,28 @@ class ScriptCatalogueTest {
         "test/Two, ocf:test:Two",
         "new/Two, ocf:new:Two"
     })
-    void thePeriodicCheckOfAnIdleNodeFindsANewFileAtOnce(String file, String type) throws Exception {
-        Files.setLastModifiedTime(scripts.file("One").getParent(), FileTime.fromMillis(0));
-        becomeIdle();
+    void findsANewFileWithoutAScanOnRequest(String file, String type) throws Exception {
+        watchUntilIdle();
         Path script = (type.startsWith("ocf:") ? scripts.root.resolve("resource.d") : dir).resolve(file);
         Files.createDirectories(script.getParent());
         Files.copy(scripts.file("One"), script);
 
-        catalogue.lookIfChanged();
-
-        assertThat(types).contains(type);
+        await().atMost(BEFORE_FALLBACK).until(() -> types.contains(type));
     }
 
     @Test
-    void thePeriodicCheckOfAnIdleNodeAppliesNewSettingsAtOnce() throws Exception {
-        becomeIdle();
+    void appliesNewSettingsWithoutAScanOnRequest() throws Exception {
+        watchUntilIdle();
         settings("ocf:test:One");
 
-        catalogue.lookIfChanged();
-
-        assertThat(types).contains("systole:native:ocf:test:One");
+        await().atMost(BEFORE_FALLBACK).until(() -> types.contains("systole:native:ocf:test:One"));
     }
 
-    private void becomeIdle() {
+    private void watchUntilIdle() throws Exception {
         begin();
-        for (int check = 0; check < ScanFilter.SCANS_AFTER_CHANGE; check++) {
-            catalogue.lookIfChanged();
-        }
+        scripts.writeMarker("First");
+        catalogue.watch();
+        await().atMost(BEFORE_FALLBACK).until(() -> types.contains("ocf:test:First"));
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.systole.api.fencing.FencingDriver;
@@ -82,6 +83,10 @@ public final class InstalledPrograms implements FencingDriverFinder {
                 .filter(place -> !place.isBlank())
                 .map(Path::of)
                 .toList();
+    }
+
+    List<Path> directories() {
+        return Stream.concat(agentPlaces.stream(), plugInPlaces.stream()).toList();
     }
 
     @Override

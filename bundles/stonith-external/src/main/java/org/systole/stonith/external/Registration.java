@@ -1,12 +1,11 @@
 package org.systole.stonith.external;
 
+import java.time.Duration;
 import java.util.Dictionary;
 import java.util.Hashtable;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
@@ -16,11 +15,10 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.fencing.FencingDriver;
-import org.systole.support.DaemonThreads;
-import org.systole.support.PeriodicExecutor;
+import org.systole.support.FileWatch;
 
 /**
- * Registers a driver for each program that is installed, and looks again every ten seconds: what is installed later is
+ * Registers a driver for each program that is installed, and looks again after each change: what is installed later is
  * usable soon, and what is removed becomes a driver that is missing. Their ranking is low, so that a native driver for
  * the same type is used instead. Immediate, because nobody asks for it by reference.
  */
@@ -30,7 +28,7 @@ import org.systole.support.PeriodicExecutor;
 public final class Registration {
     private static final Logger log = LoggerFactory.getLogger(Registration.class);
     private static final int RANKING = -100;
-    private static final long PERIOD_SECONDS = 10;
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     /** Says to the core that a program does the work, and that it need not tell of each of a hundred. */
     private static final String SOURCE = "org.systole.fencing.source";
@@ -38,15 +36,15 @@ public final class Registration {
     private final BundleContext context;
     private final InstalledPrograms programs;
     private final Map<String, ServiceRegistration<FencingDriver>> registered = new TreeMap<>();
-    private final ScheduledExecutorService looks =
-            new PeriodicExecutor(DaemonThreads.factory("installed-fencing-programs"));
+    private final FileWatch changes;
 
     @Activate
     public Registration(BundleContext context, @Reference InstalledPrograms programs) {
         this.context = context;
         this.programs = programs;
         look();
-        looks.scheduleWithFixedDelay(this::lookAgain, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
+        this.changes = new FileWatch("installed-fencing-programs", programs::directories, INTERVAL, this::lookAgain);
+        changes.start();
     }
 
     private void lookAgain() {
@@ -79,6 +77,6 @@ public final class Registration {
 
     @Deactivate
     void stop() {
-        looks.shutdownNow();
+        changes.close();
     }
 }

@@ -3,11 +3,10 @@ package org.systole.core.command.service;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -26,8 +25,7 @@ import org.systole.core.command.socket.Conversation;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
 import org.systole.core.request.Caller;
-import org.systole.support.DaemonThreads;
-import org.systole.support.PeriodicExecutor;
+import org.systole.support.FileWatch;
 
 /**
  * Serves the operators' commands: on the node's socket, and as a service to the bundles beside the core. Immediate,
@@ -43,7 +41,7 @@ public final class NodeCommands implements Console {
     /** A view of the same snapshot is good for so long: only rules on the time of day can make it old. */
     private static final long FRESH_MILLIS = 60_000;
 
-    private static final long INBOX_IDLE_MILLIS = 2000;
+    private static final Duration INBOX_INTERVAL = Duration.ofSeconds(2);
     private static final long INBOX_BUSY_MILLIS = 500;
 
     /** Of management: who knows its password, and who is attached to this process, as only its own user can be. */
@@ -54,7 +52,7 @@ public final class NodeCommands implements Console {
     private final Commands commands;
     private final CommandServer server;
     private final Path archives;
-    private final ScheduledExecutorService inboxThread = new PeriodicExecutor(DaemonThreads.factory("systole-inbox"));
+    private final FileWatch inboxWatch;
     private volatile Seen seen;
 
     private record Seen(ClusterAccess.Snapshot snapshot, ClusterView view) {
@@ -88,14 +86,15 @@ public final class NodeCommands implements Console {
             // A node that nobody can talk to is no use; the operator learns why from the exit.
             process.exit(UNAVAILABLE, e.getMessage());
         }
+        Path directory = process.base().resolve("deploy/cluster");
         PluginInbox inbox = new PluginInbox(
-                process.base().resolve("deploy/cluster"),
+                directory,
                 cluster,
                 commands::run,
                 Set.copyOf(List.of("root", "hacluster", System.getProperty("user.name"))),
                 System::nanoTime);
-        Future<?> unused =
-                inboxThread.scheduleWithFixedDelay(() -> poll(inbox), 500, INBOX_IDLE_MILLIS, TimeUnit.MILLISECONDS);
+        this.inboxWatch = new FileWatch("systole-inbox", () -> List.of(directory), INBOX_INTERVAL, () -> poll(inbox));
+        inboxWatch.start();
     }
 
     private static void poll(PluginInbox inbox) {
@@ -147,7 +146,7 @@ public final class NodeCommands implements Console {
 
     @Deactivate
     void end() throws IOException {
-        inboxThread.shutdownNow();
+        inboxWatch.close();
         server.close();
     }
 }
