@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -31,9 +32,11 @@ import org.systole.support.DaemonThreads;
 import org.systole.support.PeriodicExecutor;
 
 /**
- * Asks the nodes in view what their wall clocks show, when they come and every few seconds. The answer is taken
+ * Asks the nodes in view what their wall clocks show, when they come and then regularly. The answer is taken
  * to be of the middle between question and answer; one that took long says too little and is dropped. Nodes of earlier
  * versions do not know the question, and their clocks stay unknown.
+ *
+ * <p>A node whose clock was set tells the others, so a small view needs only a round in three.
  *
  * <p>In a large view the first member asks all, and the others ask it for what it has read. While it does not tell
  * them, they ask for themselves.
@@ -54,6 +57,12 @@ public final class ClockRounds implements NodeServices.Service, AutoCloseable {
     /** The question for all readings; who does not know it answers with its own clock alone. */
     private static final byte[] ALL = {1};
 
+    /** The question of a node whose clock was set. Release 0.3.0 answers it like an empty one. */
+    private static final byte[] WAS_SET = {2};
+
+    private static final long SET_MILLIS = 1000;
+    private static final int QUIET_ROUNDS = 2;
+
     private final NodeId self;
     private final Dispatch dispatch;
     private final LongSupplier wallMillis;
@@ -70,11 +79,20 @@ public final class ClockRounds implements NodeServices.Service, AutoCloseable {
     /** Who reads the clocks for this node; of the thread alone. */
     private Optional<NodeId> reader = Optional.empty();
 
+    /** Those that do not know yet that this node's clock was set. */
+    private final Set<NodeId> uninformed = ConcurrentHashMap.newKeySet();
+
+    private final AtomicInteger roundsToSkip = new AtomicInteger();
+
+    /** By how much the wall clock is ahead of the monotonic one; used only by {@link #checkOwnClock}. */
+    private long ahead;
+
     public ClockRounds(NodeId self, Dispatch dispatch, LongSupplier wallMillis, Consumer<Event> tell) {
         this.wallMillis = wallMillis;
         this.self = self;
         this.dispatch = dispatch;
         this.tell = tell;
+        this.ahead = wallMillis.getAsLong() - monotonicMillis();
     }
 
     /** Asks from now on; whoever is to know the view before the clocks listens to it already. */
@@ -108,7 +126,29 @@ public final class ClockRounds implements NodeServices.Service, AutoCloseable {
 
     /** Asks those whose turn it is. */
     void round() {
-        soon(() -> reader.ifPresentOrElse(this::askForAll, this::askSome));
+        soon(this::askIfDue);
+    }
+
+    private void askIfDue() {
+        if (reader.isPresent()) {
+            askForAll(reader.get());
+        } else if (roundsToSkip.getAndDecrement() <= 0) {
+            roundsToSkip.set(turn.size() <= AT_ONCE ? QUIET_ROUNDS : 0);
+            askSome();
+        }
+    }
+
+    /** Called after each step of the controller; does not block. */
+    void checkOwnClock() {
+        long before = ahead;
+        ahead = wallMillis.getAsLong() - monotonicMillis();
+        if (Math.abs(ahead - before) > SET_MILLIS) {
+            soon(() -> {
+                List<NodeId> readers = reader.map(List::of).orElseGet(() -> List.copyOf(turn));
+                uninformed.addAll(readers);
+                readers.forEach(this::ask);
+            });
+        }
     }
 
     private void askSome() {
@@ -122,8 +162,13 @@ public final class ClockRounds implements NodeServices.Service, AutoCloseable {
 
     private void ask(NodeId node) {
         long asked = monotonicMillis();
-        dispatch.ask(node, Dispatch.CLOCK, new byte[0], TIMEOUT).whenComplete((answer, failure) -> {
+        boolean wasSet = uninformed.remove(node);
+        dispatch.ask(node, Dispatch.CLOCK, wasSet ? WAS_SET : new byte[0], TIMEOUT).whenComplete((answer, failure) -> {
             if (failure != null || answer.length != Long.BYTES) {
+                roundsToSkip.set(0);
+                if (wasSet) {
+                    uninformed.add(node);
+                }
                 log.debug("{} did not report its clock: {}", node, String.valueOf(failure));
                 return;
             }
@@ -160,7 +205,10 @@ public final class ClockRounds implements NodeServices.Service, AutoCloseable {
     }
 
     /** What this node's clock shows, for others; with what it has read of theirs if they ask for that. */
-    public byte[] answer(byte[] question) {
+    public byte[] answer(NodeId from, byte[] question) {
+        if (Arrays.equals(question, WAS_SET)) {
+            soon(() -> turn.stream().filter(from::equals).forEach(this::ask));
+        }
         long wall = wallMillis.getAsLong();
         if (!Arrays.equals(question, ALL)) {
             return ByteBuffer.allocate(Long.BYTES).putLong(wall).array();
@@ -191,7 +239,8 @@ public final class ClockRounds implements NodeServices.Service, AutoCloseable {
     @Override
     public void register(NodeServices services) {
         services.onJoinWithoutWorkers(this::start);
-        services.onQuery(Dispatch.CLOCK, this::answer);
+        services.onRequest(Dispatch.CLOCK, (from, body) -> CompletableFuture.completedFuture(answer(from, body)));
+        services.onStep(this::checkOwnClock);
         services.onClose(this::close);
     }
 }

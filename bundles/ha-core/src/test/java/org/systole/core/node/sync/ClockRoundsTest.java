@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ class ClockRoundsTest {
     private final List<ClockRounds> all = new CopyOnWriteArrayList<>();
     private final Map<List<NodeId>, Long> ahead = new ConcurrentHashMap<>();
     private AskingNodes nodes;
+    private volatile long setBy;
 
     /** @param first what the first node makes of a question */
     private void start(int count, UnaryOperator<byte[]> first) {
@@ -35,12 +37,12 @@ class ClockRoundsTest {
             ClockRounds rounds = new ClockRounds(
                     self,
                     new Dispatch(self, null, nodes.messenger(self)),
-                    () -> ClockRounds.monotonicMillis() + number * HOUR,
+                    () -> ClockRounds.monotonicMillis() + number * HOUR + (number == 1 ? setBy : 0),
                     event -> heard(self, (Event.ClockRead) event));
             nodes.answer(
                     self,
                     (from, question) -> CompletableFuture.completedFuture(
-                            rounds.answer(number == 0 ? first.apply(question) : question)));
+                            rounds.answer(from, number == 0 ? first.apply(question) : question)));
             all.add(rounds);
         }
         all.forEach(rounds -> rounds.start(nodes));
@@ -71,6 +73,25 @@ class ClockRoundsTest {
         start(5, question -> question);
         awaitAllKnowAll();
         assertThat(nodes.pairs()).hasSize(5 * 4);
+    }
+
+    @Test
+    void aSmallViewSkipsRoundsButLearnsOfASetClockAtOnce() {
+        AtomicInteger questions = new AtomicInteger();
+        start(2, question -> {
+            questions.addAndGet(question.length == 0 ? 1 : 0);
+            return question;
+        });
+        await().atMost(Duration.ofSeconds(60)).until(() -> ahead.size() == 2);
+        for (int round = 0; round < 30; round++) {
+            all.get(1).round();
+        }
+
+        setBy = HOUR;
+        all.get(1).checkOwnClock();
+
+        await().atMost(Duration.ofSeconds(60)).until(() -> ahead.getOrDefault(nodes.names(), 0L) > 1.5 * HOUR);
+        assertThat(questions).hasValueBetween(10, 15);
     }
 
     @Test
