@@ -186,6 +186,12 @@ if [ "$name" = systole ]; then
         if grep -qsE '\[(always|madvise)]' /sys/kernel/mm/transparent_hugepage/enabled; then
             pages=-XX:+UseTransparentHugePages
         fi
+        # Two threads of the JVM would look for work five times a second. A later Java may reject these options.
+        idle=
+        if [ "${chosen_version:-$version}" = 25 ]; then
+            idle="-XX:+UnlockDiagnosticVMOptions -XX:AsyncDeflationInterval=10000"
+            idle="$idle -XX:ServiceThreadCleanupInterval=10000"
+        fi
         # Java runs this before it exits for lack of heap. The line names the calls into plug-ins (CallJournal).
         # shellcheck disable=SC2016
         no_heap='cd "${SYSTOLE_BASE:-/var/lib/systole}" && echo "$(date "+%F %T") ERROR $(head -n 1 run/plugin-calls)"'
@@ -195,7 +201,7 @@ if [ "$name" = systole ]; then
         # compiler would read the free memory from the kernel after each method.
         # shellcheck disable=SC2086
         exec "$java" $common $shared -Xms48m -Xmx512m $pages -XX:CICompilerCount=1 -XX:CompileThresholdScaling=2 \
-            -XX:-UseDynamicNumberOfCompilerThreads -XX:+ExitOnOutOfMemoryError -Djava.awt.headless=true \
+            $idle -XX:-UseDynamicNumberOfCompilerThreads -XX:+ExitOnOutOfMemoryError -Djava.awt.headless=true \
             -Djdk.httpserver.maxConnections=200 -Dsun.net.httpserver.nodelay=true -Dsun.net.httpserver.maxReqTime=60 \
             -Dsun.net.httpserver.timerMillis=10000 -Dsun.net.httpserver.maxReqHeaderSize=65536 \
             --add-opens=java.base/sun.nio.ch=ALL-UNNAMED "-XX:OnOutOfMemoryError=$no_heap" \
