@@ -77,6 +77,7 @@ final class Inventory {
         logged.addAll(notes);
         problems = all;
         bundles = deployment.allActive().stream().map(ActivePlugIn::installed).toList();
+        List<Plugin> previousSettings = localSettings;
         localSettings = deployment.allSettings().stream()
                 .filter(settings -> SettingsFile.isLocal(settings.file()))
                 .map(SettingsFile::asLocalPlugin)
@@ -84,7 +85,7 @@ final class Inventory {
         // The checksum of such a file would allow guessing its secrets.
         now.removeIf(entry -> entry.plugin().origin() == Origin.LOCAL
                 && entry.plugin().file().toString().endsWith(SettingsFile.SUFFIX));
-        if (!now.equals(entries)) {
+        if (!now.equals(entries) || !localSettings.equals(previousSettings)) {
             entries = List.copyOf(now);
             checksums.keySet().retainAll(now.stream().map(Entry::content).toList());
             listeners.forEach(Inventory::notifyListener);

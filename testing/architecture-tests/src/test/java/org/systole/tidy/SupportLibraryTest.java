@@ -86,9 +86,7 @@ class SupportLibraryTest {
                         "Relay.java",
                         "SilenceWatch.java",
                         "StallMonitor.java",
-                        "Ticks.java",
-                        // A warm-up that fails is not worth repeating.
-                        "Rehearsal.java");
+                        "Ticks.java");
     }
 
     @Test

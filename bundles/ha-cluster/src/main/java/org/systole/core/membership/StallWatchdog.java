@@ -1,6 +1,7 @@
 package org.systole.core.membership;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -8,7 +9,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Notices that something which must make progress does not, such as the controller's loop. Membership alone
- * would keep such a node, because its heartbeats come from other threads. Call {@link #check} regularly from a timer.
+ * would keep such a node, because its heartbeats come from other threads. Call {@link #check} from a timer.
  *
  * <p>Only time in which this process ran counts: while a machine is frozen or has no processor for this node, the timer
  * does not get on either, and nothing is wrong with the worker.
@@ -17,7 +18,10 @@ public final class StallWatchdog {
     /** Of a longer gap between two checks the rest is a pause of the whole process. */
     private static final Duration LONGEST_GAP = Duration.ofSeconds(1);
 
+    private static final Duration BUSY_INTERVAL = Duration.ofMillis(500);
+
     private final Duration limit;
+    private final Duration idleInterval;
     private final LongSupplier ticker;
     private final Consumer<String> stalled;
     private final Consumer<String> goesOn;
@@ -32,6 +36,7 @@ public final class StallWatchdog {
      */
     public StallWatchdog(Duration limit, LongSupplier ticker, Consumer<String> stalled, Consumer<String> goesOn) {
         this.limit = limit;
+        this.idleInterval = Collections.max(List.of(BUSY_INTERVAL, limit.dividedBy(10)));
         this.ticker = ticker;
         this.stalled = stalled;
         this.goesOn = goesOn;
@@ -40,18 +45,18 @@ public final class StallWatchdog {
 
     /** Watches one more worker, which works on one thing at a time. */
     public Progress watch(String name) {
-        Progress progress = new Progress(name);
+        Progress progress = new Progress(name, ticker);
         watched.add(progress);
         return progress;
     }
 
-    /** Looks at all workers once. */
-    public synchronized void check() {
+    /** Looks at all workers once. Returns the time until the next check, which is longer while none is working. */
+    public synchronized Duration check() {
         long now = ticker.getAsLong();
         long ran = Math.min(now - last, LONGEST_GAP.toNanos());
         last = now;
         for (Progress progress : watched) {
-            switch (progress.look(ran, limit.toNanos())) {
+            switch (progress.look(ran, limit.toNanos(), idleInterval.toNanos())) {
                 case STALLED ->
                     stalled.accept(
                             progress.name + " has been blocked in one step for more than " + limit.toMillis() + " ms");
@@ -59,6 +64,7 @@ public final class StallWatchdog {
                 case NOTHING_NEW -> {}
             }
         }
+        return watched.stream().anyMatch(Progress::wasWorking) ? BUSY_INTERVAL : idleInterval;
     }
 
     private enum News {
@@ -70,19 +76,23 @@ public final class StallWatchdog {
     /** One worker's progress; an idle worker is never stalled. */
     public static final class Progress {
         private final String name;
+        private final LongSupplier ticker;
         private long step;
+        private long begunAt;
         private boolean working;
         private long seen = -1;
         private long stuck;
         private boolean reported;
 
-        private Progress(String name) {
+        private Progress(String name, LongSupplier ticker) {
+            this.ticker = ticker;
             this.name = name;
         }
 
         /** A piece of work begins. */
         public synchronized void begin() {
             step++;
+            begunAt = ticker.getAsLong();
             working = true;
         }
 
@@ -91,7 +101,12 @@ public final class StallWatchdog {
             working = false;
         }
 
-        private synchronized News look(long ran, long limit) {
+        private synchronized boolean wasWorking() {
+            return seen >= 0;
+        }
+
+        /** @param unobserved how much of a step can have passed before its first check, unless there was a pause */
+        private synchronized News look(long ran, long limit, long unobserved) {
             if (working && seen == step) {
                 stuck += ran;
                 boolean news = stuck > limit && !reported;
@@ -99,7 +114,7 @@ public final class StallWatchdog {
                 return news ? News.STALLED : News.NOTHING_NEW;
             }
             seen = working ? step : -1;
-            stuck = 0;
+            stuck = working ? Math.min(ticker.getAsLong() - begunAt, unobserved) : 0;
             boolean was = reported;
             reported = false;
             return was ? News.GOES_ON : News.NOTHING_NEW;

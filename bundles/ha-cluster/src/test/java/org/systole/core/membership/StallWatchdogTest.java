@@ -35,6 +35,21 @@ class StallWatchdogTest {
     }
 
     @Test
+    void rareChecksOfAnIdleWorkerDoNotDelayTheReport() {
+        Duration next = watchdog.check();
+        assertThat(next).isEqualTo(Duration.ofSeconds(1));
+        long begun = nanos;
+        progress.begin();
+
+        while (said.isEmpty()) {
+            nanos += next.toNanos();
+            next = watchdog.check();
+        }
+
+        assertThat(Duration.ofNanos(nanos - begun)).isEqualTo(Duration.ofMillis(10_500));
+    }
+
+    @Test
     void manyStepsAreNoStallHoweverLongTheyTakeTogether() {
         for (int step = 0; step < 200; step++) {
             progress.begin();

@@ -33,7 +33,7 @@ public final class MailboxWatcher {
     private static final String LEASE_ATTRIBUTE = NodeRecord.PRIVATE + "mailbox-lease";
 
     /** Rules can enable a device, and the sbd daemon can start or end, without a configuration change. */
-    private static final long REFRESH_MILLIS = 30_000;
+    public static final long REFRESH_MILLIS = 30_000;
 
     /** The node and its machine. Only {@link #reset} may block. */
     public interface Host {
@@ -86,7 +86,7 @@ public final class MailboxWatcher {
         stale.set(true);
     }
 
-    /** Called by one thread; on a node with a watchdog, every {@link #POLL_MILLIS}. */
+    /** Called by one thread at a time; on a node with a watchdog, every {@link #POLL_MILLIS}. */
     public void tick() {
         long now = host.monotonicMillis();
         // The set of mailboxes changes only while the node is online, when no sender waits for it.

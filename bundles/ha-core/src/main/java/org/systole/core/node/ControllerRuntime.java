@@ -204,7 +204,7 @@ final class ControllerRuntime {
     private void start(Membership membership) {
         plugIns.start(settings.base(), this::publishCapabilities);
         loop.start();
-        repeat(Duration.ofMillis(500), watchdog::check);
+        timer.execute(this::checkForStall);
         readOwnClock();
         link.onCapabilitiesChanged(this::publishCapabilities);
         publishCapabilities();
@@ -230,9 +230,14 @@ final class ControllerRuntime {
         link.log().start(machine.telling(alerts::applied).feeding(link::committed), logTrouble);
     }
 
-    /** Runs a task that never blocks, until the node closes. */
-    void repeat(Duration interval, Runnable task) {
-        var _ = timer.scheduleWithFixedDelay(task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+    private void checkForStall() {
+        Duration next = Duration.ofSeconds(1);
+        try {
+            next = watchdog.check();
+        } catch (RuntimeException | Error failure) { // the executor would hide it
+            Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), failure);
+        }
+        var _ = timer.schedule(this::checkForStall, next.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private static void inBackground(Runnable task) {

@@ -3,20 +3,17 @@ package org.systole.core.node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
-import org.systole.support.DaemonThreads;
 import org.systole.support.DiskSpace;
-import org.systole.support.PeriodicExecutor;
 
 /**
  * Reports a disk that is full or nearly so, and what that affects. The texts have no current figure, because each
@@ -25,13 +22,13 @@ import org.systole.support.PeriodicExecutor;
 final class DiskSpaceCheck implements NodeServices.Service {
     private static final Logger log = LoggerFactory.getLogger(DiskSpaceCheck.class);
     private static final long MINIMUM_MIB = 64;
-    private static final long PROBE_SECONDS = 15;
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(15);
 
     /** These need free space even to overwrite a file. */
     static final Set<String> COPY_ON_WRITE = Set.of("btrfs", "zfs", "bcachefs", "nilfs2");
 
     private final Path var;
-    private final ScheduledExecutorService thread = new PeriodicExecutor(DaemonThreads.factory("systole-disk-space"));
+    private boolean typeChecked;
     private volatile boolean lacksInodes;
     private volatile boolean copyOnWrite;
 
@@ -49,16 +46,19 @@ final class DiskSpaceCheck implements NodeServices.Service {
 
     @Override
     public void register(NodeServices services) {
-        services.onStart(this::start);
+        BackgroundTask task = services.task("systole-disk-space", PROBE_INTERVAL, this::probe);
+        services.onStart(() -> task.requestWithin(Duration.ZERO));
         services.reportProblems(ProblemCode.DISK, this::problems);
-        services.onClose(thread::shutdown);
     }
 
     /** The probe writes, so a hanging disk would block it. */
-    private void start() {
-        thread.execute(this::checkFileSystemType);
-        Future<?> _ = thread.scheduleWithFixedDelay(
-                () -> lacksInodes = DiskSpace.lacksInodes(var), 0, PROBE_SECONDS, TimeUnit.SECONDS);
+    private Optional<Duration> probe() {
+        if (!typeChecked) {
+            typeChecked = true;
+            checkFileSystemType();
+        }
+        lacksInodes = DiskSpace.lacksInodes(var);
+        return Optional.of(PROBE_INTERVAL);
     }
 
     private void checkFileSystemType() {

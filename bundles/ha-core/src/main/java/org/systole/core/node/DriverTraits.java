@@ -1,14 +1,12 @@
 package org.systole.core.node;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.systole.api.fencing.FencingDriver.Trait;
@@ -16,42 +14,36 @@ import org.systole.cib.Element;
 import org.systole.cib.view.FenceDevices;
 import org.systole.core.fencing.FencingWorker;
 import org.systole.core.fencing.config.FencingDevices;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.state.Capabilities;
-import org.systole.support.DaemonThreads;
-import org.systole.support.PeriodicExecutor;
 
 /**
  * What is out of the ordinary about the drivers of configured devices. Asking a driver may run a program, so only those
- * that are configured are asked, on a thread of its own. They are asked again twice a minute, because a driver can
+ * that are configured are asked, in the background. They are asked again twice a minute, because a driver can
  * be updated, and an agent that was too slow to describe itself counts as a fabric device.
  */
-final class DriverTraits implements NodeServices.Service, AutoCloseable {
-    private static final long LOOK_EVERY_MILLIS = 2000;
-    private static final int LOOKS_FOR_SBD = 2;
-    private static final int LOOKS_FOR_REFRESH = 15;
+final class DriverTraits implements NodeServices.Service {
+    static final Duration RETRY = Duration.ofSeconds(2);
+    static final Duration SBD_INTERVAL = Duration.ofSeconds(4);
+    static final Duration REFRESH = Duration.ofSeconds(30);
 
     /** Configuration changes within this time are handled together. */
-    private static final long CHANGE_DELAY_MILLIS = 100;
+    static final Duration CHANGE_DELAY = Duration.ofMillis(100);
 
     private final FencingWorker fencing;
     private final Supplier<Element> configuration;
     private final Supplier<SortedSet<String>> disks;
     private final Runnable changed;
     private final Map<String, SortedSet<String>> said = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService timer = new PeriodicExecutor(
-            DaemonThreads.factory("systole-driver-traits"), new ThreadPoolExecutor.DiscardPolicy());
-    private final AtomicBoolean updateScheduled = new AtomicBoolean();
-    private volatile Element seen;
-    private boolean complete = true;
-    private long looks;
+    private long refreshedAt;
     private Element typesOf;
     private List<String> types = List.of();
     private volatile SortedSet<String> watched = new TreeSet<>();
 
     /**
      * @param disks boot and disk, with a colon between, where sbd watches this node
-     * @param changed called when there is news, on the thread of this object
+     * @param changed called when there is news, in the background
      */
     DriverTraits(
             FencingWorker fencing,
@@ -64,23 +56,6 @@ final class DriverTraits implements NodeServices.Service, AutoCloseable {
         this.changed = changed;
     }
 
-    void start() {
-        timer.scheduleWithFixedDelay(this::look, 0, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
-    }
-
-    /** Called after each step of the controller; does not block. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the periodic check repeats an update that failed
-    void onStep() {
-        if (configuration.get() != seen && updateScheduled.compareAndSet(false, true)) {
-            timer.schedule(this::followChange, CHANGE_DELAY_MILLIS, TimeUnit.MILLISECONDS);
-        }
-    }
-
-    private void followChange() {
-        updateScheduled.set(false);
-        update(configuration.get(), false);
-    }
-
     /** As they stand among the agents of a node. */
     SortedSet<String> words() {
         SortedSet<String> words =
@@ -90,8 +65,7 @@ final class DriverTraits implements NodeServices.Service, AutoCloseable {
     }
 
     /** Who reads the messages of {@code fence_sbd} here; looked at again and again, as it may end or begin. */
-    private void lookForSbd(Element now) {
-        boolean used = types(now).stream().anyMatch(FencingDevices::isSbd);
+    private void lookForSbd(boolean used) {
         SortedSet<String> found = used ? disks.get() : new TreeSet<>();
         if (!found.equals(watched)) {
             watched = found;
@@ -108,32 +82,32 @@ final class DriverTraits implements NodeServices.Service, AutoCloseable {
         return types;
     }
 
-    void look() {
-        Element now = configuration.get();
-        if (looks % LOOKS_FOR_SBD == 0) {
-            lookForSbd(now);
+    private Optional<Duration> look(long nanos) {
+        List<String> configured = types(configuration.get());
+        boolean sbd = configured.stream().anyMatch(FencingDevices::isSbd);
+        lookForSbd(sbd);
+        boolean refresh = said.isEmpty() || nanos - refreshedAt >= REFRESH.toNanos();
+        refreshedAt = refresh ? nanos : refreshedAt;
+        if (!update(configured, refresh)) {
+            return Optional.of(RETRY); // a driver that comes later is asked then
         }
-        looks++;
-        boolean refresh = looks % LOOKS_FOR_REFRESH == 0;
-        if (refresh || now != seen || !complete) {
-            update(now, refresh);
-        }
+        return configured.isEmpty()
+                ? Optional.empty()
+                : Optional.of(sbd ? SBD_INTERVAL : REFRESH.minusNanos(nanos - refreshedAt));
     }
 
-    private void update(Element now, boolean refresh) {
-        seen = now;
-        complete = false;
+    /** Returns whether all drivers have answered. */
+    private boolean update(List<String> configured, boolean refresh) {
         SortedSet<String> before = words();
         SortedSet<String> missing = new TreeSet<>();
-        types(now).stream()
+        configured.stream()
                 .filter(type -> refresh || !said.containsKey(type))
                 .forEach(type -> fencing.metadata(type)
                         .ifPresentOrElse(m -> said.put(type, words(type, m.traits())), () -> missing.add(type)));
-        // A driver that comes later is asked then.
-        complete = missing.isEmpty();
         if (!before.equals(words())) {
             changed.run();
         }
+        return missing.isEmpty();
     }
 
     private static SortedSet<String> words(String type, java.util.Set<Trait> traits) {
@@ -143,14 +117,8 @@ final class DriverTraits implements NodeServices.Service, AutoCloseable {
     }
 
     @Override
-    public void close() {
-        timer.shutdownNow();
-    }
-
-    @Override
     public void register(NodeServices services) {
-        services.onStart(this::start);
-        services.onStep(this::onStep);
-        services.onClose(this::close);
+        BackgroundTask task = services.task("systole-driver-traits", RETRY, () -> look(services.timer().nanoTime()));
+        services.onReplaced(configuration, () -> task.requestWithin(CHANGE_DELAY));
     }
 }

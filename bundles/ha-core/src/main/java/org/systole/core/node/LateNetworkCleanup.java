@@ -61,6 +61,10 @@ final class LateNetworkCleanup implements Runnable {
         }
     }
 
+    boolean isDone() {
+        return wasUp && affected.isEmpty();
+    }
+
     private static boolean isBusy(NodeRecord self, ResourceId id) {
         return Optional.ofNullable(self.resources().get(id))
                 .flatMap(ResourceRecord::pending)

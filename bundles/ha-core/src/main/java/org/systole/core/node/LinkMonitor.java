@@ -27,6 +27,7 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.node.ServiceNetworkCheck.Link;
 import org.systole.core.node.ServiceNetworkCheck.State;
 import org.systole.core.node.operation.AgentAttributes;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
@@ -50,7 +51,7 @@ final class LinkMonitor {
     private volatile List<String> problems = List.of();
     private volatile Optional<Addresses> addresses = Optional.empty();
 
-    // Only the polling thread uses these.
+    // Only the polling task uses these.
     private final CarrierLosses losses = new CarrierLosses();
     private Map<ResourceId, Boolean> mustLeave = Map.of();
     private CompletableFuture<?> publishing = CompletableFuture.completedFuture(null);
@@ -69,7 +70,9 @@ final class LinkMonitor {
     /** The part that runs by itself, and submits its requests to this cluster. */
     NodeServices.Service polling(AgentAttributes.Cluster cluster) {
         return services -> {
-            services.repeat("systole-links", INTERVAL, () -> poll(cluster));
+            BackgroundTask task = services.repeatWhile("systole-links", INTERVAL, () -> poll(cluster));
+            services.onReplaced(() -> now.get().state().configuration(), task::request);
+            services.onReplaced(() -> now.get().state().nodes().get(self), task::request);
             services.reportProblems(ProblemCode.NETWORK, () -> problems);
         };
     }
@@ -88,7 +91,8 @@ final class LinkMonitor {
         return operation == Operation.START ? failover.targetOfStart(resource) : failover.targetOfRunning(resource);
     }
 
-    private void poll(AgentAttributes.Cluster cluster) {
+    /** Returns false if this node has no link to watch. */
+    private boolean poll(AgentAttributes.Cluster cluster) {
         NodeSnapshot snapshot = now.get();
         NodeRecord node = snapshot.state().nodes().get(self);
         if (node == null
@@ -96,7 +100,7 @@ final class LinkMonitor {
                 || (isIdle(snapshot)
                         && !node.attributes().containsKey(LinkFailover.ATTRIBUTE)
                         && !node.attributes().containsKey(LostCarriers.ATTRIBUTE))) {
-            return;
+            return false;
         }
         AllowedNodes allowed = allowedNodes(snapshot);
         SortedMap<ResourceId, Link> links = links(snapshot, allowed);
@@ -126,6 +130,7 @@ final class LinkMonitor {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        return true;
     }
 
     private boolean isIdle(NodeSnapshot snapshot) {

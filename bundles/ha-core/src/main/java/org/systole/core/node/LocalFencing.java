@@ -1,5 +1,6 @@
 package org.systole.core.node;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -22,6 +23,7 @@ import org.systole.core.fencing.SbdWatch;
 import org.systole.core.fencing.Watchdog;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.sync.ClockRounds;
@@ -40,7 +42,7 @@ final class LocalFencing implements NodeServices.Service, MailboxWatcher.Host, A
     private static final Logger LOG = LoggerFactory.getLogger(LocalFencing.class);
 
     /** A node without a watchdog reads no mailbox. It only reports SBD devices that cannot fence it. */
-    private static final long WITHOUT_WATCHDOG_MILLIS = 2000;
+    private static final Duration WITHOUT_WATCHDOG = Duration.ofSeconds(2);
 
     private final Supplier<NodeSnapshot> now;
 
@@ -51,7 +53,6 @@ final class LocalFencing implements NodeServices.Service, MailboxWatcher.Host, A
     private final FencingWorker fencing;
     private final Optional<Watchdog> watchdog;
     private final MailboxWatcher mailboxes;
-    private final Runnable driverListener;
     private final ExecutorService readers =
             Executors.newCachedThreadPool(DaemonThreads.factory("systole-mailbox-read"));
     private final ScheduledExecutorService timer = new PeriodicExecutor(EssentialThread.factory("systole-mailboxes"));
@@ -72,14 +73,23 @@ final class LocalFencing implements NodeServices.Service, MailboxWatcher.Host, A
         this.watchdog = settings.watchdog().map(device -> new Watchdog(device, changed));
         this.mailboxes =
                 new MailboxWatcher(this, drivers, readers, settings.watchdog().map(WatchdogSettings::timeout));
-        this.driverListener = mailboxes::driversChanged;
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the timer
-    void start() {
-        drivers.listen(driverListener);
-        long interval = watchdog.isPresent() ? MailboxWatcher.POLL_MILLIS : WITHOUT_WATCHDOG_MILLIS;
-        timer.scheduleWithFixedDelay(this::tick, 0, interval, TimeUnit.MILLISECONDS);
+    /** A late poll can reset the machine, so it has a thread of its own. */
+    private void startPolling() {
+        var _ = timer.scheduleWithFixedDelay(this::tick, 0, MailboxWatcher.POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** An earlier process of this node may have published mailboxes. */
+    private Optional<Duration> checkWithoutWatchdog() {
+        boolean settled = online().filter(self -> self.mailboxes().isEmpty()).isPresent();
+        tick();
+        return Optional.of(settled ? Duration.ofMillis(MailboxWatcher.REFRESH_MILLIS) : WITHOUT_WATCHDOG);
+    }
+
+    private void followDrivers(NodeServices services, Runnable listener) {
+        services.onStart(() -> drivers.listen(listener));
+        services.onClose(() -> drivers.forget(listener));
     }
 
     private void tick() {
@@ -155,14 +165,20 @@ final class LocalFencing implements NodeServices.Service, MailboxWatcher.Host, A
 
     @Override
     public void close() {
-        drivers.forget(driverListener);
         timer.shutdownNow();
         readers.shutdown(); // interrupting a read would block until the disk responds
     }
 
     @Override
     public void register(NodeServices services) {
-        services.onStart(this::start);
+        followDrivers(services, mailboxes::driversChanged);
+        if (watchdog.isPresent()) {
+            services.onStart(this::startPolling);
+        } else {
+            BackgroundTask task = services.task("systole-mailboxes", WITHOUT_WATCHDOG, this::checkWithoutWatchdog);
+            followDrivers(services, task::request);
+            services.onReplaced(() -> state().configuration(), task::request);
+        }
         services.reportProblems(ProblemCode.FENCE_DEVICE, () -> problems().toList());
         services.onClose(this::close);
     }

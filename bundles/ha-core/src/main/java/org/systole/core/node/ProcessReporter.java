@@ -5,31 +5,29 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.process.Command;
 import org.systole.core.model.Incarnation;
 import org.systole.core.node.SystemdStatus.Phase;
+import org.systole.core.node.service.BackgroundTask;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.NodeRecord;
-import org.systole.support.DaemonThreads;
-import org.systole.support.PeriodicExecutor;
 
-/** Reports on the node's process: its state to systemd, and a due restart to the cluster. Owns one thread. */
-final class ProcessReporter implements AutoCloseable {
+/** Reports on the node's process: its state to systemd, and a due restart to the cluster. */
+final class ProcessReporter implements NodeServices.Service {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessReporter.class);
     private static final Duration NOTIFY_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration NOTIFY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration SOFTWARE_INTERVAL = Duration.ofSeconds(10);
 
-    private final ScheduledExecutorService timer =
-            new PeriodicExecutor(DaemonThreads.factory("systole-process-reporter"));
     private final Optional<String> socket = Optional.ofNullable(System.getenv("SYSTOLE_NOTIFY_SOCKET"));
     private final long startedAt = System.nanoTime();
     private final RunningNode node;
     private final InstalledSoftware software;
     private final SystemdStatus status;
-    private List<String> updated = List.of();
+    private volatile List<String> updated = List.of();
     private boolean failureLogged;
 
     ProcessReporter(RunningNode node, Path home, Duration deadtime) {
@@ -38,10 +36,14 @@ final class ProcessReporter implements AutoCloseable {
         this.status = new SystemdStatus(deadtime.multipliedBy(2).plusSeconds(10));
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the tasks run until close
-    void start() {
-        timer.scheduleWithFixedDelay(this::checkSoftware, 10, 10, TimeUnit.SECONDS);
-        socket.ifPresent(address -> timer.scheduleWithFixedDelay(() -> notifySystemd(address), 1, 1, TimeUnit.SECONDS));
+    @Override
+    public void register(NodeServices services) {
+        services.repeat("systole-software", SOFTWARE_INTERVAL, this::checkSoftware);
+        socket.ifPresent(address -> {
+            BackgroundTask task = services.repeatWhile("systole-notify", NOTIFY_INTERVAL, () -> notifySystemd(address));
+            services.onChange(
+                    () -> List.of(phase(node.now()), node.now().view().members().size(), updated), task::request);
+        });
     }
 
     private void checkSoftware() {
@@ -64,13 +66,14 @@ final class ProcessReporter implements AutoCloseable {
         return self.draining() ? Phase.LEAVING : Phase.ONLINE;
     }
 
-    private void notifySystemd(String address) {
+    /** Returns whether to check again without a change: after an attempt, and while the start may time out. */
+    private boolean notifySystemd(String address) {
         NodeSnapshot now = node.now();
         String detail = "reachable nodes: " + now.view().members().size()
                 + (updated.isEmpty() ? "" : "; restart due for " + String.join(" and ", updated));
         List<String> assignments = status.pending(phase(now), detail, Duration.ofNanos(System.nanoTime() - startedAt));
         if (assignments.isEmpty()) {
-            return;
+            return !status.isReady();
         }
         try {
             // Java has no Unix datagram sockets. The sender must stay in the unit's control group.
@@ -87,6 +90,7 @@ final class ProcessReporter implements AutoCloseable {
         } catch (OutOfMemoryError noThread) {
             logFailure(noThread.toString());
         }
+        return true;
     }
 
     private void logFailure(String reason) {
@@ -94,10 +98,5 @@ final class ProcessReporter implements AutoCloseable {
             failureLogged = true;
             LOG.warn("SY-1023 Cannot notify systemd; retrying: {}", reason);
         }
-    }
-
-    @Override
-    public void close() {
-        timer.shutdownNow();
     }
 }

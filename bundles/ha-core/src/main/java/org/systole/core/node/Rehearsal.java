@@ -4,9 +4,6 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -16,19 +13,19 @@ import org.systole.core.console.Patience;
 import org.systole.core.controller.forecast.Forecaster;
 import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.host.Processors;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.Life;
 import org.systole.core.state.NodeRecord;
-import org.systole.support.DaemonThreads;
 
 /**
  * Plans, while the cluster is calm, what would be done if another node were lost, and throws the plans away. A JVM runs
  * code many times slower the first times: whichever node has to decide when a node dies has done so before.
  *
- * <p>Has a thread and a policy of its own, sees only snapshots, and changes nothing.
+ * <p>Runs in the background with a policy of its own, sees only snapshots, and changes nothing.
  */
-final class Rehearsal implements NodeServices.Service, AutoCloseable {
+final class Rehearsal implements NodeServices.Service {
     private static final Logger log = LoggerFactory.getLogger(Rehearsal.class);
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
@@ -45,11 +42,6 @@ final class Rehearsal implements NodeServices.Service, AutoCloseable {
 
     private final Supplier<NodeSnapshot> now;
     private final Patience patience;
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread rehearsal = DaemonThreads.create(task, "systole-rehearsal");
-        rehearsal.setPriority(Thread.MIN_PRIORITY);
-        return rehearsal;
-    });
     private Map<NodeId, NodeRecord> before;
     private int calmLooks;
     private int plans;
@@ -64,12 +56,8 @@ final class Rehearsal implements NodeServices.Service, AutoCloseable {
         this.patience = new Patience(CALM_LOOKS, machineBusy);
     }
 
-    void start() {
-        thread.scheduleWithFixedDelay(this::look, LOOK_EVERY.toMillis(), LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    /** Rehearses if nothing happened in the last looks; ends the thread when it was done often enough. */
-    void look() {
+    /** Rehearses if nothing happened in the last looks. Returns false when done, or without a node to lose. */
+    boolean look() {
         NodeSnapshot snapshot = now.get();
         boolean coming = snapshot.view().members().keySet().stream()
                 .anyMatch(member -> snapshot.state().node(member).life() == Life.UNSEEN);
@@ -78,19 +66,16 @@ final class Rehearsal implements NodeServices.Service, AutoCloseable {
         before = snapshot.state().nodes();
         // Before the first plan, a pause on a busy machine may be only a gap in the cluster's start.
         boolean due = plans == 0 ? patience.isOver(calmLooks) : calmLooks >= CALM_LOOKS;
-        if (!due || isEnough()) {
-            return;
-        }
         try {
-            rehearse(snapshot);
+            if (due && !isEnough()) {
+                rehearse(snapshot);
+            }
         } catch (RuntimeException e) {
             // What fails here fails in the controller too when it comes to it, and is better known before.
             log.warn("SY-1304 The warm-up simulation of a node loss failed.", e);
             plans = ENOUGH;
         }
-        if (isEnough()) {
-            thread.shutdown();
-        }
+        return !isEnough() && snapshot.view().members().size() > 1;
     }
 
     private boolean isEnough() {
@@ -123,13 +108,8 @@ final class Rehearsal implements NodeServices.Service, AutoCloseable {
     }
 
     @Override
-    public void close() {
-        thread.shutdownNow();
-    }
-
-    @Override
     public void register(NodeServices services) {
-        services.onStart(this::start);
-        services.onClose(this::close);
+        BackgroundTask task = services.repeatWhile("systole-rehearsal", LOOK_EVERY, this::look);
+        services.onReplaced(() -> now.get().view(), task::request);
     }
 }

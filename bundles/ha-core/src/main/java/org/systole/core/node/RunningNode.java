@@ -57,6 +57,7 @@ import org.systole.core.node.rpc.ClusterLink;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.rpc.LeaderRequests;
 import org.systole.core.node.rpc.Requester;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.ClusterTime;
 import org.systole.core.node.snapshot.NodeSnapshot;
@@ -208,6 +209,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 settings.base(), launcher, this::now, dispatch, plugIns.callStatistics(), runsPlugins)));
     }
 
+    /** Call it before {@link #start}. */
+    void add(NodeServices.Service service) {
+        services.add(service);
+    }
+
     /** Begins to take part. */
     public void start() {
         link.filterWorkersWith(new WorkerRights(() -> now().time(), System::nanoTime));
@@ -215,15 +221,25 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
             var unused = dispatch.submit(entry);
         });
         link.messenger().answerWith(services::answer);
+        followNetworks();
         services.start(link.membership());
-        runtime.repeat(
-                Duration.ofSeconds(1),
-                new NetworkNews(link::lostNetworks, this::now, plugIns.alerts()::announce)::look);
-        if (settings.primaryNetwork() > 0) {
-            runtime.repeat(
-                    Duration.ofSeconds(1), new LateNetworkCleanup(link::hasFirstNetwork, this::now, dispatch::submit));
-        }
         runtime.startLog(alerts);
+    }
+
+    private void followNetworks() {
+        NetworkNews news = new NetworkNews(link::lostNetworks, this::now, plugIns.alerts()::announce);
+        BackgroundTask task = services.task("systole-network-news", Duration.ofMillis(500), () -> {
+            news.look();
+            return Optional.empty();
+        });
+        services.onChange(link::lostNetworks, task::request);
+        if (settings.primaryNetwork() > 0) {
+            LateNetworkCleanup cleanup = new LateNetworkCleanup(link::hasFirstNetwork, this::now, dispatch::submit);
+            services.repeatWhile("systole-late-network", Duration.ofSeconds(1), () -> {
+                cleanup.run();
+                return !cleanup.isDone();
+            });
+        }
     }
 
     void restartDue(List<String> products) {

@@ -163,7 +163,10 @@ final class SetAsideReview implements NodeServices.Service, SetAsideLogs {
     public void register(NodeServices services) {
         services.reportProblems(this::problems);
         if (!unread.isEmpty()) {
-            services.repeat("systole-set-aside", Duration.ofMillis(500), this::reviewWhenJoined);
+            services.repeatWhile("systole-set-aside", Duration.ofMillis(500), () -> {
+                reviewWhenJoined();
+                return !unread.isEmpty();
+            });
         }
     }
 }

@@ -94,7 +94,6 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     private final LoginProblems logins;
     private final Optional<RunningNode> node;
     private final StartupDelay startup = StartupDelay.untilFirstPause();
-    private Optional<ProcessReporter> reporter = Optional.empty();
     /** Completes when the process has been given the node's exit code. */
     private CompletionStage<Void> exited = new CompletableFuture<>();
 
@@ -145,9 +144,8 @@ public final class SystoleNode implements ClusterAccess, Drainable {
             exited = running.left()
                     .thenAccept(left -> process.exit(left.code(), settings.self() + " left: " + left.why()));
             running.manage(bundles, !process.minimal());
+            running.add(new ProcessReporter(running, process.home(), settings.deadtime()));
             running.start();
-            reporter = Optional.of(new ProcessReporter(running, process.home(), settings.deadtime()));
-            reporter.get().start();
             return Optional.of(running);
         } catch (BadSettings e) {
             process.exit(e.isTemporary() ? RETRY : UNUSABLE_CONFIGURATION, String.join("\n", e.problems()));
@@ -363,7 +361,6 @@ public final class SystoleNode implements ClusterAccess, Drainable {
 
     @Deactivate
     void end() {
-        reporter.ifPresent(ProcessReporter::close);
         node.ifPresent(RunningNode::close);
     }
 }

@@ -15,6 +15,7 @@ import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.node.rpc.ClusterLink;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.replication.ReplicatedLog;
 import org.systole.core.settings.AuthKeys;
@@ -27,9 +28,12 @@ import org.systole.core.state.machine.ActiveResource;
 import org.systole.core.transport.LostNetwork;
 import org.systole.core.transport.Messenger;
 import org.systole.core.worker.WorkerSession;
+import org.systole.support.FileWatch;
 
 /** The link of a worker: a session with the voters, and no Raft log on disk. */
 final class WorkerLink implements ClusterLink {
+    private static final Duration KEY_INTERVAL = Duration.ofSeconds(1);
+
     private final NodeSettings settings;
     private final IncarnationSource incarnations;
     private final MachineToken token;
@@ -61,7 +65,15 @@ final class WorkerLink implements ClusterLink {
     @Override
     public void register(NodeServices services) {
         ClusterLink.super.register(services);
-        services.repeat("systole-keys", Duration.ofSeconds(2), this::reloadKeys);
+        BackgroundTask reload = services.repeatWhile("systole-keys", KEY_INTERVAL, () -> {
+            reloadKeys();
+            return !keyProblems.isEmpty();
+        });
+        List<Path> file = List.of(settings.base().resolve("authkeys"));
+        FileWatch watch = new FileWatch("systole-keys-watch", () -> file, KEY_INTERVAL, reload::request);
+        services.onStart(watch::start);
+        services.onClose(watch::close);
+        services.onChange(session::keysOfVoters, reload::request);
         services.reportProblems(ProblemCode.NETWORK, session::problems);
         services.reportProblems(ProblemCode.SETTINGS, () -> keyProblems);
     }

@@ -58,6 +58,11 @@ public final class PluginGuard {
         return List.copyOf(inProgress);
     }
 
+    /** Whether there is no deadline to keep and no fault to find. */
+    public boolean isIdle() {
+        return inProgress.isEmpty() && failures.isEmpty();
+    }
+
     /** Keeps the deadlines of {@link PluginCall#runWithin}; call it regularly. */
     public void interruptOverdue() {
         long now = System.nanoTime();

@@ -15,6 +15,11 @@ public final class ThreadLeaks {
 
     private ThreadLeaks() {}
 
+    /** Whether there is a site plug-in. */
+    public static boolean arePossible(List<Offers<?>> registries) {
+        return registries.stream().anyMatch(registry -> !registry.siteProviders().isEmpty());
+    }
+
     /** One fault for each such plug-in. Does not stop the threads of the JVM. */
     public static List<Fault> find(List<Offers<?>> registries) {
         Map<ClassLoader, Long> counts = Arrays.stream(allThreads())

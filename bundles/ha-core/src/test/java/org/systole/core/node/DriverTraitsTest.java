@@ -1,9 +1,7 @@
 package org.systole.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,17 +10,20 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.fencing.FencingDriver.Trait;
+import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.core.fencing.FencingWorker;
+import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.service.SteppedTimer;
 import org.systole.core.registry.Offers;
 import org.systole.core.state.Capabilities;
 
 class DriverTraitsTest {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final Offers<FencingDriver> drivers = new Offers<>("Fencing driver", FencingDriver.TYPE);
     private final FencingWorker worker = new FencingWorker(drivers);
@@ -34,9 +35,19 @@ class DriverTraitsTest {
     private final DriverTraits traits =
             new DriverTraits(worker, () -> configuration, () -> disks, news::incrementAndGet);
 
+    private final SteppedTimer timer = new SteppedTimer();
+    private final NodeServices services = new NodeServices(new NodeId("n1"), timer);
+
+    @BeforeEach
+    void start() {
+        services.add(traits);
+        services.start(null);
+        timer.advance(DriverTraits.RETRY);
+    }
+
     @AfterEach
     void close() {
-        traits.close();
+        services.close();
         worker.close();
     }
 
@@ -65,10 +76,17 @@ class DriverTraitsTest {
         deploy();
     }
 
-    private void runForHalfAMinute() {
-        for (int pass = 0; pass < 15; pass++) {
-            traits.look();
-        }
+    private void step() {
+        services.stepped();
+        timer.advance(DriverTraits.CHANGE_DELAY);
+    }
+
+    @Test
+    void nothingIsDueWithoutAFenceDevice() {
+        step();
+        services.stepped();
+
+        assertThat(timer.pending()).isZero();
     }
 
     /** An agent whose metadata times out on a busy machine counts as a fabric device, but only for that time. */
@@ -76,11 +94,11 @@ class DriverTraitsTest {
     void followsMetadataThatChanges() throws Xml.Malformed {
         declared = () -> Set.of(Trait.OFF_ONLY);
         configureAndDeploy();
-        traits.look();
+        step();
         assertThat(traits.words()).containsExactly(Capabilities.word(Trait.OFF_ONLY, "fence_scsi"));
 
         declared = Set::of;
-        runForHalfAMinute();
+        timer.advance(DriverTraits.REFRESH);
 
         assertThat(traits.words()).isEmpty();
         assertThat(news).hasValue(2);
@@ -92,10 +110,10 @@ class DriverTraitsTest {
             throw new IllegalStateException("not ready");
         };
         configureAndDeploy();
-        traits.look();
+        step();
 
         declared = () -> Set.of(Trait.UNFENCES);
-        runForHalfAMinute();
+        timer.advance(DriverTraits.REFRESH);
 
         assertThat(traits.words()).containsExactly(Capabilities.word(Trait.UNFENCES, "fence_scsi"));
     }
@@ -103,28 +121,30 @@ class DriverTraitsTest {
     @Test
     void saysOnWhichDisksSbdWatchesThisNodeWhereADeviceUsesIt() throws Xml.Malformed {
         disks = new TreeSet<>(Set.of("boot:45fb"));
-        traits.start();
         configuration = Xml.parse(
                 "test",
                 "<configuration><resources><primitive id='a' class='stonith' type='fence_sbd'/></resources></configuration>");
 
-        await().atMost(LIMIT).until(() -> traits.words().equals(Set.of(Capabilities.SBD + "boot:45fb")));
+        step();
+        assertThat(traits.words()).containsExactly(Capabilities.SBD + "boot:45fb");
         disks = new TreeSet<>();
-        await().atMost(LIMIT).until(() -> traits.words().isEmpty());
-        await().atMost(LIMIT).until(() -> news.get() == 2);
+        timer.advance(DriverTraits.SBD_INTERVAL);
+        assertThat(traits.words()).isEmpty();
+        assertThat(news).hasValue(2);
     }
 
     @Test
     void asksDriversOfConfiguredDevicesOnceAlsoThoseThatComeLater() throws Xml.Malformed {
-        traits.start();
         configuration = Xml.parse(
                 "test",
                 "<configuration><resources><primitive id='a' class='stonith' type='fence_scsi'/></resources></configuration>");
+        step();
         assertThat(traits.words()).isEmpty();
 
         deploy();
+        timer.advance(DriverTraits.RETRY.multipliedBy(3));
 
-        await().atMost(LIMIT).until(() -> news.get() == 1);
+        assertThat(news).hasValue(1);
         assertThat(traits.words())
                 .containsExactly(
                         Capabilities.word(Trait.OFF_ONLY, "fence_scsi"),
@@ -137,9 +157,9 @@ class DriverTraitsTest {
     void followsAConfigurationChangeWithoutThePeriodicCheck() throws Xml.Malformed {
         configureAndDeploy();
 
-        traits.onStep();
+        step();
 
-        await().atMost(LIMIT).until(() -> news.get() == 1);
+        assertThat(news).hasValue(1);
         assertThat(traits.words()).contains(Capabilities.word(Trait.UNFENCES, "fence_scsi"));
     }
 }

@@ -137,5 +137,6 @@ class RehearsalTest {
         looks(100);
         assertThat(rehearsal.plans()).isBetween(8, 10);
         assertThat(state).isSameAs(before);
+        assertThat(rehearsal.look()).isFalse();
     }
 }

@@ -181,10 +181,11 @@ public final class SeedSearch implements NodeServices.Service {
         services.onQuery(Dispatch.SEED, this::answer);
         services.onClose(() -> closed = true);
         if (Files.exists(restored())) {
-            services.repeat("systole-restore", Duration.ofSeconds(10), () -> {
+            services.repeatWhile("systole-restore", Duration.ofSeconds(10), () -> {
                 if (now.get().state().seeded() && restored().toFile().delete()) {
                     log.info("The cluster exists, so {} was deleted.", restored());
                 }
+                return Files.exists(restored());
             });
         }
     }

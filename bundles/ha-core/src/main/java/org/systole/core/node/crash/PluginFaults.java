@@ -10,6 +10,7 @@ import org.systole.api.model.NodeId;
 import org.systole.boot.NodePlugins.Plugin;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.registry.Offers;
 import org.systole.core.registry.PluginGuard.Fault;
@@ -33,11 +34,25 @@ public final class PluginFaults implements NodeServices.Service {
 
     @Override
     public void register(NodeServices services) {
-        services.repeat("systole-plugin-faults", INTERVAL, this::check);
+        BackgroundTask task = services.repeatWhile("systole-plugin-faults", INTERVAL, this::check);
+        Runnable listener = task::request;
+        services.onStart(() -> registries.forEach(registry -> registry.listen(listener)));
+        services.onClose(() -> registries.forEach(registry -> registry.forget(listener)));
+        services.onStep(() -> {
+            if (isBusy()) {
+                task.request();
+            }
+        });
         services.reportProblems(() -> problems);
     }
 
-    private void check() {
+    /** A call that hangs is in progress at the controller's next tick, so a call need not announce itself. */
+    private boolean isBusy() {
+        return registries.stream().anyMatch(registry -> !registry.guard().isIdle());
+    }
+
+    /** Returns whether to repeat it. */
+    private boolean check() {
         registries.forEach(registry -> registry.guard().interruptOverdue());
         List<Problem> found = Stream.concat(
                         registries.stream().flatMap(registry -> registry.guard().faults(System.nanoTime()).stream()),
@@ -48,6 +63,7 @@ public final class PluginFaults implements NodeServices.Service {
                 .filter(problem -> !problems.contains(problem))
                 .forEach(problem -> log.warn("SY-1621 {}", problem.cause()));
         problems = found;
+        return !found.isEmpty() || isBusy() || ThreadLeaks.arePossible(registries);
     }
 
     private Problem problem(Fault fault) {

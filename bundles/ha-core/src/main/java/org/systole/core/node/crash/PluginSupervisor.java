@@ -25,6 +25,7 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.node.rpc.ClusterLink;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.registry.CallSupervisor;
@@ -74,6 +75,9 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
     private final AtomicInteger monitors = new AtomicInteger();
     private volatile boolean ending;
 
+    /** Set before the first call is supervised. */
+    private BackgroundTask task;
+
     /** Used only by the thread that applies the Raft log. */
     private Element configuration;
 
@@ -103,13 +107,18 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
 
     @Override
     public void register(NodeServices services) {
+        task = services.repeatWhile("systole-plugin-supervisor", INTERVAL, this::tick);
         services.onJoin(this::start);
         services.onState(this::applied);
         services.onRequest(KIND, (from, body) -> {
             records.add(peers.receive(from, new String(body, StandardCharsets.UTF_8)));
             return CompletableFuture.completedFuture(new byte[0]);
         });
-        services.repeat("systole-plugin-supervisor", INTERVAL, this::tick);
+        services.onStep(() -> {
+            if (hasNews()) {
+                task.request();
+            }
+        });
         services.reportProblems(this::problems);
         services.onClose(this::close);
     }
@@ -163,6 +172,7 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
 
     @Override
     public void starting(CallTarget target) throws InterruptedException {
+        task.request();
         firstCalls.awaitTurn(target, now.get());
         String operation = target.operation();
         boolean frequent = target.subject().isEmpty()
@@ -254,7 +264,12 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
                 && frame.getMethodName().equals("exit");
     }
 
-    private void tick() {
+    private boolean hasNews() {
+        return !reporter.isIdle() || !records.all().isEmpty();
+    }
+
+    /** Returns whether to repeat it. */
+    private boolean tick() {
         monitors.set(0);
         if (!reporter.isIdle() || !report().equals(CallReport.EMPTY)) {
             var _ = reporter.publish();
@@ -264,6 +279,7 @@ public final class PluginSupervisor implements NodeServices.Service, CallSupervi
             storing =
                     store().thenCompose(done -> new CompletableFuture<>().completeOnTimeout(null, 1, TimeUnit.SECONDS));
         }
+        return hasNews() || siteCalls().findAny().isPresent() || monitors.get() > 0;
     }
 
     private CompletableFuture<?> store() {

@@ -26,6 +26,7 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.model.SharedFileReport;
 import org.systole.core.node.file.SharedFileDeclarations.Use;
 import org.systole.core.node.operation.AgentAttributes;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.registry.Offers;
@@ -75,9 +76,15 @@ public final class LocalSharedFiles implements NodeServices.Service {
 
     @Override
     public void register(NodeServices services) {
-        Runnable listener = () -> agentsChanged.set(true);
+        BackgroundTask task = services.repeatWhile("systole-shared-files", INTERVAL, this::refresh);
+        Runnable listener = () -> {
+            agentsChanged.set(true);
+            task.request();
+        };
         services.onStart(() -> agents.listen(listener));
-        services.repeat("systole-shared-files", INTERVAL, this::refresh);
+        services.onReplaced(() -> now.get().state().configuration(), task::request);
+        services.onChange(() -> now.get().state().evaluationTime(), task::request);
+        services.onReplaced(() -> now.get().state().nodes().get(now.get().self()), task::request);
         services.onStep(this::refreshAfterUpdate);
         services.repeat(
                 "systole-shared-files-retry", RETRY, () -> agentsChanged.compareAndSet(false, !problems.isEmpty()));
@@ -112,13 +119,18 @@ public final class LocalSharedFiles implements NodeServices.Service {
         }
     }
 
-    private void refresh() {
+    /** Returns whether to repeat it: a file can be edited at any time, as long as a resource declares one. */
+    private boolean refresh() {
         synchronized (publication) {
             NodeSnapshot snapshot = now.get();
             if (publishing.isDone() && snapshot.quorate() && self(snapshot).online()) {
                 publish(snapshot);
                 afterRefresh.run();
+                return !uses(snapshot).isEmpty()
+                        || !problems.isEmpty()
+                        || !SharedFileProblems.published(self(snapshot)).isEmpty();
             }
+            return true;
         }
     }
 

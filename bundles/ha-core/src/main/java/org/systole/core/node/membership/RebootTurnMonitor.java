@@ -10,15 +10,18 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.cib.CibRequest;
+import org.systole.cib.Element;
 import org.systole.cib.change.RebootTurnChanges;
 import org.systole.cib.view.RebootTurn;
 import org.systole.cib.view.RebootTurn.Phase;
 import org.systole.cib.view.Turns;
 import org.systole.core.model.Incarnation;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
+import org.systole.core.state.ClusterState;
 import org.systole.support.ProcessId;
 import org.systole.support.SimulatedMachine;
 
@@ -32,6 +35,10 @@ public final class RebootTurnMonitor implements NodeServices.Service {
     private final Supplier<Incarnation> incarnation;
     private final BiFunction<Verb, Duration, CompletableFuture<Answer>> cluster;
     private final Predicate<String> isRunning;
+
+    /** The latest one of the Raft log, which the controller's snapshot may not show yet. */
+    private volatile Element configuration = ClusterState.empty().configuration();
+
     private CompletableFuture<?> request = CompletableFuture.completedFuture(null);
 
     public RebootTurnMonitor(
@@ -47,7 +54,19 @@ public final class RebootTurnMonitor implements NodeServices.Service {
 
     @Override
     public void register(NodeServices services) {
-        services.repeat("systole-reboot-turn", INTERVAL, this::check);
+        BackgroundTask task = services.repeatWhile("systole-reboot-turn", INTERVAL, () -> {
+            check();
+            return Turns.of(configuration).ofNode(now.get().self().value()).isPresent();
+        });
+        services.onState(state -> follow(state.configuration(), task));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // an unchanged configuration is the same object
+    private void follow(Element next, BackgroundTask task) {
+        if (next != configuration) {
+            configuration = next;
+            task.request();
+        }
     }
 
     /** Until this incarnation has joined, the state may be an old one from the Raft log. */

@@ -67,6 +67,7 @@ final class PluginReconciler {
     private List<NodePlugins.Plugin> localSettings = List.of();
     private volatile List<PluginFile> rejected = List.of();
     private Optional<PluginChange.Progress> lastResult = Optional.empty();
+    private boolean settled;
 
     /** @param directory for the records of {@link JarActivator} */
     PluginReconciler(
@@ -101,6 +102,7 @@ final class PluginReconciler {
      * @return whether there may be more to do at once
      */
     boolean reconcile(ClusterPlugins wanted, Incarnation incarnation) throws InterruptedException {
+        settled = false;
         Optional<Rollout> ownTurn = wanted.rollout().filter(r -> r.turn().node().equals(self));
         if (ownTurn.isPresent()) {
             takeTurn(ownTurn.get(), wanted, incarnation);
@@ -108,9 +110,14 @@ final class PluginReconciler {
         }
         boolean attempted = runsPlugins && catchUp(wanted);
         if (!attempted) {
-            publish(wanted, incarnation);
+            settled = publish(wanted, incarnation) && failures.isEmpty();
         }
         return attempted;
+    }
+
+    /** Whether the last call has left nothing to retry, so that only a change needs another one. */
+    boolean isSettled() {
+        return settled;
     }
 
     private void takeTurn(Rollout rollout, ClusterPlugins wanted, Incarnation incarnation) throws InterruptedException {
@@ -257,15 +264,18 @@ final class PluginReconciler {
         }
     }
 
-    private void publish(ClusterPlugins wanted, Incarnation incarnation) throws InterruptedException {
+    /** Returns whether the Raft log had this inventory already. */
+    private boolean publish(ClusterPlugins wanted, Incarnation incarnation) throws InterruptedException {
         List<PluginFile> files = new ArrayList<>(inventory.describe(
                 Stream.concat(localSettings.stream(), launcher.list().stream()).toList()));
         failures.forEach((name, failure) ->
                 files.add(LocalInventory.failed(name, failure.set().targets().get(name), failure.reason())));
         files.addAll(rejected);
         ClusterPlugins.Inventory current = new ClusterPlugins.Inventory(incarnation, files);
-        if (!current.equals(wanted.inventories().get(self))) {
+        boolean published = current.equals(wanted.inventories().get(self));
+        if (!published) {
             proposals.submit(new PluginChange.Publish(self, current));
         }
+        return published;
     }
 }

@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -22,9 +22,10 @@ import org.systole.core.controller.event.Event;
 import org.systole.core.host.Processors;
 import org.systole.core.model.Incarnation;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.BackgroundTask;
 import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
-import org.systole.core.plugin.ClusterPlugins;
 import org.systole.core.plugin.PluginChange;
 import org.systole.core.plugin.PluginJar;
 import org.systole.core.registry.PluginCallStatistics;
@@ -32,15 +33,15 @@ import org.systole.core.state.ClusterLayout;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
 import org.systole.core.state.LogLevel;
-import org.systole.support.DaemonThreads;
 
-/** Connects the jar store, the transfer and the reconciler to a running node, and owns the reconciler's thread. */
+/** Connects the jar store, the transfer and the reconciler to a running node. */
 public final class PluginService implements NodeServices.Service, PluginJars, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PluginService.class);
 
-    /** Changes wake the thread at once; this is the interval of retries. */
+    /** Changes are handled at once; this is the interval of retries. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    private static final Duration PRUNE_INTERVAL = Duration.ofMinutes(1);
     private static final Duration SUBMIT_TIMEOUT = Duration.ofSeconds(15);
 
     private final NodePlugins launcher;
@@ -52,15 +53,11 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     private final PluginReconciler reconciler;
     private final PluginInspector inspector;
     private final StartupDelay startupDelay = new StartupDelay(Processors.local()::isBusy);
-    private final Semaphore changes = new Semaphore(0);
-    private final Runnable wake = changes::release;
-    private final Thread thread = DaemonThreads.create(this::run, "systole-plugins");
+    private final BackgroundTask task = new BackgroundTask(NodeTimer.SYSTEM, "systole-plugins", INTERVAL, this::run);
+    private final Runnable wake = () -> task.requestWithin(Duration.ZERO);
     private volatile boolean closed;
 
-    /** Used by the controller's thread. */
-    private ClusterPlugins seen = ClusterPlugins.NONE;
-
-    /** Used by the reconciler's thread. */
+    /** Used only by the task. */
     private Instant prunedAt = Instant.EPOCH;
 
     /**
@@ -102,16 +99,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
 
     public void start() {
         launcher.addListener(wake);
-        thread.start();
-    }
-
-    /** Called after each step of the controller; does not block. */
-    public void onStep() {
-        ClusterPlugins current = now.get().state().plugins();
-        if (!current.equals(seen)) {
-            wake.run();
-        }
-        seen = current; // also if they are equal: comparing an object with itself is quick
+        task.start();
     }
 
     /** Answers another node's request for a jar. */
@@ -124,52 +112,45 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
         return JarTransfer.isDownload(request);
     }
 
-    private void run() {
+    private Optional<Duration> run() {
         try {
-            while (!closed) {
-                if (!guardedStep() && changes.tryAcquire(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                    changes.drainPermits();
-                }
-            }
+            return Optional.of(step());
         } catch (InterruptedException e) {
             log.debug("Stopped following the cluster's plug-ins.");
-        }
-    }
-
-    private boolean guardedStep() throws InterruptedException {
-        try {
-            return step();
         } catch (IOException | RuntimeException e) {
             if (!closed) {
                 log.error("SY-2004 Cannot maintain this node's cluster-wide plug-ins; retrying.", e);
             }
-            return false;
         }
+        return Optional.of(INTERVAL);
     }
 
-    /** Until the node has joined in this incarnation, its state may be an old one from its disk. */
-    private boolean step() throws IOException, InterruptedException {
+    /** Returns the time until the next step. Until this incarnation has joined, the state may be an old one. */
+    private Duration step() throws IOException, InterruptedException {
         NodeSnapshot snapshot = now.get();
         ClusterState state = snapshot.state();
         Incarnation incarnation = snapshot.view().members().get(snapshot.self());
         if (!snapshot.quorate() || incarnation == null || !state.followsRollouts(snapshot.self(), incarnation)) {
-            return false;
+            return INTERVAL;
         }
         // The first inventory hashes every jar. No resource waits for it unless there are cluster-wide plug-ins.
         boolean urgent = !state.plugins().installed().isEmpty()
                 || state.plugins().rollout().isPresent();
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         if (!startupDelay.isOver(state.nodes(), snapshot.hasPendingOperations(), millis) && !urgent) {
-            return false;
+            return INTERVAL;
         }
         Instant time = Instant.now();
-        if (Duration.between(prunedAt, time).abs().toMinutes() >= 1) {
+        if (Duration.between(prunedAt, time).abs().compareTo(PRUNE_INTERVAL) >= 0) {
             prunedAt = time;
             store.prune(state.plugins().checksums(), time);
         }
 
         reconciler.setLocalSettings(launcher.localSettings());
-        return reconciler.reconcile(state.plugins(), incarnation);
+        if (reconciler.reconcile(state.plugins(), incarnation)) {
+            return Duration.ZERO;
+        }
+        return reconciler.isSettled() ? PRUNE_INTERVAL : INTERVAL;
     }
 
     private boolean submit(PluginChange change) throws InterruptedException {
@@ -214,7 +195,7 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     public void close() {
         closed = true;
         launcher.removeListener(wake);
-        thread.interrupt();
+        task.close();
         transfer.close();
         inspector.close();
     }
@@ -222,7 +203,8 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     @Override
     public void register(NodeServices services) {
         services.onStart(this::start);
-        services.onStep(this::onStep);
+        services.onChange(() -> now.get().state().plugins(), wake);
+        services.onReplaced(() -> now.get().view(), task::request);
         services.onRequest(Dispatch.JARS, this::answer);
         services.onRequest(Dispatch.INSPECT, (from, request) -> inspector.answer(request));
         services.onClose(this::close);

@@ -8,9 +8,13 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -85,6 +89,26 @@ public final class NodeServices implements AutoCloseable {
         stepListeners.add(listener);
     }
 
+    /** The listener is called after each step at which the value differs from before. Neither may block. */
+    public void onChange(Supplier<?> value, Runnable listener) {
+        follow(value, Objects::equals, listener);
+    }
+
+    /** The same for a large, immutable part of the state, which is compared by identity. */
+    public void onReplaced(Supplier<?> value, Runnable listener) {
+        follow(value, (before, now) -> before == now, listener);
+    }
+
+    private void follow(Supplier<?> value, BiPredicate<Object, Object> same, Runnable listener) {
+        AtomicReference<Object> seen = new AtomicReference<>();
+        onStep(() -> {
+            Object now = value.get();
+            if (!same.test(seen.getAndSet(now), now)) {
+                listener.run();
+            }
+        });
+    }
+
     public void onRequest(byte kind, RequestHandler handler) {
         if (handlers.putIfAbsent(kind, handler) != null) {
             throw new IllegalStateException("two services handle requests of kind " + kind);
@@ -105,7 +129,20 @@ public final class NodeServices implements AutoCloseable {
         reportProblems(() -> code.each(self, causes.get()));
     }
 
-    /** Runs the task on a thread of its own while the node runs. */
+    /** A task that starts and closes with the node. Its first run comes after the interval. */
+    public BackgroundTask task(String threadName, Duration interval, BackgroundTask.Work work) {
+        BackgroundTask task = new BackgroundTask(timer, threadName, interval, work);
+        onStart(task::start);
+        onClose(task::close);
+        return task;
+    }
+
+    /** The same for work that returns whether it must run again after the interval. */
+    public BackgroundTask repeatWhile(String threadName, Duration interval, BooleanSupplier work) {
+        return task(threadName, interval, () -> work.getAsBoolean() ? Optional.of(interval) : Optional.empty());
+    }
+
+    /** Runs the task as long as the node runs, also when it is idle. Prefer {@link #repeatWhile}. */
     public void repeat(String threadName, Duration interval, Runnable task) {
         AtomicReference<Runnable> stop = new AtomicReference<>(() -> {});
         onStart(() -> stop.set(timer.repeat(threadName, interval, task)));

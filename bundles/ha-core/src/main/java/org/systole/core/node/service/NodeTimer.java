@@ -1,13 +1,10 @@
 package org.systole.core.node.service;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.systole.core.transport.TimeLimit;
-import org.systole.support.DaemonThreads;
-import org.systole.support.PeriodicExecutor;
 
 /** The monotonic clock and the timers of a node's services. The simulator has a virtual one. */
 public interface NodeTimer {
@@ -23,11 +20,8 @@ public interface NodeTimer {
         }
 
         @Override
-        public Runnable repeat(String threadName, Duration interval, Runnable task) {
-            ScheduledExecutorService thread = new PeriodicExecutor(DaemonThreads.factory(threadName));
-            var _ = thread.scheduleWithFixedDelay(
-                    task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
-            return thread::shutdownNow;
+        public Runnable schedule(String threadName, Duration delay, Runnable task) {
+            return SharedThreads.PROCESS.schedule(threadName, delay, task);
         }
     };
 
@@ -36,8 +30,22 @@ public interface NodeTimer {
     /** Runs {@code late} if the answer has not come within the limit. It may come at that very moment. */
     void limit(CompletableFuture<?> answer, Duration limit, Runnable late);
 
-    /** Runs the task on a thread of its own, until the returned action is run. */
-    Runnable repeat(String threadName, Duration interval, Runnable task);
+    /** Runs a task that may block. The returned action cancels it, unless it is already due. */
+    default Runnable schedule(String threadName, Duration delay, Runnable task) {
+        CompletableFuture<Void> cancelled = new CompletableFuture<>();
+        limit(cancelled, delay, task);
+        return () -> cancelled.complete(null);
+    }
+
+    /** Runs the task with this pause between its runs, until the returned action is run. */
+    default Runnable repeat(String threadName, Duration interval, Runnable task) {
+        BackgroundTask repeated = new BackgroundTask(this, threadName, interval, () -> {
+            task.run();
+            return Optional.of(interval);
+        });
+        repeated.start();
+        return repeated::close;
+    }
 
     /** Blocks the caller while this timer's time passes. */
     default void awaitDone(CompletableFuture<?> answer) throws InterruptedException {

@@ -10,8 +10,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -22,17 +20,17 @@ import org.systole.core.heartbeat.Lookouts;
 import org.systole.core.membership.Membership;
 import org.systole.core.model.Incarnation;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.BackgroundTask;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.settings.AuthKeys;
 import org.systole.core.settings.BadSettings;
 import org.systole.core.settings.KeyRing;
 import org.systole.core.transport.Messenger;
 import org.systole.core.transport.encryption.KeyRotation;
-import org.systole.support.DaemonThreads;
-import org.systole.support.FileChanges;
-import org.systole.support.PeriodicExecutor;
+import org.systole.support.FileWatch;
 
 /**
- * Reads {@code authkeys} again while the node runs, and talks with the members about their keys as long as something is
+ * Reads {@code authkeys} again when it changes, and talks with the members about their keys as long as something is
  * to be done. A file that is being written is left alone until it says the same twice; of a bad one nothing is used.
  * In a large view a node only compares its keys with those of three members; both ask all if they differ.
  */
@@ -43,12 +41,12 @@ public final class KeyRounds implements AutoCloseable {
 
     private final NodeId self;
     private final Path file;
-    private final FileChanges changes;
+    private final FileWatch watch;
     private final Messenger messenger;
     private final Membership membership;
     private final Consumer<KeyRing> use;
     private final KeyRotation rotation;
-    private final ScheduledExecutorService thread = new PeriodicExecutor(DaemonThreads.factory("systole-keys"));
+    private final BackgroundTask task = new BackgroundTask(NodeTimer.SYSTEM, "systole-keys", EVERY, this::look);
     private Reading taken;
     private Reading last;
     /** Whom the last round asked; empty before the first. */
@@ -81,7 +79,7 @@ public final class KeyRounds implements AutoCloseable {
             NodeId self, Path file, KeyRing keys, Messenger messenger, Membership membership, Consumer<KeyRing> use) {
         this.self = self;
         this.file = file;
-        this.changes = new FileChanges(List.of(file));
+        this.watch = new FileWatch("systole-keys-watch", () -> List.of(file), EVERY, task::request);
         this.messenger = messenger;
         this.membership = membership;
         this.use = use;
@@ -96,7 +94,9 @@ public final class KeyRounds implements AutoCloseable {
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(this::look, EVERY.toMillis(), EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        task.start();
+        watch.start();
+        membership.listen(_ -> task.request());
     }
 
     /** What an operator should know, in sentences that show no key. */
@@ -112,15 +112,18 @@ public final class KeyRounds implements AutoCloseable {
     /** Answers a member that told about its keys. */
     public CompletableFuture<byte[]> answer(byte[] report) {
         synchronized (rotation) {
-            unlike |= !rotation.agrees(report);
+            if (!rotation.agrees(report)) {
+                unlike = true;
+                task.request();
+            }
             return CompletableFuture.completedFuture(rotation.report());
         }
     }
 
-    /** Looks at the file once, and asks the members if there is a reason to. */
-    void look() {
+    /** Looks at the file once, and asks the members if there is a reason to. Returns when to look again. */
+    Optional<Duration> look() {
         try {
-            Reading now = changes.mayHaveChanged() || last.ring().isEmpty() ? read() : last;
+            Reading now = read();
             boolean news = now.same(last) && !now.same(taken);
             last = now;
             if (news) {
@@ -128,16 +131,18 @@ public final class KeyRounds implements AutoCloseable {
             }
             Map<NodeId, Incarnation> members = membership.view().members();
             boolean large = Lookouts.isLarge(members.size());
-            if (news
-                    || unlike
-                    || !problems.isEmpty()
-                    || !done()
-                    || (large ? differs(members) : !members.equals(asked))) {
+            if (news || isUnsettled() || (large ? differs(members) : !members.equals(asked))) {
                 ask(members);
             }
+            return isUnsettled() || !now.same(taken) ? Optional.of(EVERY) : Optional.empty();
         } catch (RuntimeException e) {
             log.error("SY-1118 Cannot check the cluster keys for changes; the current keys stay in use.", e);
+            return Optional.of(EVERY);
         }
+    }
+
+    private boolean isUnsettled() {
+        return unlike || !problems.isEmpty() || !done();
     }
 
     /** Whether one of the first three has other keys; each is asked once in its life. */
@@ -246,6 +251,7 @@ public final class KeyRounds implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        watch.close();
+        task.close();
     }
 }

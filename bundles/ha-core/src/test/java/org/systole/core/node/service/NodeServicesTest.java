@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
 
@@ -23,6 +24,21 @@ class NodeServicesTest {
         services.close();
 
         assertThat(calls).containsExactly("start a", "start b", "close b", "close a");
+    }
+
+    @Test
+    void reportsAChangedValueOncePerChange() {
+        List<String> calls = new ArrayList<>();
+        AtomicReference<List<Integer>> value = new AtomicReference<>(List.of(1));
+        services.onChange(value::get, () -> calls.add("changed"));
+        services.onReplaced(value::get, () -> calls.add("replaced"));
+
+        services.stepped();
+        services.stepped();
+        value.set(new ArrayList<>(value.get()));
+        services.stepped();
+
+        assertThat(calls).containsExactly("changed", "replaced", "replaced");
     }
 
     @Test

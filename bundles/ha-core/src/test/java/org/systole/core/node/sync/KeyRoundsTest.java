@@ -57,6 +57,18 @@ class KeyRoundsTest {
     }
 
     @Test
+    void repeatsOnlyUntilAChangeIsTaken() throws IOException {
+        assertThat(rounds.look()).isEmpty();
+
+        write("auth 1\n1 sha1 " + SECRET + "\n2 sha1 another-" + SECRET + "\n");
+
+        assertThat(rounds.look()).isPresent();
+        look(3);
+        assertThat(rounds.look()).isEmpty();
+        assertThat(used).isNotEmpty();
+    }
+
+    @Test
     void takesAChangedFileWhenItIsLeftAlone() throws IOException {
         look(3);
         assertThat(used).isEmpty();
