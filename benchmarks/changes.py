@@ -13,6 +13,8 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 from rivals import EMPTY, Node, Systole, running, switch, until  # noqa: E402
 
 Figures = dict[str, float]
+# The CPU seconds that it stands for, and its frames.
+Sample = tuple[float, list[str]]
 
 # It does so little that 6000 probes take seconds.
 AGENT = """#!/bin/sh
@@ -42,6 +44,19 @@ CHANGES = {
 WARMUP = 10
 CALLS = 20
 VALUES = itertools.count(1000)
+# A sample belongs to the first kind that has one of its frames. No client is connected, apart from "systole wait".
+VIEWS_AND_CHECKS = {
+    "JMX": ("org.systole.management.",),
+    "metrics": ("org.systole.metrics.",),
+    "console": ("org.systole.web.",),
+    "systole wait": ("org.systole.core.command.procedure.CompletionWait", "org.systole.core.node.rpc.PendingActions"),
+    "failover check": ("org.systole.core.node.validation.TargetCheck",),
+    "forecast": ("org.systole.core.node.health.ForecastMonitor",),
+    "alerts": ("org.systole.core.node.alert.",),
+    "status exchange": ("org.systole.core.node.health.",),
+    "change signal": ("org.systole.core.node.snapshot.ChangeSignal",),
+}
+STARTED = 600
 
 
 class SystoleWithAgent(Systole):
@@ -52,6 +67,18 @@ class SystoleWithAgent(Systole):
             agent = Path("/proc/%d/root/usr/lib/ocf/resource.d/benchmark/File" % node.pid)
             agent.write_text(AGENT)
             agent.chmod(0o755)
+        super().begin(nodes, cib)
+
+
+class SystoleWithOwnTmp(Systole):
+    """jcmd finds a JVM by a socket in /tmp that is named after its process ID, which can be the same on each node."""
+
+    @classmethod
+    def begin(cls, nodes: list[Node], cib: str) -> None:
+        if Path(cls.home).resolve().is_relative_to("/tmp"):
+            sys.exit("the nodes cannot see %s, because each has its own /tmp; move it" % cls.home)
+        for node in nodes:
+            node.sh("mount -t tmpfs -o mode=1777 own /tmp")
         super().begin(nodes, cib)
 
 
@@ -107,6 +134,80 @@ def measure_dry_run(nodes: list[Node], count: int) -> Figures:
     return {"apply --dry-run, s": statistics.median(seconds), "apply --dry-run, CPU s": statistics.median(cpu)}
 
 
+def chained_units(count: int) -> str:
+    """Units of a clone, three groups of three and two primitives, ordered in chains of five. The agent is built in."""
+
+    def primitive(name: str) -> str:
+        return ("<primitive id='{0}' class='ocf' provider='external' type='PVFS2-notify'><operations>"
+                "<op id='{0}-m' name='monitor' interval='60s' timeout='20s'/></operations></primitive>").format(name)
+
+    resources, constraints = [], []
+    for unit in range(count // 12):
+        resources.append(f"<clone id='c{unit}'>{primitive(f'c{unit}-p')}</clone>")
+        resources += [primitive(f"p{unit}-{number}") for number in range(2)]
+        for group in (f"g{unit}-{number}" for number in range(3)):
+            resources.append(f"<group id='{group}'>{''.join(primitive(f'{group}-{m}') for m in range(3))}</group>")
+            constraints.append(f"<rsc_order id='{group}-o' first='c{unit}' then='{group}'/>")
+        constraints.append(f"<rsc_colocation id='p{unit}-c' rsc='p{unit}-0' with-rsc='g{unit}-0' score='INFINITY'/>")
+        if unit % 5:
+            constraints.append(f"<rsc_order id='u{unit}-o' first='g{unit - 1}-0' then='g{unit}-0'/>")
+    return "<configuration><resources>%s</resources><constraints>%s</constraints></configuration>" % (
+        "".join(resources), "".join(constraints))
+
+
+def flight_recorder(node: Node, command: str) -> None:
+    node.sh("jcmd $(pgrep -o -x java) " + command)
+
+
+def cpu_samples(node: Node) -> list[Sample]:
+    text = node.sh("jfr print --events jdk.CPUTimeSample --stack-depth 512 /run/start.jfr")
+    samples = []
+    for event in text.split("jdk.CPUTimeSample {")[1:]:
+        number, unit = re.findall(r"samplingPeriod = ([\d.]+) (ms|s)", event)[0]
+        seconds = float(number) / (1000 if unit == "ms" else 1)
+        samples.append((seconds, re.findall(r"^    (\S+)\(", event, re.MULTILINE)))
+    return samples
+
+
+def kind_of(frames: list[str]) -> str:
+    kinds = (kind for kind, prefixes in VIEWS_AND_CHECKS.items() if any(f.startswith(prefixes) for f in frames))
+    return next(kinds, "other")
+
+
+def measure_start(nodes: list[Node]) -> list[Sample]:
+    """The CPU samples of the Java threads of all nodes, from the change until "systole wait" returns."""
+    for node in nodes:
+        until("the metrics", lambda n=node: "Serving metrics" in n.sh("cat /var/log/cluster.log"), nodes, pause=1)
+    for node in nodes:
+        flight_recorder(node, "JFR.configure stackdepth=512")
+        flight_recorder(node, "JFR.start name=start settings=none +jdk.CPUTimeSample#enabled=true"
+                              " +jdk.CPUTimeSample#throttle=10ms +jdk.CPUTimeSample#stackTrace=true")
+    client = follower(nodes)
+    Path("/proc/%d/root/run/start.xml" % client.pid).write_text(chained_units(STARTED))
+    # The command ends with a review of the change, which can take as long as the start.
+    change = client.start(Systole.tools + "cibadmin --modify --allow-create --timeout 600 -x /run/start.xml")
+    until("the change", lambda: "<clone" in client.sh("cat /run/systole/var/cib.xml"), nodes, pause=0.5)
+    client.sh(Systole.tools + "systole wait --timeout 600")
+    output = change.communicate()[0]
+    if change.returncode:
+        sys.exit("cibadmin failed:\n" + output)
+    for node in nodes:
+        flight_recorder(node, "JFR.stop name=start filename=/run/start.jfr")
+    if "Stopped" in client.sh(Systole.tools + "crm_mon -1 -r"):
+        sys.exit("not all resources have started")
+    return [sample for node in nodes for sample in cpu_samples(node)]
+
+
+def print_share(samples: list[Sample]) -> None:
+    rows = dict.fromkeys([*VIEWS_AND_CHECKS, "other"], 0.0)
+    for seconds, frames in samples:
+        rows[kind_of(frames)] += seconds
+    total = sum(rows.values())
+    print("%-44s%10s%10s" % ("start of %d resources" % STARTED, "CPU s", "share"))
+    for name, seconds in {**rows, "views and checks": total - rows["other"]}.items():
+        print("%-44s%10.2f%8.1f %%" % (name, seconds, 100 * seconds / total), flush=True)
+
+
 def compare(measure: Callable[[list[Node], int], Figures], small: int, large: int) -> None:
     """Each size gets a new cluster."""
     figures = {}
@@ -121,7 +222,11 @@ def compare(measure: Callable[[list[Node], int], Figures], small: int, large: in
 
 if __name__ == "__main__":
     switch()
-    if sys.argv[1:] != ["dry-run"]:
+    parts = sys.argv[1:] or ["one", "dry-run", "start"]
+    if "one" in parts:
         compare(measure_changes, 20, 2000)
-    if sys.argv[1:] != ["one"]:
+    if "dry-run" in parts:
         compare(measure_dry_run, 900, 9000)
+    if "start" in parts:
+        with running(SystoleWithOwnTmp, EMPTY) as cluster:
+            print_share(measure_start(cluster))
