@@ -1,5 +1,6 @@
 package org.systole.support;
 
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionHandler;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -31,6 +32,16 @@ public final class PeriodicExecutor extends ScheduledThreadPoolExecutor {
         return super.scheduleAtFixedRate(new GuardedTask(task), initialDelay, period, unit);
     }
 
+    /** Returns the failure's type, which the next call takes as the previous one. */
+    static String report(Throwable failure, String previousType, ExecutorService executor) {
+        String type = failure.getClass().getName();
+        if (!type.equals(previousType) && !executor.isShutdown()) {
+            Thread thread = Thread.currentThread();
+            thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+        }
+        return type;
+    }
+
     private final class GuardedTask implements Runnable {
         private final Runnable task;
 
@@ -47,12 +58,7 @@ public final class PeriodicExecutor extends ScheduledThreadPoolExecutor {
                 task.run();
                 lastFailure = "";
             } catch (RuntimeException | Error failure) {
-                String type = failure.getClass().getName();
-                if (!type.equals(lastFailure) && !isShutdown()) {
-                    Thread thread = Thread.currentThread();
-                    thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
-                }
-                lastFailure = type;
+                lastFailure = report(failure, lastFailure, PeriodicExecutor.this);
             }
         }
     }
