@@ -120,15 +120,19 @@ public record CompletionWait(Session session) {
                         ExitCode.TIMEOUT,
                         "Timed out after " + timeout.toSeconds() + "s with actions still pending; see systole status.");
             }
-            pause(time - begun, time - lookBegun);
+            pause(time - begun, time - lookBegun, pending.resources().size());
         }
     }
 
-    /** Looks less often the longer the wait has lasted. In a large cluster, that takes a third of a core at most. */
-    private void pause(long waitedNanos, long lookNanos) throws Refusal {
+    /**
+     * Looks less often the longer the wait has lasted, and the more is left: a resource takes at least a millisecond.
+     * In a large cluster, the looks take a third of a core at most.
+     */
+    private void pause(long waitedNanos, long lookNanos, int resourcesLeft) throws Refusal {
         long millis =
                 Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, TimeUnit.NANOSECONDS.toMillis(waitedNanos) / 10));
-        session.pause(Math.max(millis, Math.min(MAX_REST_MILLIS, 2 * TimeUnit.NANOSECONDS.toMillis(lookNanos))));
+        long rest = Math.max(resourcesLeft, 2 * TimeUnit.NANOSECONDS.toMillis(lookNanos));
+        session.pause(Math.max(millis, Math.min(MAX_REST_MILLIS, rest)));
     }
 
     /** The node that runs this command then exits, and does not see the remaining actions. */

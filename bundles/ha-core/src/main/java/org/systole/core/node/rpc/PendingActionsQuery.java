@@ -5,8 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.PendingActions;
@@ -29,13 +32,16 @@ import org.systole.core.state.report.DiagnosticText;
 public final class PendingActionsQuery implements NodeServices.Service {
     private static final Duration PLAN_LIMIT = Duration.ofSeconds(8);
     private static final Duration RESPONSE_LIMIT = PLAN_LIMIT.plusSeconds(2);
-    private static final Duration POLL = Duration.ofMillis(5);
     private static final PendingActions NO_RESPONSE = PendingActions.waitingFor("a response from the coordinator");
 
     private final Supplier<NodeSnapshot> now;
     private final Dispatch dispatch;
     private final OwnChanges own;
     private final NodeTimer timer;
+    private final Queue<Question> waiting = new ConcurrentLinkedQueue<>();
+
+    /** @param index the last log entry that the response must cover */
+    private record Question(long index, CompletableFuture<PendingActions> response) {}
 
     public PendingActionsQuery(Supplier<NodeSnapshot> now, Dispatch dispatch, OwnChanges own, NodeTimer timer) {
         this.now = now;
@@ -47,6 +53,7 @@ public final class PendingActionsQuery implements NodeServices.Service {
     @Override
     public void register(NodeServices services) {
         services.onRequest(Dispatch.PENDING, (_, _) -> here().thenApply(pending -> encode(pending, own.shown())));
+        services.onStep(this::afterStep);
     }
 
     /** See {@link org.systole.core.command.ClusterAccess#pendingActions}. */
@@ -69,28 +76,41 @@ public final class PendingActionsQuery implements NodeServices.Service {
     private CompletableFuture<PendingActions> here() {
         CompletableFuture<PendingActions> response = new CompletableFuture<>();
         var _ = timer.completeAfter(response, PLAN_LIMIT, PendingActions.waitingFor("the coordinator's next plan"));
-        respond(response, own.shown());
+        waiting.add(new Question(own.shown(), response));
+        respondWhereKnown(Runnable::run);
         return response;
     }
 
-    private void respond(CompletableFuture<PendingActions> response, long index) {
-        NodeSnapshot seen = now.get();
-        Optional<PlanProgress> progress = seen.progress().filter(newest -> newest.index() >= index);
+    /** A response passes over the whole plan, so the controller's thread does not compute it. */
+    private void afterStep() {
+        respondWhereKnown(task -> timer.after(Duration.ZERO, task));
+    }
+
+    private void respondWhereKnown(Executor thread) {
+        waiting.removeIf(question -> question.response().isDone() || respond(question, now.get(), thread));
+    }
+
+    /** Returns whether this snapshot decides the response. */
+    private static boolean respond(Question question, NodeSnapshot seen, Executor thread) {
+        CompletableFuture<PendingActions> response = question.response();
+        Optional<PlanProgress> progress = seen.progress().filter(newest -> newest.index() >= question.index());
         // Below the level of 0.3.0, the leader makes no plan.
         Optional<Stall> upgrade = seen.problems().stream()
                 .filter(problem -> problem.code() == ProblemCode.RECOVERY_BLOCKED && LogLevel.isLegacy(seen.state()))
                 .findFirst()
                 .map(problem -> new Stall(problem.cause() + ". " + problem.remedy(), 0));
         if (!seen.leadership().self() || !seen.votes().hasMajority()) {
-            response.completeExceptionally(new IOException(seen.self() + " is not the coordinator"));
+            IOException refusal = new IOException(seen.self() + " is not the coordinator");
+            thread.execute(() -> response.completeExceptionally(refusal));
         } else if (progress.isPresent()) {
-            response.complete(of(progress.get(), seen.state(), seen.waits()));
+            thread.execute(() -> response.complete(of(progress.get(), seen.state(), seen.waits())));
         } else if (upgrade.isPresent()) {
-            response.complete(
-                    PendingActions.waitingFor("the upgrade of all nodes").with(upgrade));
-        } else if (!response.isDone()) {
-            timer.after(POLL, () -> respond(response, index));
+            thread.execute(() -> response.complete(
+                    PendingActions.waitingFor("the upgrade of all nodes").with(upgrade)));
+        } else {
+            return false;
         }
+        return true;
     }
 
     static PendingActions of(PlanProgress progress, ClusterState state, List<Wait> waits) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.systole.api.model.NodeId;
@@ -20,6 +21,7 @@ import org.systole.core.model.Leadership;
 import org.systole.core.model.View;
 import org.systole.core.model.Votes;
 import org.systole.core.model.Wait;
+import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
@@ -65,6 +67,41 @@ class PendingActionsQueryTest {
 
     private static PlanProgress progress(Set<NodeId> leaving, boolean owesNotices) {
         return new PlanProgress(IDLE, 1, new TreeSet<>(leaving), owesNotices, Optional.empty());
+    }
+
+    private static NodeSnapshot leading(Optional<PlanProgress> progress) {
+        ClusterState state = ClusterState.empty();
+        return new NodeSnapshot(
+                SELF,
+                state,
+                new View(1, new TreeMap<>()),
+                new Leadership(1, Optional.of(SELF), true),
+                true,
+                Optional.empty(),
+                List.of(),
+                0,
+                new Votes(1, 1),
+                state,
+                false,
+                true,
+                List.of(),
+                progress);
+    }
+
+    @Test
+    void theCoordinatorRespondsAfterTheStepThatBringsItsPlan() {
+        AtomicReference<NodeSnapshot> now = new AtomicReference<>(leading(Optional.empty()));
+        NodeServices services = new NodeServices(SELF);
+        OwnChanges own = new OwnChanges(OwnChanges.PATIENCE, NodeTimer.SYSTEM);
+        Dispatch dispatch = new Dispatch(SELF, null, new Failing());
+        PendingActionsQuery query = services.add(new PendingActionsQuery(now::get, dispatch, own, NodeTimer.SYSTEM));
+        CompletableFuture<Optional<PendingActions>> response = query.ask(Duration.ofMinutes(1));
+        services.stepped();
+        assertThat(response).isNotDone();
+
+        now.set(leading(Optional.of(progress(Set.of(), false))));
+        services.stepped();
+        assertThat(response.join().orElseThrow().isEmpty()).isTrue();
     }
 
     @Test
