@@ -145,11 +145,11 @@ public final class Management {
         open.push(tree);
         tree.open();
         open.push(watch);
-        watch.start(LOOK_EVERY);
+        watch.start();
         try {
             AdminPassword password = AdminPassword.in(base.resolve("var/admin.password"));
             Logins logins = new Logins(password, node.accounts(), node.providers(), System::nanoTime);
-            openJolokia(settings.jolokiaPort(), settings.jolokia(), server, node.console(), logins);
+            openJolokia(settings.jolokiaPort(), settings.jolokia(), server, watch, logins);
             openJmx(settings, server, node, watch, logins);
             open.push(offer.of(ClusterWatch.class, watch));
             open.push(offer.of(Logins.class, logins));
@@ -160,15 +160,16 @@ public final class Management {
         }
     }
 
-    private void openJolokia(int port, Listener listener, MBeanServer server, Console console, Logins logins) {
+    private void openJolokia(int port, Listener listener, MBeanServer server, ClusterWatch watch, Logins logins) {
         if (port == 0) {
             return;
         }
         try {
             JolokiaEndpoint endpoint = JolokiaEndpoint.open(
                     BindAddress.of(listener.address(), port, listener.base()),
-                    listener.tls(true, () -> console.view().node()),
+                    listener.tls(true, () -> watch.view().node()),
                     server,
+                    watch,
                     logins);
             open.push(endpoint);
             log.info("Jolokia is listening at {}.", endpoint.url());
@@ -193,10 +194,11 @@ public final class Management {
                     () -> node.console().view().node(),
                     settings.jmxAdvertised().map(StubAddress::host).stream().toList());
             InetSocketAddress address = BindAddress.of(listener.address(), settings.jmxPort(), listener.base());
-            RemoteJmx endpoint = RemoteJmx.open(address, tls, settings.jmxAdvertised(), server, logins);
+            RemoteJmx endpoint = RemoteJmx.open(address, tls, settings.jmxAdvertised(), server, watch, logins);
             open.push(endpoint);
             if (!listener.address().isLoopbackAddress()) {
-                watch.listen(new StrandedClients(node.instruments(), endpoint.port()));
+                watch.listen(new StrandedClients(node.instruments(), endpoint.port(), watch::lookSoon));
+                watch.markObserved();
             }
             log.info("Remote JMX is listening at {}{}.", endpoint.url(), tls.isPresent() ? " with TLS" : "");
         } catch (IOException e) {

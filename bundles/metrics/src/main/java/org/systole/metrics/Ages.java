@@ -13,16 +13,16 @@ final class Ages {
 
     private final Map<String, Long> since = new HashMap<>();
     private final Map<String, Boolean> maintained = new HashMap<>();
-    private boolean first = true;
+    private long seenAt;
 
     /**
-     * Maintenance that was there before this process is as old as the newest change of the configuration, or older.
+     * Maintenance that the previous reading lacked is as old as the newest change of the configuration, or older.
      *
      * @param seconds since the epoch
      */
     synchronized void see(Reading reading, long seconds) {
         long changed = FamiliarNames.lastChange(reading);
-        long begun = first && changed > 0 ? Math.min(changed, seconds) : seconds;
+        long begun = changed > 0 ? Math.min(Math.max(changed, seenAt), seconds) : seconds;
         maintained.clear();
         maintained.put(CLUSTER, reading.report().summary().maintenance());
         for (NodeLine node : reading.report().nodes()) {
@@ -34,7 +34,7 @@ final class Ages {
             }
         });
         since.keySet().removeIf(who -> !maintained.getOrDefault(who, false));
-        first = first && reading.report().nodes().isEmpty();
+        seenAt = reading.report().nodes().isEmpty() ? seenAt : seconds;
     }
 
     synchronized List<MetricSnapshot> families(long seconds) {

@@ -94,7 +94,6 @@ final class Endpoint implements AutoCloseable {
     }
 
     private void respond(HttpExchange exchange) throws IOException {
-        watch.clientAsks();
         String path = exchange.getRequestURI().getPath();
         if (!List.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
             exchange.getResponseHeaders().set("Allow", "GET, HEAD");
@@ -111,10 +110,10 @@ final class Endpoint implements AutoCloseable {
             return new Health(200, INDEX.strip());
         }
         if (path.equals("/health/live")) {
-            return watch.live();
+            return watch.refresh();
         }
         if (path.equals("/health/cluster")) {
-            return known(admitsGuests() ? Health::cluster : Health::verdict);
+            return known(reading -> admitsGuests(reading) ? Health.cluster(reading) : Health.verdict(reading));
         }
         if (path.equals("/health/ready")) {
             return forGuests(known(Health::ready));
@@ -132,7 +131,11 @@ final class Endpoint implements AutoCloseable {
     }
 
     private boolean admitsGuests() {
-        return guests && watch.reading().filter(Reading::aclEnabled).isEmpty();
+        return watch.reading().map(this::admitsGuests).orElse(guests);
+    }
+
+    private boolean admitsGuests(Reading reading) {
+        return guests && !reading.aclEnabled();
     }
 
     /** A health check needs no login, so its reason must not show more than a guest may see. */
@@ -142,10 +145,8 @@ final class Endpoint implements AutoCloseable {
 
     /** What is known of a state that cannot be read any more is no answer. */
     private Health known(Function<Reading, Health> question) {
-        Health live = watch.live();
-        return live.status() == 200
-                ? watch.reading().map(question).orElse(new Health(503, "the node is starting"))
-                : live;
+        Health live = watch.refresh();
+        return live.status() == 200 ? question.apply(watch.reading().orElseThrow()) : live;
     }
 
     private static void say(HttpExchange exchange, Health health) throws IOException {
@@ -173,6 +174,7 @@ final class Endpoint implements AutoCloseable {
     }
 
     private void metrics(HttpExchange exchange) throws IOException {
+        watch.refresh(); // if it fails, the metrics show their age
         Optional<Health> refusal = admitsGuests() ? Optional.empty() : refusal(logins.get(), exchange);
         if (refusal.isPresent()) {
             say(exchange, refusal.get());

@@ -33,11 +33,10 @@ public final class Metrics {
     /** However busy the cluster is, the port is open after so many looks. */
     private static final int LONGEST_WAIT = 8;
 
-    /** A port that is taken is tried again after so many looks. */
-    private static final int TRY_EVERY = 10;
+    /** For a port that stays taken. */
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
     private final MetricsSettings settings;
-    private final Pauses pauses = new Pauses();
     private final Watch watch;
     private final Thread thread;
     private final ClusterAccess cluster;
@@ -56,7 +55,7 @@ public final class Metrics {
     Metrics(ClusterAccess cluster, MetricsSettings settings) {
         this.settings = settings;
         this.cluster = cluster;
-        this.watch = new Watch(cluster, Clock.systemUTC(), pauses);
+        this.watch = new Watch(cluster, Clock.systemUTC());
         this.thread = DaemonThreads.create(this::run, "systole-metrics");
         settings.problems().forEach(p -> log.warn("SY-1817 {}", p));
         if (settings.port() != 0) {
@@ -66,29 +65,19 @@ public final class Metrics {
 
     private void run() {
         Patience patience = Patience.of(LONGEST_WAIT);
-        boolean told = false;
-        int tried = 0;
         try {
-            for (int looks = 1; ; looks++) {
-                rest(endpoint == null ? FIRST_LOOKS : watch.nextInterval());
-                if (tried == 0 && cluster.isStarting() && !patience.isOver(looks)) {
-                    continue;
-                }
-                watch.look();
-                if (endpoint == null && (tried == 0 || looks < LONGEST_WAIT || looks - tried >= TRY_EVERY)) {
-                    told = !open(told);
-                    tried = looks;
-                }
+            int looks = 0;
+            do {
+                Thread.sleep(FIRST_LOOKS);
+                looks++;
+            } while (cluster.isStarting() && !patience.isOver(looks));
+            watch.refresh(); // the counters begin here
+            for (int tries = 0; !open(tries > 0); tries++) {
+                Thread.sleep(tries < LONGEST_WAIT ? FIRST_LOOKS : RETRY_AFTER);
             }
         } catch (InterruptedException e) {
             log.debug("Stopping the metrics endpoint: the node is shutting down.");
         }
-    }
-
-    private void rest(Duration time) throws InterruptedException {
-        long begun = System.nanoTime();
-        Thread.sleep(time.toMillis());
-        pauses.late(Duration.ofNanos(System.nanoTime() - begun).minus(time));
     }
 
     private boolean open(boolean told) {
@@ -135,5 +124,6 @@ public final class Metrics {
         if (endpoint != null) {
             endpoint.close();
         }
+        watch.close();
     }
 }

@@ -4,40 +4,52 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.monitoring.Metric;
 import org.systole.api.monitoring.MetricSource;
 import org.systole.support.DaemonThreads;
-import org.systole.support.PeriodicExecutor;
 
-/** Calls one plug-in's {@link MetricSource} on a thread of its own, and keeps the last result. */
+/** Calls one plug-in's {@link MetricSource} for a scrape, on a thread of its own. */
 final class PluginSampler implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PluginSampler.class);
     private static final int MAX_SERIES = 1000;
 
-    /** A result is served for this many intervals. */
-    private static final int LIFETIME = 5;
+    /** After this time, a call that has not returned counts as hanging. */
+    private final Duration limit;
 
     private final MetricSource source;
-    private final Duration interval;
-    private final ScheduledExecutorService thread =
-            new PeriodicExecutor(DaemonThreads.factory("systole-plugin-metrics"));
-    private volatile Sample last = new Sample(List.of(), System.nanoTime());
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(DaemonThreads.factory("systole-plugin-metrics"));
+
+    private volatile List<MetricSnapshot> last = List.of();
     private volatile String reported = "";
 
-    private record Sample(List<MetricSnapshot> families, long nanos) {}
+    // Guarded by this.
+    private Call call = new Call(CompletableFuture.completedFuture(null), 0);
 
-    PluginSampler(MetricSource source, Duration interval) {
+    /** A call of the source, and when it began. */
+    record Call(Future<?> end, long nanos) {}
+
+    PluginSampler(MetricSource source, Duration limit) {
         this.source = source;
-        this.interval = interval;
+        this.limit = limit;
     }
 
-    void start() {
-        var _ = thread.scheduleWithFixedDelay(this::sample, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+    /** Begins a call, or returns the one in progress. */
+    synchronized Call call() {
+        if (call.end().isDone() && !thread.isShutdown()) {
+            call = new Call(thread.submit(this::sample), System.nanoTime());
+        }
+        return call;
     }
 
     @SuppressWarnings("ReferenceEquality") // a plug-in's equals is not called
@@ -51,11 +63,11 @@ final class PluginSampler implements AutoCloseable {
 
     private void sample() {
         try {
-            last = new Sample(familiesOf(List.copyOf(source.metrics())), System.nanoTime());
+            last = familiesOf(List.copyOf(source.metrics()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | LinkageError | AssertionError | StackOverflowError e) {
-            last = new Sample(List.of(), System.nanoTime());
+            last = List.of();
             report(e.getClass().getName(), e.toString());
         }
     }
@@ -96,14 +108,22 @@ final class PluginSampler implements AutoCloseable {
         return first.type() == Metric.Type.COUNTER ? family.counter() : family.gauge();
     }
 
-    /** The last result, or nothing if that is too old. Never waits. */
-    List<MetricSnapshot> families() {
-        Sample sample = last;
-        if (System.nanoTime() - sample.nanos() > interval.multipliedBy(LIFETIME).toNanos()) {
-            report("timeout", "the call does not return");
-            return List.of();
+    /** The result of the call. That of the previous one stands in for a slow call, until this one counts as hanging. */
+    List<MetricSnapshot> families(Call awaited, Duration patience) {
+        try {
+            awaited.end().get(awaited.nanos() + patience.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            report(e.getCause().getClass().getName(), e.getCause().toString());
+            last = List.of();
+        } catch (TimeoutException e) {
+            if (System.nanoTime() - awaited.nanos() > limit.toNanos()) {
+                report("timeout", "the call does not return");
+                return List.of();
+            }
         }
-        return sample.families();
+        return last;
     }
 
     /** Logs a problem, unless the previous one was of the same kind. */
@@ -115,7 +135,7 @@ final class PluginSampler implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         thread.shutdownNow();
     }
 }

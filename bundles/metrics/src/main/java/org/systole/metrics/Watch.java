@@ -6,110 +6,70 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.Measures;
+import org.systole.support.DeferredTask;
 
 /**
- * Looks at the node's snapshot again and again, and keeps what follows from the newest. Whoever scrapes takes what is
- * there and never waits for the cluster. Thread-safe.
+ * Reads the node's snapshot when a client asks, and keeps what follows from it. Concurrent clients share one reading,
+ * which runs on a thread of its own so that their wait has a limit. Thread-safe.
  */
-final class Watch {
+final class Watch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Watch.class);
 
-    /** After a reading so many times its duration passes before the next: a large cluster that is busy costs little. */
-    private static final int REST = 20;
+    /** Half of the time that Prometheus allows for a scrape by default. */
+    private static final Duration READ_LIMIT = Duration.ofSeconds(5);
 
-    /** Limits that pause, because load balancers act on the last reading. */
-    private static final Duration MAX_INTERVAL = Duration.ofSeconds(5);
-
-    /** Without a look for so long something hangs. */
-    private static final Duration HANGING = Duration.ofSeconds(10);
-
-    private static final Duration INTERVAL = Duration.ofMillis(250);
-    private static final Duration INTERVAL_WITHOUT_CLIENTS = Duration.ofSeconds(2);
-    private static final Duration CLIENT_REMEMBERED = Duration.ofMinutes(10);
-
-    private final ReentrantLock looking = new ReentrantLock();
+    private final DeferredTask reader = new DeferredTask("systole-metrics-read", this::look);
     private final ClusterAccess cluster;
     private final Clock clock;
-    private final LongSupplier nanoTime;
+    private final Duration readLimit;
     private final History history = new History();
     private final Failovers failovers;
     private final Ages ages = new Ages();
     private final Counts counts;
-    private final Pauses pauses;
+    private final Pauses pauses = new Pauses();
     private volatile Optional<Newest> newest = Optional.empty();
     private volatile Supplier<List<MetricSnapshot>> ofPlugins = List::of;
-    private volatile long looked;
-    private volatile long clientsUntil;
-    private volatile boolean withoutClients;
-    private long restsUntil;
+    private volatile long looked = System.nanoTime();
     private boolean failing;
 
     /** What is known of the newest state. */
     private record Newest(Snapshot snapshot, Reading reading, Sheet sheet) {}
 
-    Watch(ClusterAccess cluster, Clock clock, Pauses pauses) {
-        this(cluster, clock, pauses, System::nanoTime);
+    Watch(ClusterAccess cluster, Clock clock) {
+        this(cluster, clock, READ_LIMIT);
     }
 
-    Watch(ClusterAccess cluster, Clock clock, Pauses pauses, LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
-        this.looked = nanoTime.getAsLong();
-        this.restsUntil = looked;
-        this.clientsUntil = looked;
+    Watch(ClusterAccess cluster, Clock clock, Duration readLimit) {
         this.cluster = cluster;
         this.clock = clock;
-        this.pauses = pauses;
+        this.readLimit = readLimit;
         this.failovers = new Failovers(clock.millis());
         this.counts = new Counts(clock.instant().getEpochSecond());
     }
 
-    /** The time until the next {@link #look}, which is longer while no client asks. */
-    Duration nextInterval() {
-        withoutClients = nanoTime.getAsLong() - clientsUntil >= 0;
-        return withoutClients ? INTERVAL_WITHOUT_CLIENTS : INTERVAL;
+    /** Reads the state; call it before answering a client. The result tells whether the reading is current. */
+    Health refresh() {
+        long asked = System.nanoTime();
+        return reader.runAndWait(readLimit) && looked - asked >= 0
+                ? new Health(200, "alive")
+                : new Health(503, "this node's state could not be read for " + sinceLook().toSeconds() + " s");
     }
 
-    /** Call this before answering a client. During a long interval, it reads the state first. */
-    void clientAsks() {
-        clientsUntil = nanoTime.getAsLong() + CLIENT_REMEMBERED.toNanos();
-        if (withoutClients) {
-            look();
-        }
-    }
-
-    /** Looks once, unless another thread is doing so. */
-    void look() {
-        if (looking.tryLock()) {
-            try {
-                lookUnlessResting();
-            } finally {
-                looking.unlock();
-            }
-        }
-    }
-
-    private void lookUnlessResting() {
-        long begun = nanoTime.getAsLong();
-        if (begun - restsUntil < 0) {
-            return;
-        }
+    private void look() {
+        long begun = System.nanoTime();
         try {
-            Snapshot now = cluster.polledSnapshot();
+            Snapshot now = cluster.snapshot();
             if (newest.filter(n -> n.snapshot() == now).isEmpty()) {
                 take(now);
             }
             failing = false;
-            // The state is as old as the start of the read, also if the process was paused during it.
             looked = begun;
-            restsUntil = begun + Math.min(MAX_INTERVAL.toNanos(), (nanoTime.getAsLong() - begun) * (REST + 1));
         } catch (IllegalStateException e) {
             // The node did not start and says so itself.
             log.debug("The cluster state is unavailable: {}", e.getMessage());
@@ -143,7 +103,7 @@ final class Watch {
         return families;
     }
 
-    /** Adds these metrics to every scrape; the supplier must not wait. */
+    /** Adds these metrics to every scrape; the supplier limits its own wait. */
     void include(Supplier<List<MetricSnapshot>> families) {
         ofPlugins = families;
     }
@@ -154,20 +114,12 @@ final class Watch {
     }
 
     private Duration sinceLook() {
-        return Duration.ofNanos(nanoTime.getAsLong() - looked);
-    }
-
-    /** Whether this node goes on. */
-    Health live() {
-        Duration since = sinceLook();
-        return since.compareTo(HANGING) < 0
-                ? new Health(200, "alive")
-                : new Health(503, "this node's state could not be read for " + since.toSeconds() + " s");
+        return Duration.ofNanos(System.nanoTime() - looked);
     }
 
     /** Everything as text. */
     byte[] scrape(Sheet.Format format, boolean packed) {
-        long begun = nanoTime.getAsLong();
+        long begun = System.nanoTime();
         Optional<Newest> now = newest;
         Sheet sheet = now.map(Newest::sheet).orElseGet(() -> new Sheet(List::of));
         List<MetricSnapshot> moving = new ArrayList<>();
@@ -184,7 +136,7 @@ final class Watch {
         Family took = new Family("ha_cluster_scrape_duration_seconds", "Duration of a collector scrape.", "collector");
         for (String collector : List.of("corosync", "pacemaker")) {
             success.with(now.isPresent(), collector);
-            took.with((nanoTime.getAsLong() - begun) / 1e9, collector);
+            took.with((System.nanoTime() - begun) / 1e9, collector);
         }
         moving.add(success.gauge());
         moving.add(took.gauge());
@@ -198,5 +150,11 @@ final class Watch {
             log.debug("The node is shutting down: {}", e.getMessage());
             return Measures.NONE;
         }
+    }
+
+    @Override
+    public void close() {
+        reader.close();
+        pauses.close();
     }
 }

@@ -99,8 +99,8 @@ class FailoversTest {
                         outage("web", Cause.FAILURE, 14_000),
                         outage("web", Cause.MOVE, 13_500),
                         outage("web", Cause.NODE_LOST, 0)))));
-        Watch watch = new Watch(cluster, Clock.systemUTC(), new Pauses());
-        watch.look();
+        Watch watch = new Watch(cluster, Clock.systemUTC());
+        watch.refresh();
 
         String text = new String(watch.scrape(Sheet.Format.PROMETHEUS, false), StandardCharsets.UTF_8);
 

@@ -76,8 +76,8 @@ class FamiliarNamesTest {
                 .promotable("db")
                 .on("node2!", "db")
                 .failed("mail-fs", true);
-        Watch watch = new Watch(cluster, Clock.systemUTC(), new Pauses());
-        watch.look();
+        Watch watch = new Watch(cluster, Clock.systemUTC());
+        watch.refresh();
         Map<String, Double> ours =
                 new Scraped(200, "", new String(watch.scrape(Sheet.Format.PROMETHEUS, false))).series();
 

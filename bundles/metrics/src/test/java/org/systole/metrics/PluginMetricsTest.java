@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ import org.systole.api.monitoring.MetricSource;
 class PluginMetricsTest {
     private static final Metric QUEUE = Metric.gauge("chat_queue", "Waiting messages", 3);
 
-    private final PluginMetrics metrics = new PluginMetrics(Duration.ofMillis(50));
+    private final PluginMetrics metrics = new PluginMetrics(Duration.ofMillis(50), Duration.ofMillis(500));
     private final List<MetricSource> added = new ArrayList<>();
 
     private void add(MetricSource source) {
@@ -54,6 +55,20 @@ class PluginMetricsTest {
                         "chat_sent_total{room=\"b\"} 2.0"));
         removeAll();
         assertThat(scrape()).isEmpty();
+    }
+
+    @Test
+    void aSourceIsCalledOnceForEachScrape() {
+        PluginMetrics patient = new PluginMetrics(Duration.ofMinutes(1), Duration.ofMinutes(1));
+        AtomicInteger calls = new AtomicInteger();
+        MetricSource source = () -> List.of(Metric.gauge("calls", "", calls.incrementAndGet()));
+        patient.addSource(source);
+
+        patient.families();
+        byte[] second = new Sheet(List::of).plain(Sheet.Format.PROMETHEUS, patient.families());
+        patient.removeSource(source);
+
+        assertThat(new String(second, StandardCharsets.UTF_8)).contains("calls 2.0");
     }
 
     @Test

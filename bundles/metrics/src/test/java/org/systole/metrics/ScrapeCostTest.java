@@ -33,15 +33,16 @@ class ScrapeCostTest {
     @Test
     void aScrapeOfAThousandResourcesIsCheap() {
         FakeCluster cluster = new FakeCluster().nodes(64).groups(500);
-        Watch watch = new Watch(cluster, Clock.systemUTC(), new Pauses());
-        watch.look();
+        Watch watch = new Watch(cluster, Clock.systemUTC());
+        watch.refresh();
         int size = watch.scrape(Sheet.Format.PROMETHEUS, true).length;
 
         double scrape = median(() -> watch.scrape(Sheet.Format.PROMETHEUS, true));
         double change = median(() -> {
-            Watch other = new Watch(cluster, Clock.systemUTC(), new Pauses());
-            other.look();
+            Watch other = new Watch(cluster, Clock.systemUTC());
+            other.refresh();
             other.scrape(Sheet.Format.PROMETHEUS, true);
+            other.close();
         });
 
         System.out.printf(

@@ -78,8 +78,8 @@ class ShippedRulesTest {
         FakeCluster cluster = new FakeCluster()
                 .group("web", "node1")
                 .recorded(OutageHistory.from(List.of(FailoversTest.service("web"))));
-        Watch watch = new Watch(cluster, Clock.systemUTC(), new Pauses());
-        watch.look();
+        Watch watch = new Watch(cluster, Clock.systemUTC());
+        watch.refresh();
         Set<String> told = new Scraped(200, "", new String(watch.scrape(Sheet.Format.PROMETHEUS, false)))
                 .series().keySet().stream()
                         .map(s -> s.replaceFirst("\\{.*", ""))

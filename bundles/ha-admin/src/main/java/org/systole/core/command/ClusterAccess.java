@@ -47,11 +47,11 @@ public interface ClusterAccess {
     Snapshot snapshot();
 
     /**
-     * A cheaper {@link #snapshot} for readers that poll. It shows every change of the cluster state, the view and the
-     * quorum at once, but its list of problems can be two seconds old.
+     * Calls the listener, on any thread, whenever {@link #snapshot} or {@link #users} may have changed, until the
+     * result is closed. It must not block. A problem outside the cluster state is signaled within two seconds.
      */
-    default Snapshot polledSnapshot() {
-        return snapshot();
+    default AutoCloseable onChange(Runnable listener) {
+        return () -> {};
     }
 
     /**

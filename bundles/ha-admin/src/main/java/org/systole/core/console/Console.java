@@ -15,6 +15,11 @@ public interface Console {
     /** The newest view; never blocks on the cluster, costs about a millisecond. */
     ClusterView view();
 
+    /** The same as {@link Insight#onChange}, for {@link #view}. */
+    default AutoCloseable onChange(Runnable listener) {
+        return () -> {};
+    }
+
     /**
      * Runs a command to its end, as the command line would: same words, same rights, same audit record.
      *

@@ -19,6 +19,15 @@ public interface Insight {
     Overview overview();
 
     /**
+     * Calls the listener whenever {@link #overview}, {@link #plugins}, {@link #fencing}, the events or the users may
+     * have changed, until the result is closed. The call can come from the controller, hundreds of times a second, so
+     * the listener only wakes a thread of its own.
+     */
+    default AutoCloseable onChange(Runnable listener) {
+        return () -> {};
+    }
+
+    /**
      * Why each resource that runs on one node is there, by its id. Where this node does not coordinate it costs a plan:
      * ask when something changed, from a thread that may take its time.
      */

@@ -6,8 +6,9 @@ import org.osgi.annotation.versioning.ConsumerType;
 /**
  * Adds metrics to the node's {@code /metrics}. Register it as an OSGi service; it needs no properties.
  *
- * <p>The node calls each source every two seconds, on a thread of that source, and serves the last result. The metrics
- * of a source are left out while it throws, and after it has not returned for ten seconds.
+ * <p>The node calls each source for each scrape, on a thread of that source. If a call takes more than a second, the
+ * scrape gets the previous result. The metrics of a source are left out while it throws, and after it has not returned
+ * for ten seconds.
  */
 @ConsumerType
 public interface MetricSource {

@@ -40,15 +40,16 @@ final class AlertChecks {
         listeners.add(changed);
     }
 
-    /** Starts a check if the destinations or notifiers changed or one is due; never waits. */
-    void update(List<Destination> destinations, Set<String> notifierTypes, long nowNanos) {
+    /** Starts a check if its inputs changed or one is due; never waits. Returns when to call it. */
+    Optional<Duration> update(List<Destination> destinations, Set<String> notifierTypes, long nowNanos) {
         if (running.getAndSet(true)) {
-            return;
+            return Optional.of(Duration.ZERO);
         }
         boolean due = !destinations.isEmpty() && nowNanos - checkedAt >= INTERVAL.toNanos();
         if (!due && destinations.equals(checked) && notifierTypes.equals(checkedTypes)) {
+            Duration left = INTERVAL.minusNanos(nowNanos - checkedAt);
             running.set(false);
-            return;
+            return destinations.isEmpty() ? Optional.empty() : Optional.of(left);
         }
         checked = destinations;
         checkedTypes = Set.copyOf(notifierTypes);
@@ -62,6 +63,7 @@ final class AlertChecks {
                 running.set(false);
             }
         });
+        return destinations.isEmpty() ? Optional.empty() : Optional.of(INTERVAL);
     }
 
     private void check(List<Destination> destinations, Set<String> notifierTypes) throws InterruptedException {

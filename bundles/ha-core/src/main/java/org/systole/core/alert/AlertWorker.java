@@ -111,13 +111,14 @@ public final class AlertWorker implements AutoCloseable {
     }
 
     /**
-     * Has it checked which alerts this node cannot deliver; call it regularly. Never waits.
+     * Has it checked which alerts this node cannot deliver. Never waits.
      *
      * @param clusterZone in which rules read dates from now on
+     * @return when to call it again, apart from changes of the configuration and the notifiers
      */
-    public void check(Element configuration, RuleZone clusterZone) {
+    public Optional<Duration> check(Element configuration, RuleZone clusterZone) {
         zone = clusterZone;
-        checks.update(destinations(configuration, Instant.now()), notifiers.types(), System.nanoTime());
+        return checks.update(destinations(configuration, Instant.now()), notifiers.types(), System.nanoTime());
     }
 
     /** What the last {@link #check} found, for this node to publish. */

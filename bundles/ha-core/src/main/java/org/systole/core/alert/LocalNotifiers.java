@@ -38,6 +38,11 @@ public final class LocalNotifiers {
         return notifiers.types();
     }
 
+    /** Adds a listener for changes of {@link #types}; it must only queue. */
+    public void onChange(Runnable listener) {
+        notifiers.listen(listener);
+    }
+
     /** The parameters of a notifier; none if it is not deployed. */
     public List<Parameter> parameters(String type) {
         return notifiers

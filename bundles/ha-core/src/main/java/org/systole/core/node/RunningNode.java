@@ -58,6 +58,7 @@ import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.node.rpc.LeaderRequests;
 import org.systole.core.node.rpc.Requester;
 import org.systole.core.node.service.NodeServices;
+import org.systole.core.node.snapshot.ChangeSignal;
 import org.systole.core.node.snapshot.ClusterTime;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.snapshot.SnapshotCache;
@@ -97,6 +98,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final ReportRounds reports;
     private final SharedFileTransfer sharedFiles;
     private final VoterSettings voterSettings;
+    private final ChangeSignal changes;
     private final SnapshotCache snapshots;
     private final PluginSupervisor supervisor;
     private volatile Supplier<List<NodePlugins.Plugin>> pluginFiles = List::of;
@@ -169,7 +171,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         }
         services.add(new ClockRounds(self, dispatch, System::currentTimeMillis, runtime::tell));
         services.reportProblems(ProblemCode.PLUGIN, localProblems);
-        this.snapshots = statusServices();
+        this.changes = statusServices();
+        this.snapshots = new SnapshotCache(changes::problems, changes::waits);
     }
 
     private LocalCheck localCheck() {
@@ -179,18 +182,24 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
                 .reserving(() -> ReservedAddresses.of(settings)));
     }
 
-    private SnapshotCache statusServices() {
+    private ChangeSignal statusServices() {
         services.add(new DiskSpaceCheck(settings.base()));
-        services.add(new ForecastMonitor(this::now, () -> snapshot().status(), System::nanoTime));
-        services.add(
-                new ProblemAlerts(this::now, () -> polledSnapshot().status().health(), plugIns.alerts()::announce));
+        ForecastMonitor forecasts =
+                services.add(new ForecastMonitor(this::now, () -> snapshot().status(), System::nanoTime));
+        ProblemAlerts problemAlerts = services.add(
+                new ProblemAlerts(this::now, () -> snapshot().status().health(), plugIns.alerts()::announce));
         StatusExchange exchange = services.add(new StatusExchange(
                 this::now,
                 () -> runtime.ownChanges().shown(),
                 services::problems,
                 (leader, report) -> dispatch.ask(leader, Dispatch.STATUS, report, ASK_TIMEOUT),
                 runtime::tell));
-        return new SnapshotCache(exchange::problems, exchange::waits, System::nanoTime);
+        ChangeSignal signal = services.add(new ChangeSignal(this::now, exchange::problems, exchange::waits));
+        exchange.afterEachRound(signal::check);
+        signal.listen(forecasts::changed);
+        signal.listen(problemAlerts::changed);
+        signal.listen(alerts::changed);
+        return signal;
     }
 
     NodeSnapshot now() {
@@ -238,8 +247,8 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     }
 
     @Override
-    public Snapshot polledSnapshot() {
-        return snapshots.polled(now());
+    public AutoCloseable onChange(Runnable listener) {
+        return changes.listen(listener);
     }
 
     @Override

@@ -195,8 +195,8 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     }
 
     @Override
-    public Snapshot polledSnapshot() {
-        return running().polledSnapshot();
+    public AutoCloseable onChange(Runnable listener) {
+        return node.map(running -> running.onChange(listener)).orElse(() -> {});
     }
 
     @Override

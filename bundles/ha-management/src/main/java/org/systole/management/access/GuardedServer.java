@@ -13,6 +13,7 @@ import javax.management.ObjectInstance;
 import javax.management.ObjectName;
 import javax.management.remote.MBeanServerForwarder;
 import org.systole.management.bean.CallingUser;
+import org.systole.management.event.ClusterWatch;
 
 /**
  * Stands before the MBean server for remote JMX, and lets through what {@link AccessRules} allows. A bean that nobody
@@ -33,20 +34,26 @@ final class GuardedServer implements InvocationHandler {
             "removeNotificationListener",
             "getClassLoaderFor");
 
+    /** The connector makes none of these calls for a notification, so they may wait for the watch. */
+    private static final Set<String> WITH_VIEW = Set.of(
+            "queryNames", "queryMBeans", "isRegistered", "getMBeanInfo", "getAttribute", "getAttributes", "invoke");
+
     private MBeanServer server;
+    private final ClusterWatch watch;
 
     private final Predicate<String> reader;
 
-    private GuardedServer(Predicate<String> reader) {
+    private GuardedServer(ClusterWatch watch, Predicate<String> reader) {
+        this.watch = watch;
         this.reader = reader;
     }
 
     /** @param reader whether the user of this name may still see the cluster: connections last longer than rights */
-    static MBeanServerForwarder forwarder(Predicate<String> reader) {
+    static MBeanServerForwarder forwarder(ClusterWatch watch, Predicate<String> reader) {
         return (MBeanServerForwarder) Proxy.newProxyInstance(
                 GuardedServer.class.getClassLoader(),
                 new Class<?>[] {MBeanServerForwarder.class},
-                new GuardedServer(reader));
+                new GuardedServer(watch, reader));
     }
 
     @Override
@@ -102,7 +109,9 @@ final class GuardedServer implements InvocationHandler {
             throw new SecurityException(user + " no longer has permission to read this cluster, or has a new password");
         }
         try {
-            return method.invoke(server, arguments);
+            return WITH_VIEW.contains(method.getName())
+                    ? watch.serve(() -> method.invoke(server, arguments))
+                    : method.invoke(server, arguments);
         } catch (InvocationTargetException e) {
             throw e.getCause();
         }

@@ -19,6 +19,7 @@ import org.jolokia.jvmagent.JolokiaServerConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.management.bean.CallingUser;
+import org.systole.management.event.ClusterWatch;
 import org.systole.management.login.HttpLogin;
 import org.systole.management.login.Listener;
 import org.systole.management.login.Logins;
@@ -51,7 +52,8 @@ public final class JolokiaEndpoint implements AutoCloseable {
      * @throws IOException where the port is taken
      */
     public static JolokiaEndpoint open(
-            InetSocketAddress address, Optional<SSLContext> tls, MBeanServer server, Logins logins) throws IOException {
+            InetSocketAddress address, Optional<SSLContext> tls, MBeanServer server, ClusterWatch watch, Logins logins)
+            throws IOException {
         HttpServer http = Listener.server(address, tls);
         ThreadPoolExecutor workers = new ThreadPoolExecutor(
                 THREADS,
@@ -62,7 +64,7 @@ public final class JolokiaEndpoint implements AutoCloseable {
                 DaemonThreads.factory("systole-jolokia"));
         workers.allowCoreThreadTimeOut(true);
         http.setExecutor(workers);
-        JolokiaServer jolokia = new Server(http, server, logins);
+        JolokiaServer jolokia = new Server(http, server, watch, logins);
         jolokia.start(false);
         http.start();
         return new JolokiaEndpoint(http, workers, jolokia);
@@ -76,8 +78,8 @@ public final class JolokiaEndpoint implements AutoCloseable {
     }
 
     private static final class Server extends JolokiaServer {
-        Server(HttpServer http, MBeanServer server, Logins logins) {
-            super(new LenientPostServer(http, logins), new Settings(logins), new Log());
+        Server(HttpServer http, MBeanServer server, ClusterWatch watch, Logins logins) {
+            super(new LenientPostServer(http, watch, logins), new Settings(logins), new Log());
             addService(new TargetRefusal());
             addService(new HiddenSubscriptionRefusal());
             addService(new MissingNameHint(server));

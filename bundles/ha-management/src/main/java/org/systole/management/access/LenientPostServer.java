@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
+import org.systole.management.event.ClusterWatch;
 import org.systole.management.login.Logins;
 
 /**
@@ -15,17 +16,22 @@ import org.systole.management.login.Logins;
 final class LenientPostServer extends HttpServer {
     private final HttpServer server;
 
+    private final ClusterWatch watch;
     private final Logins logins;
 
-    LenientPostServer(HttpServer server, Logins logins) {
+    LenientPostServer(HttpServer server, ClusterWatch watch, Logins logins) {
+        this.watch = watch;
         this.logins = logins;
         this.server = server;
     }
 
     @Override
     public HttpContext createContext(String path, HttpHandler handler) {
-        return server.createContext(
-                path, new LimitedBodyHandler(exchange -> handler.handle(LenientPostExchange.of(exchange)), logins));
+        HttpHandler withView = exchange -> watch.serve(() -> {
+            handler.handle(LenientPostExchange.of(exchange));
+            return exchange;
+        });
+        return server.createContext(path, new LimitedBodyHandler(withView, logins));
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.core.console.Accounts.Account;
 import org.systole.management.bean.CallingUser;
+import org.systole.management.event.ClusterWatch;
 import org.systole.management.login.Logins;
 import org.systole.management.rmi.RmiEndpoint;
 import org.systole.management.rmi.StrandedClients;
@@ -55,6 +56,7 @@ public final class RemoteJmx implements AutoCloseable {
             Optional<SSLContext> tls,
             Optional<StubAddress> advertised,
             MBeanServer server,
+            ClusterWatch watch,
             Logins logins)
             throws IOException {
         if (System.getProperty(HOST_PROPERTY) == null) {
@@ -79,7 +81,7 @@ public final class RemoteJmx implements AutoCloseable {
         JMXConnectorServer connector = new RMIConnectorServer(
                 new JMXServiceURL("rmi", LOOPBACK, address.getPort()), environment, endpoint.server(), server);
         connector.setMBeanServerForwarder(
-                GuardedServer.forwarder(user -> mayRead(logins, user, CallingUser.passwordSeal())));
+                GuardedServer.forwarder(watch, user -> mayRead(logins, user, CallingUser.passwordSeal())));
         InetAddress unmapped = InetAddress.getByAddress(address.getAddress().getAddress());
         RemoteJmx jmx =
                 new RemoteJmx(new StubAddress(unmapped.getHostAddress(), address.getPort()), endpoint, connector);

@@ -3,14 +3,22 @@ package org.systole.management.bean;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.management.AttributeList;
 import javax.management.MBeanAttributeInfo;
+import javax.management.MBeanException;
 import javax.management.MBeanInfo;
 import javax.management.MBeanOperationInfo;
 import javax.management.MBeanParameterInfo;
 import javax.management.NotificationEmitter;
+import javax.management.NotificationFilter;
+import javax.management.NotificationListener;
+import javax.management.ReflectionException;
 import javax.management.StandardEmitterMBean;
+import org.systole.management.event.ClusterWatch;
 
 /** An MXBean whose descriptions stand at its interface. */
 final class DescribedBean<T> extends StandardEmitterMBean {
@@ -40,11 +48,39 @@ final class DescribedBean<T> extends StandardEmitterMBean {
 
     private static final String CAUTION = ". Caution: acts at once. Prefer ";
 
-    private final Class<T> type;
+    /** All beans of an interface have the same class and notifications, and there can be thousands of them. */
+    private static final Map<Class<?>, MBeanInfo> INFOS = new ConcurrentHashMap<>();
 
-    DescribedBean(T bean, Class<T> type, NotificationEmitter emitter) {
+    private final Class<T> type;
+    private final ClusterWatch watch;
+
+    DescribedBean(T bean, Class<T> type, NotificationEmitter emitter, ClusterWatch watch) {
         super(bean, type, true, emitter);
         this.type = type;
+        this.watch = watch;
+    }
+
+    @Override
+    public AttributeList getAttributes(String[] attributes) {
+        return watch.serve(() -> super.getAttributes(attributes));
+    }
+
+    @Override
+    public Object invoke(String operation, Object[] arguments, String[] signature)
+            throws MBeanException, ReflectionException {
+        try {
+            return super.invoke(operation, arguments, signature);
+        } finally {
+            if (!TELLING.contains(operation)) {
+                watch.afterOperation();
+            }
+        }
+    }
+
+    @Override
+    public void addNotificationListener(NotificationListener listener, NotificationFilter filter, Object handback) {
+        super.addNotificationListener(listener, filter, handback);
+        watch.markObserved();
     }
 
     private static String text(Description description, String otherwise) {
@@ -56,9 +92,13 @@ final class DescribedBean<T> extends StandardEmitterMBean {
                 : description.value() + CAUTION + description.prefer() + ", which takes the name of its target";
     }
 
-    /** Consoles list operations in this order: queries, changes, and last those that disrupt with one click. */
     @Override
     public MBeanInfo getMBeanInfo() {
+        return INFOS.computeIfAbsent(type, _ -> describe());
+    }
+
+    /** Consoles list operations in this order: queries, changes, and last those that disrupt with one click. */
+    private MBeanInfo describe() {
         MBeanInfo info = super.getMBeanInfo();
         MBeanOperationInfo[] operations = info.getOperations();
         Arrays.sort(operations, Comparator.comparingInt(this::rank).thenComparing(MBeanOperationInfo::getName));

@@ -178,7 +178,7 @@ public final class MBeanTree implements ClusterWatch.Listener, AutoCloseable {
 
     private <T> void register(ObjectName name, T bean, Class<T> type, Notices notices) {
         try {
-            server.registerMBean(new DescribedBean<>(bean, type, notices.emitter()), name);
+            server.registerMBean(new DescribedBean<>(bean, type, notices.emitter(), watch), name);
             registered.add(name);
         } catch (InstanceAlreadyExistsException e) {
             log.error("SY-1810 Cannot register MBean {}: it is already registered. Is the bundle started twice?", name);

@@ -2,6 +2,7 @@ package org.systole.management.bean;
 
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.ClusterView.RecoveryView;
 import org.systole.core.console.ClusterView.ResourceView;
@@ -13,6 +14,9 @@ final class ResourceBean implements ResourceMXBean {
     private final Supplier<ClusterView> view;
     private final Operator operator;
 
+    /** Where the resource was in the last view. Without it, reading all resources would take quadratic time. */
+    private volatile int position;
+
     ResourceBean(String id, Supplier<ClusterView> view, Operator operator) {
         this.id = id;
         this.view = view;
@@ -20,9 +24,15 @@ final class ResourceBean implements ResourceMXBean {
     }
 
     private ResourceView resource() {
-        return view.get().resources().stream()
-                .filter(r -> r.id().equals(id))
+        List<ResourceView> all = view.get().resources();
+        return IntStream.concat(IntStream.of(position), IntStream.range(0, all.size()))
+                .filter(index -> index < all.size() && all.get(index).id().equals(id))
+                .boxed()
                 .findFirst()
+                .map(index -> {
+                    position = index;
+                    return all.get(index);
+                })
                 .orElseGet(() -> new ResourceView(
                         id,
                         "unknown",

@@ -21,12 +21,19 @@ public final class EventLog {
     static final int MAX_LOCAL_EVENTS = 999;
 
     private final Deque<Event> local = new ArrayDeque<>();
+    private final Runnable beforeRead;
     private ClusterView view;
     private long last;
     private long lastDroppedLocal;
 
     /** Begins with the events of this view's journal. */
     public EventLog(ClusterView first) {
+        this(first, () -> {});
+    }
+
+    /** @param beforeRead has the current view passed to {@link #advance} */
+    EventLog(ClusterView first, Runnable beforeRead) {
+        this.beforeRead = beforeRead;
         this.view = first;
         this.last = shared().last() * STEP;
     }
@@ -63,7 +70,7 @@ public final class EventLog {
             long previous = last;
             last = journal.last() * STEP;
             local.removeIf(event -> event.id() > last); // this node's log was replaced
-            news.addAll(before.events().shared() ? since(previous) : ofJournal(0));
+            news.addAll(before.events().shared() ? after(previous) : ofJournal(0));
         }
         return news;
     }
@@ -97,8 +104,11 @@ public final class EventLog {
     }
 
     /** Number of the newest event. */
-    public synchronized long last() {
-        return last;
+    public long last() {
+        beforeRead.run();
+        synchronized (this) {
+            return last;
+        }
     }
 
     /**
@@ -106,7 +116,12 @@ public final class EventLog {
      * another cluster, the first one is {@link EventType#EVENTS_MISSED}. A number slightly above the last one is from a
      * node that is ahead of this one.
      */
-    public synchronized List<Event> since(long id) {
+    public List<Event> since(long id) {
+        beforeRead.run();
+        return after(id);
+    }
+
+    private synchronized List<Event> after(long id) {
         boolean unknown = view.events().shared() ? id > last + EventJournal.MAX_EVENTS * STEP : id > last;
         long from = unknown ? 0 : id;
         List<Event> events = ofJournal(from);

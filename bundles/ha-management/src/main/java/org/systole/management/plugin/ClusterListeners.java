@@ -1,6 +1,5 @@
 package org.systole.management.plugin;
 
-import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.Optional;
 import org.osgi.service.component.annotations.Activate;
@@ -19,7 +18,6 @@ import org.systole.management.event.ClusterWatch;
         immediate = true)
 public final class ClusterListeners {
     private final Console console;
-    private final Duration interval;
 
     // Guarded by this.
     private final IdentityHashMap<ClusterListener, ListenerThread> listeners = new IdentityHashMap<>();
@@ -27,12 +25,7 @@ public final class ClusterListeners {
 
     @Activate
     public ClusterListeners(@Reference Console console) {
-        this(console, Duration.ofMillis(500));
-    }
-
-    ClusterListeners(Console console, Duration interval) {
         this.console = console;
-        this.interval = interval;
     }
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -41,9 +34,10 @@ public final class ClusterListeners {
         if (watch.isEmpty()) {
             ClusterWatch started = new ClusterWatch(console);
             started.listen((view, news) -> offer(view));
-            started.start(interval);
+            started.start();
             watch = Optional.of(started);
         }
+        watch.get().markObserved();
     }
 
     /** Is also called for each listener when this component is deactivated. */

@@ -31,6 +31,7 @@ final class ClientSocket extends Socket {
     private final Optional<SSLContext> tls;
     private final LookupDetector.Listener lookups;
     private final Consumer<ClientSocket> onClose;
+    private final Runnable onSubscribe;
 
     private final RequestQuota quota = new RequestQuota();
 
@@ -45,11 +46,13 @@ final class ClientSocket extends Socket {
             Socket accepted,
             Optional<SSLContext> tls,
             LookupDetector.Listener lookups,
-            Consumer<ClientSocket> onClose) {
+            Consumer<ClientSocket> onClose,
+            Runnable onSubscribe) {
         this.accepted = accepted;
         this.tls = tls;
         this.lookups = lookups;
         this.onClose = onClose;
+        this.onSubscribe = onSubscribe;
     }
 
     /** The connection whose call this thread executes. */
@@ -60,7 +63,10 @@ final class ClientSocket extends Socket {
 
     /** From now on it counts as a {@link Subscriber}: RMI keeps using it for notifications. */
     void awaitsNotifications() {
-        subscribes = true;
+        if (!subscribes) {
+            subscribes = true;
+            onSubscribe.run();
+        }
     }
 
     Optional<Subscriber> subscriber() {

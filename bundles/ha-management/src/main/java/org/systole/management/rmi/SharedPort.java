@@ -35,6 +35,7 @@ final class SharedPort implements RMIServerSocketFactory, StrandedClients.Port {
     private final Optional<SSLContext> tls;
     private final LookupDetector.Listener lookups;
     private final Set<ClientSocket> open = ConcurrentHashMap.newKeySet();
+    private volatile Runnable changed = () -> {};
     private volatile Optional<ServerSocket> listening = Optional.empty();
 
     SharedPort(InetAddress address, Optional<SSLContext> tls, LookupDetector.Listener lookups) {
@@ -64,13 +65,25 @@ final class SharedPort implements RMIServerSocketFactory, StrandedClients.Port {
                     accepted = super.accept();
                 }
                 warned &= open.size() > MAX_CONNECTIONS / 2;
-                ClientSocket socket = new ClientSocket(accepted, tls, lookups, open::remove);
+                ClientSocket socket =
+                        new ClientSocket(accepted, tls, lookups, SharedPort.this::closed, () -> changed.run());
                 open.add(socket);
                 return socket;
             }
         };
         listening = Optional.of(server);
         return server;
+    }
+
+    private void closed(ClientSocket socket) {
+        if (open.remove(socket) && socket.subscriber().isPresent()) {
+            changed.run();
+        }
+    }
+
+    @Override
+    public void onChange(Runnable listener) {
+        changed = listener;
     }
 
     @Override

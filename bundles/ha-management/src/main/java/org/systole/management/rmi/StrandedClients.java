@@ -28,6 +28,7 @@ public final class StrandedClients implements ClusterWatch.Listener {
 
     private final Instruments instruments;
     private final Port port;
+    private final Runnable lookSoon;
     private final LongSupplier nanoTime;
 
     /** Outlasts a node's report, which ends when the node is fenced: before its address moves. */
@@ -42,6 +43,9 @@ public final class StrandedClients implements ClusterWatch.Listener {
         /** Without those that come from this machine. */
         List<Subscriber> subscribers();
 
+        /** Sets who is told when {@link #subscribers} may have changed; it must not block. */
+        void onChange(Runnable listener);
+
         /**
          * Makes the client reset a connection that it has with another node. Empty if the address is not here. The
          * future fails if the client does not answer.
@@ -55,18 +59,25 @@ public final class StrandedClients implements ClusterWatch.Listener {
         boolean isDue(long now) {
             return answer.state() == Future.State.FAILED
                     && now - last >= Math.min((last - first) / 4, LONGEST_PAUSE.toNanos())
-                    && now - first < GIVE_UP_AFTER.toNanos();
+                    && isOpen(now);
+        }
+
+        boolean isOpen(long now) {
+            return answer.state() != Future.State.SUCCESS && now - first < GIVE_UP_AFTER.toNanos();
         }
     }
 
-    public StrandedClients(Instruments instruments, Port port) {
-        this(instruments, port, System::nanoTime);
+    /** @param lookSoon has {@link #seen} called although the cluster has not changed */
+    public StrandedClients(Instruments instruments, Port port, Runnable lookSoon) {
+        this(instruments, port, lookSoon, System::nanoTime);
     }
 
-    StrandedClients(Instruments instruments, Port port, LongSupplier nanoTime) {
+    StrandedClients(Instruments instruments, Port port, Runnable lookSoon, LongSupplier nanoTime) {
+        this.lookSoon = lookSoon;
         this.nanoTime = nanoTime;
         this.instruments = instruments;
         this.port = port;
+        port.onChange(lookSoon);
     }
 
     @Override
@@ -81,6 +92,9 @@ public final class StrandedClients implements ClusterWatch.Listener {
             if (resets.get(subscriber).isDue(time)) {
                 reset(subscriber, resets.remove(subscriber).first());
             }
+        }
+        if (resets.values().stream().anyMatch(reset -> reset.isOpen(time))) {
+            lookSoon.run();
         }
     }
 

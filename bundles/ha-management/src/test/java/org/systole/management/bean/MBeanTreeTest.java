@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -70,10 +69,10 @@ class MBeanTreeTest {
         return server.queryNames(name("*"), null).size();
     }
 
-    /** What a look at the changed cluster does to the tree, without waiting for the watch's clock. */
+    /** What a look at the changed cluster does to the tree, without waiting for the watch's pause. */
     private void show(ClusterView view) {
         console.show(view);
-        tree.seen(view, List.of());
+        watch.view();
     }
 
     @Test
@@ -275,6 +274,19 @@ class MBeanTreeTest {
     }
 
     @Test
+    void aRequestHasOneViewUntilItsOperationChangesSomething() throws Exception {
+        String node2 = "type=Node,node=\"node2\"";
+        List<Object> states = watch.serve(() -> {
+            console.showNode2("standby");
+            Object before = get(node2, "State");
+            call(node2, "standby");
+            return List.of(before, get(node2, "State"));
+        });
+
+        assertThat(states).containsExactly("online", "standby");
+    }
+
+    @Test
     void aResourceThatBecomesAGroupChangesItsName() throws Exception {
         show(FakeConsole.view(NODES, List.of(FakeConsole.resource("server0", "primitive", "Stopped"))));
 
@@ -301,7 +313,7 @@ class MBeanTreeTest {
     void everythingThatHappensIsANotificationOfTheEventsBean() throws Exception {
         List<Notification> heard = Collections.synchronizedList(new ArrayList<>());
         server.addNotificationListener(name("type=Events"), (notification, h) -> heard.add(notification), null, null);
-        watch.start(Duration.ofMillis(10));
+        watch.start();
         console.showNode2("OFFLINE");
 
         await().until(() -> heard.size() == 1);
@@ -318,7 +330,7 @@ class MBeanTreeTest {
     void aChangeOfHealthIsANotificationOfTheClusterAndAnEvent() throws Exception {
         List<Notification> heard = Collections.synchronizedList(new ArrayList<>());
         server.addNotificationListener(name("type=Cluster"), (notification, h) -> heard.add(notification), null, null);
-        watch.start(Duration.ofMillis(10));
+        watch.start();
         console.show(FakeConsole.view(NODES, RESOURCES, List.of(), false, "0.1.0"));
         await().until(() -> heard.size() == 1);
         console.show(FakeConsole.view(NODES, RESOURCES));
@@ -339,10 +351,8 @@ class MBeanTreeTest {
     @Test
     void theVerdictIsCriticalWithoutQuorum() throws Exception {
         console.show(FakeConsole.view(NODES, RESOURCES, List.of(), false, "0.1.0"));
-        watch.start(Duration.ofMillis(10));
 
-        await().untilAsserted(
-                        () -> assertThat(get("type=Cluster", "HealthStatus")).isEqualTo("CRITICAL"));
+        assertThat(get("type=Cluster", "HealthStatus")).isEqualTo("CRITICAL");
         assertThat(get("type=Cluster", "Problems")).isEqualTo(new String[] {"no quorum"});
         assertThat(get("type=Cluster", "HealthCode")).isEqualTo(2);
         assertThat(get("type=Cluster", "ProblemCount")).isEqualTo(1);

@@ -7,8 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.Console;
@@ -28,7 +29,7 @@ class ClusterWatchTest {
         List<Event> heard = Collections.synchronizedList(new ArrayList<>());
         try (ClusterWatch watch = new ClusterWatch(console)) {
             watch.listen((view, news) -> heard.addAll(news));
-            watch.start(Duration.ofMillis(10));
+            watch.start();
             console.showNode2("OFFLINE");
 
             await().until(() -> heard.size() == 1);
@@ -40,102 +41,67 @@ class ClusterWatchTest {
     }
 
     @Test
-    void aBadLookKeepsTheLastViewAndTheNextOneCounts() {
-        AtomicBoolean broken = new AtomicBoolean();
-        Console shaky = new Console() {
-            @Override
-            public ClusterView view() {
-                if (broken.get()) {
-                    throw new IllegalStateException("not now");
-                }
-                return console.view();
-            }
-
-            @Override
-            public Reply run(Call call) {
-                return console.run(call);
-            }
-        };
-        try (ClusterWatch watch = new ClusterWatch(shaky)) {
-            ClusterView first = watch.view();
-            broken.set(true);
-            watch.look();
-            assertThat(watch.view()).isSameAs(first);
-
-            broken.set(false);
+    void aReaderGetsTheCurrentViewAndEventsWithoutASignal() {
+        try (ClusterWatch watch = new ClusterWatch(console)) {
             console.showNode2("OFFLINE");
-            watch.look();
             assertThat(watch.events().last()).isEqualTo(FIRST);
-        }
-    }
 
-    @Test
-    void aViewThatIsNotRefreshedReportsItsAgeAsAProblem() {
-        AtomicLong nanos = new AtomicLong();
-        try (ClusterWatch watch = new ClusterWatch(console, nanos::get)) {
-            nanos.set(Duration.ofSeconds(9).toNanos());
-            assertThat(watch.view().problems()).isEmpty();
-
-            nanos.set(Duration.ofSeconds(11).toNanos());
-            assertThat(watch.view().problems()).singleElement().asString().contains("for 11 s");
+            console.showNode2("standby");
             assertThat(watch.view().nodes()).isEqualTo(console.view().nodes());
-
-            watch.look();
-            assertThat(watch.view().problems()).isEmpty();
-            assertThat(watch.events().since(0)).isEmpty();
         }
     }
 
     @Test
-    void aViewThatCannotBeReadChangesTheHealthOnce() {
-        AtomicLong nanos = new AtomicLong();
-        AtomicBoolean broken = new AtomicBoolean();
-        Console failing = new Console() {
-            @Override
-            public ClusterView view() {
-                if (broken.get()) {
-                    throw new IllegalStateException("broken");
-                }
-                return console.view();
-            }
+    void aReadThatHangsGivesTheLastViewWithAProblem() {
+        CompletableFuture<Void> release = new CompletableFuture<>();
+        try (ClusterWatch watch = new ClusterWatch(console, Duration.ofMillis(50))) {
+            console.duringRead(release::join);
+            assertThat(watch.view().problems()).singleElement().asString().contains("may be out of date");
+            assertThat(watch.view().nodes()).hasSize(2);
 
-            @Override
-            public Reply run(Call call) {
-                return console.run(call);
-            }
-        };
-        try (ClusterWatch watch = new ClusterWatch(failing, nanos::get)) {
-            broken.set(true);
-            nanos.set(Duration.ofSeconds(11).toNanos());
-            watch.look();
-            watch.look();
-            broken.set(false);
-            watch.look();
+            release.complete(null);
+            await().until(() -> watch.view().problems().isEmpty());
+        }
+    }
 
-            assertThat(watch.events().since(0))
+    @Test
+    void aViewThatCannotBeReadChangesTheHealthOnceAndIsTriedAgain() {
+        List<Event> heard = Collections.synchronizedList(new ArrayList<>());
+        try (ClusterWatch watch = new ClusterWatch(console)) {
+            watch.listen((view, news) -> heard.addAll(news));
+            console.duringRead(() -> {
+                throw new IllegalStateException("broken");
+            });
+            assertThat(watch.view().problems()).hasSize(1);
+            assertThat(watch.view().problems()).hasSize(1);
+            console.duringRead(() -> {});
+
+            await().untilAsserted(() -> assertThat(List.copyOf(heard))
                     .filteredOn(event -> event.type().endsWith("health.changed"))
                     .map(event -> event.message().replaceFirst("[:.].*", ""))
-                    .containsExactly("The health changed from OK to WARN", "The health changed from WARN to OK");
+                    .containsExactly("The health changed from OK to WARN", "The health changed from WARN to OK"));
         }
     }
 
     @Test
     void updatesContinueAfterAListenerCouldNotStartAThread() {
         AtomicBoolean failed = new AtomicBoolean();
+        AtomicReference<ClusterView> seen = new AtomicReference<>();
         try (ClusterWatch watch = new ClusterWatch(console)) {
             watch.listen((view, news) -> {
+                seen.set(view);
                 if (!failed.getAndSet(true)) {
                     throw new OutOfMemoryError("unable to create native thread");
                 }
             });
-            watch.start(Duration.ofMillis(10));
+            watch.start();
             // Awaitility would rethrow the error, which the executor reports as uncaught.
             await().dontCatchUncaughtExceptions().untilTrue(failed);
 
             console.showNode2("OFFLINE");
 
             await().dontCatchUncaughtExceptions()
-                    .until(() -> watch.view().nodes().equals(lost().nodes()));
+                    .until(() -> seen.get().nodes().equals(lost().nodes()));
         }
     }
 

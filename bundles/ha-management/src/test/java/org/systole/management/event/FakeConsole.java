@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.systole.core.console.ClusterView;
 import org.systole.core.console.ClusterView.FencingView;
 import org.systole.core.console.ClusterView.NodeView;
@@ -22,6 +23,8 @@ public final class FakeConsole implements Console {
 
     private final List<Call> calls = Collections.synchronizedList(new ArrayList<>());
     private volatile ClusterView view = view(List.of(node("node1", "online"), node("node2", "online")), List.of());
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private volatile Runnable duringRead = () -> {};
     private volatile Reply next = new Reply(0, "done\n", "");
 
     public static NodeView node(String name, String state) {
@@ -98,6 +101,7 @@ public final class FakeConsole implements Console {
     /** The journal stays as it is. */
     public FakeConsole show(ClusterView other) {
         view = with(other, view.events(), other.health());
+        listeners.forEach(Runnable::run);
         return this;
     }
 
@@ -107,6 +111,7 @@ public final class FakeConsole implements Console {
         ClusterView next = view(List.of(node("node1", "online"), node("node2", state)), List.of());
         EventJournal.Event event = new EventJournal.Event(1, type, "node2", "", "node2 is " + state + ".");
         view = with(next, view.events().with(List.of(event)), next.health());
+        listeners.forEach(Runnable::run);
     }
 
     static ClusterView with(ClusterView view, EventJournal events, ClusterHealth health) {
@@ -140,8 +145,19 @@ public final class FakeConsole implements Console {
         return List.copyOf(calls);
     }
 
+    public void duringRead(Runnable action) {
+        duringRead = action;
+    }
+
+    @Override
+    public AutoCloseable onChange(Runnable listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
     @Override
     public ClusterView view() {
+        duringRead.run();
         return view;
     }
 

@@ -3,7 +3,6 @@ package org.systole.management.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,7 +17,7 @@ class ClusterListenersTest {
     private static final String ONLINE = "[org.systole.node.online node2]";
 
     private final FakeConsole console = new FakeConsole();
-    private final ClusterListeners listeners = new ClusterListeners(console, Duration.ofMillis(5));
+    private final ClusterListeners listeners = new ClusterListeners(console);
     private final List<ClusterListener> added = new ArrayList<>();
 
     /** Returns the changes of each call. The first call has happened. */

@@ -22,6 +22,8 @@ class StrandedClientsTest {
     private boolean hasAddress;
     private int updates;
     private long nanos;
+    private boolean wantsLook;
+    private Runnable onSubscribers;
     private Future<?> answer = CompletableFuture.completedFuture(null);
 
     private final StrandedClients.Port port = new StrandedClients.Port() {
@@ -31,12 +33,17 @@ class StrandedClientsTest {
         }
 
         @Override
+        public void onChange(Runnable listener) {
+            onSubscribers = listener;
+        }
+
+        @Override
         public Optional<Future<?>> reset(Subscriber subscriber) {
             return hasAddress && reset.add(subscriber) ? Optional.of(answer) : Optional.empty();
         }
     };
 
-    private final StrandedClients clients = new StrandedClients(instruments, port, () -> nanos);
+    private final StrandedClients clients = new StrandedClients(instruments, port, () -> wantsLook = true, () -> nanos);
 
     private void commit() {
         updates++;
@@ -44,6 +51,7 @@ class StrandedClientsTest {
     }
 
     private void look() {
+        wantsLook = false;
         clients.seen(FakeConsole.view(List.of(), List.of(), List.of(), true, "0.1." + updates), List.of());
     }
 
@@ -67,7 +75,9 @@ class StrandedClientsTest {
         reset.clear();
         for (long second = 0; second < time.toSeconds(); second++) {
             nanos += Duration.ofSeconds(1).toNanos();
-            look();
+            if (wantsLook) {
+                look();
+            }
         }
         return reset.size();
     }
@@ -95,6 +105,17 @@ class StrandedClientsTest {
         assertThat(resetsIn(Duration.ofMinutes(135))).isBetween(135, 170);
         commit();
         assertThat(resetsIn(Duration.ofMinutes(5))).isZero();
+        assertThat(wantsLook).isFalse();
+    }
+
+    @Test
+    void aNewSubscriberIsPublishedWithoutAChangeOfTheCluster() {
+        commit();
+        own = Subscriber.parse(CONNECTION);
+        onSubscribers.run();
+        resetsIn(Duration.ofSeconds(1));
+
+        assertThat(instruments.jmxSubscribers()).containsEntry("node1", CONNECTION);
     }
 
     @Test

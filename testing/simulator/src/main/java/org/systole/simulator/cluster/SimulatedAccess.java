@@ -68,7 +68,7 @@ public final class SimulatedAccess implements ClusterAccess {
         VirtualTimer timer = new VirtualTimer(cluster, process);
         this.cluster = cluster;
         this.process = process;
-        this.snapshots = new SnapshotCache(this::reportedProblems, this::reportedWaits, timer::nanoTime);
+        this.snapshots = new SnapshotCache(this::reportedProblems, this::reportedWaits);
 
         this.services = new NodeServices(self, timer);
         this.own = new OwnChanges(OwnChanges.PATIENCE, timer);

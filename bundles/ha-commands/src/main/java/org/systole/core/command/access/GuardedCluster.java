@@ -107,8 +107,8 @@ public final class GuardedCluster implements ClusterAccess {
     }
 
     @Override
-    public Snapshot polledSnapshot() {
-        return snapshot();
+    public AutoCloseable onChange(Runnable listener) {
+        return cluster.onChange(listener);
     }
 
     /** Why the cluster would not do this for the caller. */

@@ -112,7 +112,7 @@ public final class NodeCommands implements Console {
 
     @Override
     public ClusterView view() {
-        ClusterAccess.Snapshot snapshot = cluster.polledSnapshot();
+        ClusterAccess.Snapshot snapshot = cluster.snapshot();
         long now = clock.millis();
         Seen last = seen;
         if (last == null || !last.shows(snapshot, now)) {
@@ -120,6 +120,11 @@ public final class NodeCommands implements Console {
             seen = last;
         }
         return last.view().at(now);
+    }
+
+    @Override
+    public AutoCloseable onChange(Runnable listener) {
+        return cluster.onChange(listener);
     }
 
     @Override

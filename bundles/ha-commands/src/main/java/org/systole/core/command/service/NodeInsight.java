@@ -65,6 +65,11 @@ public final class NodeInsight implements Insight {
     }
 
     @Override
+    public AutoCloseable onChange(Runnable listener) {
+        return cluster.onChange(listener);
+    }
+
+    @Override
     public SortedMap<String, Cause> causes() {
         return now().insights().causes();
     }

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +38,7 @@ import org.systole.core.state.secret.SecretReferences;
 import org.systole.support.AtomicFile;
 import org.systole.support.AtomicFile.Durability;
 import org.systole.support.DaemonThreads;
+import org.systole.support.DeferredTask;
 import org.systole.support.PeriodicExecutor;
 
 /**
@@ -49,6 +50,9 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AlertRounds.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
+    /** The shortest time between two rounds. */
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
     private final AlertWorker worker;
     private final Path file;
     private final Supplier<NodeSnapshot> now;
@@ -57,11 +61,13 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
     private final AlertForwarding forwarding;
     private final ScheduledThreadPoolExecutor thread =
             new PeriodicExecutor(DaemonThreads.factory("systole-alerts"), new ThreadPoolExecutor.DiscardPolicy());
+    private final DeferredTask round = new DeferredTask(thread, this::round);
 
     /** The term in which this node has heard the others, and sends. */
     private volatile long sending = -1;
 
     // All of the thread alone.
+    private final StandstillNews news;
     private final Map<Incarnation, String> passedOn = new HashMap<>();
     private final Set<NodeId> underWay = new TreeSet<>();
     private long asked = -1;
@@ -83,6 +89,8 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
         this.leadership = leadership;
         this.dispatch = dispatch;
         this.forwarding = new AlertForwarding(worker, new ClusterPeers(now, dispatch));
+        this.news = new StandstillNews(worker::announce);
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
     /** Sends test messages, and answers the deliveries and tests of other nodes. */
@@ -100,24 +108,33 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
             trouble(e);
         }
         worker.forwardTo(forwarding);
-        worker.join(() -> leads(sending), () -> thread.execute(this::passOn));
-        StandstillNews news = new StandstillNews(worker::announce);
-        thread.scheduleWithFixedDelay(
-                () -> {
-                    news.look(now.get());
-                    ClusterState state = now.get().state();
-                    worker.check(
-                            SecretReferences.withAlertSecrets(state),
-                            RuleZone.of(ClusterZone.of(state).orElse(ZoneOffset.UTC)));
-                    if (hasAlerts(state)) {
-                        takeOver();
-                        passOn();
-                        keep();
-                    }
-                },
-                1,
-                1,
-                TimeUnit.SECONDS);
+        worker.join(() -> leads(sending), () -> {
+            thread.execute(this::passOn);
+            changed();
+        });
+        worker.notifiers().onChange(this::changed);
+    }
+
+    /** The status, the marks or the notifiers may have changed. Never waits. */
+    public void changed() {
+        round.runWithin(INTERVAL);
+    }
+
+    private void round() {
+        NodeSnapshot snapshot = now.get();
+        ClusterState state = snapshot.state();
+        news.look(snapshot);
+        Optional<Duration> nextCheck = worker.check(
+                SecretReferences.withAlertSecrets(state), RuleZone.of(ClusterZone.of(state).orElse(ZoneOffset.UTC)));
+        nextCheck.ifPresent(delay -> round.runWithin(delay.compareTo(INTERVAL) > 0 ? delay : INTERVAL));
+        if (hasAlerts(state)) {
+            takeOver();
+            passOn();
+            keep();
+        }
+        if (news.isCounting()) {
+            round.runWithin(INTERVAL);
+        }
     }
 
     private boolean leads(long term) {
@@ -125,7 +142,7 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
         return present.self() && present.term() == term;
     }
 
-    private static boolean hasAlerts(ClusterState state) {
+    static boolean hasAlerts(ClusterState state) {
         return !state.configuration().childOrEmpty("alerts").children().isEmpty();
     }
 
@@ -241,6 +258,7 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
                     } else {
                         log.debug("{} did not report which alerts were sent: {}", node, failure.toString());
                     }
+                    changed();
                     return failure == null;
                 });
     }
@@ -248,6 +266,7 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
     /** Takes another node's marks, and answers with this one's. */
     public byte[] answer(byte[] marks) {
         worker.takeMarks(new String(marks, StandardCharsets.UTF_8));
+        changed();
         return worker.marks().getBytes(StandardCharsets.UTF_8);
     }
 

@@ -20,6 +20,7 @@ import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.secret.SecretReferences;
+import org.systole.support.DeferredTask;
 
 /**
  * Raises an alert when a problem has lasted for ten seconds, and another when it has been gone for as long. Every node
@@ -27,11 +28,14 @@ import org.systole.core.state.secret.SecretReferences;
  */
 public final class ProblemAlerts implements NodeServices.Service {
     private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Duration GATHER = Duration.ofSeconds(1);
     private static final int CHECKS = 3;
 
     private final Supplier<NodeSnapshot> now;
     private final Supplier<ClusterHealth> health;
     private final BiConsumer<ClusterEvent, Element> announce;
+    private final DeferredTask task = new DeferredTask("systole-problem-alerts", this::checkUntilSettled);
+    private volatile long notBefore = System.nanoTime();
     private final Map<String, Problem> raised = new TreeMap<>();
 
     /** For how many checks in a row each problem has differed from {@link #raised}. */
@@ -46,19 +50,33 @@ public final class ProblemAlerts implements NodeServices.Service {
 
     @Override
     public void register(NodeServices services) {
-        services.repeat("systole-problem-alerts", INTERVAL, this::check);
+        services.onClose(task::close);
     }
 
-    void check() {
+    /** The status may have changed. Never waits. */
+    public void changed() {
+        if (isActive(now.get())) {
+            task.runWithin(Duration.ofNanos(Math.max(GATHER.toNanos(), notBefore - System.nanoTime())));
+        }
+    }
+
+    /** Quorum has its own events. */
+    private static boolean isActive(NodeSnapshot snapshot) {
+        return snapshot.quorate() && AlertRounds.hasAlerts(snapshot.state());
+    }
+
+    private void checkUntilSettled() {
+        notBefore = System.nanoTime() + INTERVAL.toNanos();
+        if (check()) {
+            task.runWithin(INTERVAL);
+        }
+    }
+
+    /** Returns whether another check is needed even if nothing changes. */
+    boolean check() {
         NodeSnapshot snapshot = now.get();
-        // Quorum has its own events.
-        if (!snapshot.quorate()
-                || snapshot.state()
-                        .configuration()
-                        .childOrEmpty("alerts")
-                        .children()
-                        .isEmpty()) {
-            return;
+        if (!isActive(snapshot)) {
+            return false;
         }
         Map<String, Problem> current = new LinkedHashMap<>();
         health.get().problems().forEach(problem -> current.putIfAbsent(problem.id(), problem));
@@ -77,6 +95,7 @@ public final class ProblemAlerts implements NodeServices.Service {
                 }
             }
         }
+        return !changing.isEmpty();
     }
 
     private void send(NodeSnapshot snapshot, Kind kind, String prefix, Problem problem) {

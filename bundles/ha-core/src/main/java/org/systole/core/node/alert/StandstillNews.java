@@ -32,7 +32,12 @@ final class StandstillNews {
         this.announce = announce;
     }
 
-    /** Looks once; call it regularly, always on one thread. */
+    /** Whether something has yet to last long enough to be told. */
+    boolean isCounting() {
+        return (without > 0 && !toldLoss) || blocked.values().stream().anyMatch(looks -> looks < LASTING);
+    }
+
+    /** Call it after a change and while it {@link #isCounting}, at most once a second, and always on one thread. */
     void look(NodeSnapshot now) {
         quorum(now);
         if (now.leadership().self()) {

@@ -11,6 +11,7 @@ import org.systole.core.model.ProblemCode;
 import org.systole.core.node.service.NodeServices;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.status.StatusModel;
+import org.systole.support.DeferredTask;
 
 /**
  * On the coordinator, finds the services that would not be recovered, for all nodes to show. That costs a plan for
@@ -18,6 +19,7 @@ import org.systole.core.status.StatusModel;
  */
 public final class ForecastMonitor implements NodeServices.Service {
     private static final Logger LOG = LoggerFactory.getLogger(ForecastMonitor.class);
+    private static final Duration QUIET = Duration.ofSeconds(1);
     private static final int PAUSE_FACTOR = 9;
 
     /** A cluster that keeps changing gets a forecast after this many checks. */
@@ -26,7 +28,12 @@ public final class ForecastMonitor implements NodeServices.Service {
     private final Supplier<NodeSnapshot> now;
     private final Supplier<StatusModel> status;
     private final LongSupplier nanoTime;
+    private final DeferredTask task = new DeferredTask("systole-forecast", this::check);
     private volatile List<Problem> problems = List.of();
+
+    /** A former coordinator needs one more check, which discards its forecast. */
+    private volatile boolean leads;
+
     private List<Object> previous = List.of();
     private List<Object> evaluated = List.of();
     private int postponed;
@@ -41,7 +48,7 @@ public final class ForecastMonitor implements NodeServices.Service {
 
     @Override
     public void register(NodeServices services) {
-        services.repeat("systole-forecast", Duration.ofSeconds(1), this::check);
+        services.onClose(task::close);
         services.reportProblems(this::problems);
     }
 
@@ -49,13 +56,23 @@ public final class ForecastMonitor implements NodeServices.Service {
         return now.get().leadership().self() ? problems : List.of();
     }
 
-    void check() {
+    /** The status may have changed. Never waits. */
+    public void changed() {
+        if (leads || now.get().leadership().self()) {
+            leads = true;
+            task.runWithin(QUIET);
+        }
+    }
+
+    private void check() {
+        leads = false;
         NodeSnapshot snapshot = now.get();
         if (!snapshot.leadership().self() || !snapshot.quorate()) {
             problems = List.of();
             evaluated = List.of();
             return;
         }
+        leads = true;
         List<Object> inputs = List.of(snapshot.state().version(), snapshot.view(), snapshot.expiring());
         boolean unchanged = inputs.equals(previous);
         previous = inputs;
@@ -68,6 +85,9 @@ public final class ForecastMonitor implements NodeServices.Service {
             problems = forecast();
             long ended = nanoTime.getAsLong();
             notBefore = ended + PAUSE_FACTOR * (ended - started);
+        }
+        if (!inputs.equals(evaluated)) {
+            task.runWithin(QUIET);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +62,7 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
     private final BiFunction<NodeId, byte[], CompletableFuture<byte[]>> ask;
     private final Consumer<Event> controller;
     private final ScheduledExecutorService timer = new PeriodicExecutor(EssentialThread.factory("systole-status"));
+    private final List<Runnable> afterRound = new CopyOnWriteArrayList<>();
     private final RecentReports reports;
     private final ReplicationLag lag = new ReplicationLag();
     private final LongSupplier nanoTime;
@@ -115,7 +117,7 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
     @SuppressWarnings("FutureReturnValueIgnored") // it ends with the executor
     private void guardedRound() {
         try {
-            timer.schedule(this::checkContact, CONFIRM_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+            timer.schedule(this::endRound, CONFIRM_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
             // Retries by hundreds of workers would overload a leader that is already late.
             if (!now.get().state().isWorker(now.get().self()) && lacksReports(now.get())) {
                 for (long retry = 1; retry < INTERVAL.dividedBy(RETRY_AFTER); retry++) {
@@ -126,8 +128,26 @@ public final class StatusExchange implements NodeServices.Service, AutoCloseable
         } catch (RejectedExecutionException e) {
             log.debug("The status exchange is closed.");
         } catch (RuntimeException e) {
-            log.error("SY-1306 Cannot exchange the status with the other nodes; retrying.", e);
+            logFailure(e);
         }
+    }
+
+    /** Adds a task that does not block. It needs no wake-up of its own, and sees the answer of the round. */
+    public void afterEachRound(Runnable task) {
+        afterRound.add(task);
+    }
+
+    private void endRound() {
+        checkContact();
+        try {
+            afterRound.forEach(Runnable::run);
+        } catch (RuntimeException e) {
+            logFailure(e);
+        }
+    }
+
+    private static void logFailure(RuntimeException e) {
+        log.error("SY-1306 Cannot exchange the status with the other nodes; retrying.", e);
     }
 
     void round() {

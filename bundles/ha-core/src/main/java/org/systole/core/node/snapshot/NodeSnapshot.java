@@ -129,6 +129,10 @@ public record NodeSnapshot(
 
     /** Whether both show the same; the cheap way, as states and plans are immutable. */
     boolean shows(NodeSnapshot other) {
+        return showsApartFromTime(other) && (time == other.time || expiring() == other.expiring());
+    }
+
+    boolean showsApartFromTime(NodeSnapshot other) {
         return state == other.state
                 && displayed == other.displayed
                 && plan.orElse(null) == other.plan.orElse(null)
@@ -137,8 +141,7 @@ public record NodeSnapshot(
                 && view.equals(other.view)
                 && leadership.equals(other.leadership)
                 && keepsResources == other.keepsResources
-                && problems.equals(other.problems)
-                && (time == other.time || expiring() == other.expiring());
+                && problems.equals(other.problems);
     }
 
     /**

@@ -1,9 +1,7 @@
 package org.systole.core.node.snapshot;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.model.Problem;
 import org.systole.core.model.Wait;
@@ -12,30 +10,23 @@ import org.systole.core.state.codec.RenderedCib;
 
 /** Keeps the newest snapshot for commands, because many readers ask for it while nothing changes. Thread-safe. */
 public final class SnapshotCache {
-    static final Duration PROBLEMS_MAX_AGE = Duration.ofSeconds(2);
-
     private final RenderedCib rendered = new RenderedCib();
     private final PluginViews plugins = new PluginViews();
     private final Function<NodeSnapshot, List<Problem>> localProblems;
     private final Function<NodeSnapshot, List<Wait>> coordinatorWaits;
-    private final LongSupplier nanoTime;
     private volatile Cached cached;
 
-    private record Cached(NodeSnapshot source, List<Problem> problems, Snapshot snapshot, long collectedAt) {}
+    private record Cached(NodeSnapshot source, List<Problem> problems, Snapshot snapshot) {}
 
     /** @param localProblems collects the problems that the controller does not know of */
     public SnapshotCache(
-            Function<NodeSnapshot, List<Problem>> localProblems,
-            Function<NodeSnapshot, List<Wait>> coordinatorWaits,
-            LongSupplier nanoTime) {
+            Function<NodeSnapshot, List<Problem>> localProblems, Function<NodeSnapshot, List<Wait>> coordinatorWaits) {
         this.coordinatorWaits = coordinatorWaits;
         this.localProblems = localProblems;
-        this.nanoTime = nanoTime;
     }
 
     /** Returns the snapshot with the problems of this moment. */
     public Snapshot current(NodeSnapshot source) {
-        long begun = nanoTime.getAsLong();
         List<Problem> problems = localProblems.apply(source);
         List<Wait> waits = coordinatorWaits.apply(source);
         Cached last = cached;
@@ -44,15 +35,8 @@ public final class SnapshotCache {
                 && last.problems().equals(problems)
                 && last.snapshot().waits().equals(waits);
         Snapshot snapshot = same ? last.snapshot() : render(source, problems, waits);
-        cached = new Cached(source, problems, snapshot, begun);
+        cached = new Cached(source, problems, snapshot);
         return snapshot;
-    }
-
-    /** The same, but while the source is unchanged, the problems can be as old as {@link #PROBLEMS_MAX_AGE}. */
-    public Snapshot polled(NodeSnapshot source) {
-        Cached last = cached;
-        boolean recent = last != null && nanoTime.getAsLong() - last.collectedAt() < PROBLEMS_MAX_AGE.toNanos();
-        return recent && last.source().shows(source) ? last.snapshot() : current(source);
     }
 
     private Snapshot render(NodeSnapshot source, List<Problem> problems, List<Wait> waits) {

@@ -253,10 +253,23 @@ final class TargetCheckSchedule {
         return checks.values().stream()
                 .filter(check ->
                         check.subject.permitted() && (check.cause != Cause.TIME || check.due.compareTo(now) <= 0))
-                .filter(canRun)
-                .min(Comparator.<Check, Cause>comparing(check -> check.cause)
+                .sorted(Comparator.<Check, Cause>comparing(check -> check.cause)
                         .thenComparing(check -> !check.isReference())
-                        .thenComparing(check -> check.due));
+                        .thenComparing(check -> check.due))
+                .filter(canRun)
+                .findFirst();
+    }
+
+    /** The first time after this one at which a check is due, or the {@link #report} changes by itself. */
+    Optional<Duration> nextDeadline(Duration now) {
+        Duration tooOld = Duration.ofMinutes(maxAgeMinutes).plusMillis(1);
+        return checks.values().stream()
+                .flatMap(check -> Stream.of(
+                        check.due,
+                        check.reportedFrom,
+                        check.verified.map(time -> time.plus(tooOld)).orElse(now)))
+                .filter(deadline -> deadline.compareTo(now) > 0)
+                .min(Comparator.naturalOrder());
     }
 
     /** Takes the result of a check that {@link #next} has returned since the last {@link #update}. */

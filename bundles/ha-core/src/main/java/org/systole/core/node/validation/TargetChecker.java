@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent;
@@ -18,6 +20,7 @@ import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
 import org.systole.core.executor.OperationRunner;
 import org.systole.core.model.Incarnation;
 import org.systole.core.node.operation.AgentAttributes;
@@ -34,6 +37,7 @@ import org.systole.core.state.NodeRecord;
 import org.systole.core.state.operation.Known;
 import org.systole.core.state.report.AllowedNodes;
 import org.systole.core.state.report.LostCarriers;
+import org.systole.core.state.report.TargetCheckRequest;
 import org.systole.core.state.report.TargetChecks;
 import org.systole.core.state.report.TargetReport;
 import org.systole.support.SkippedValidation;
@@ -48,6 +52,12 @@ public final class TargetChecker implements NodeServices.Service {
 
     private static final Logger LOG = LoggerFactory.getLogger(TargetChecker.class);
     private static final Duration TICK = Duration.ofSeconds(1);
+
+    /** A tick after an entry passes over all resources, so it waits this long for each, within limits. */
+    private static final long DELAY_MILLIS_PER_RESOURCE = 10;
+
+    private static final long MAX_DELAY_MILLIS = 5000;
+
     private static final Duration MIN_PAUSE = Duration.ofMillis(250);
     /** In OCF 1.1, {@code validate-all} checks the local host only at this level. */
     private static final int HOST_CHECK_LEVEL = 10;
@@ -63,6 +73,7 @@ public final class TargetChecker implements NodeServices.Service {
     /** The coordinator writes the reports that arrive within this time as one entry. */
     private static final long GATHER_MILLIS = 200;
 
+    private final NodeId self;
     private final Supplier<NodeSnapshot> now;
     private final LocalCheck local;
     private final AgentAttributes.Cluster cluster;
@@ -71,6 +82,12 @@ public final class TargetChecker implements NodeServices.Service {
     private final Duration limit;
     private final TargetCheckSchedule schedule;
     private volatile Optional<Running> running = Optional.empty();
+    private volatile ClusterState newest = ClusterState.empty();
+    private volatile Duration delayAfterEntry = TICK;
+    private volatile boolean closed;
+
+    /** In nanoseconds of {@link #time}. A tick requests the next one anew, so only the earliest request counts. */
+    private final AtomicLong nextTick = new AtomicLong(Long.MAX_VALUE);
 
     // These are guarded by this object.
     private List<Object> followed = List.of();
@@ -78,7 +95,6 @@ public final class TargetChecker implements NodeServices.Service {
     private Duration publishedAt = REPORT_PAUSE.negated();
     private TargetReport submitted;
     private int burstLeft = BURST;
-    private boolean closed;
     private CompletableFuture<?> publishing = CompletableFuture.completedFuture(null);
 
     private record Running(ResourceId resource, CompletableFuture<?> call) {}
@@ -91,6 +107,7 @@ public final class TargetChecker implements NodeServices.Service {
             AgentAttributes.Cluster cluster,
             NodeTimer timer,
             Duration limit) {
+        this.self = self;
         this.now = now;
         this.local = local;
         this.cluster = cluster;
@@ -102,17 +119,49 @@ public final class TargetChecker implements NodeServices.Service {
 
     @Override
     public void register(NodeServices services) {
-        services.repeat("systole-failover-check", TICK, this::poll);
+        services.onState(this::applied);
         services.onClose(this::close);
         services.onStep(this::yieldToOperations);
     }
 
-    private void poll() {
-        tick().exceptionally(failure -> {
-            Thread thread = Thread.currentThread();
-            thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
-            return null;
-        });
+    /** Never waits. */
+    void applied(ClusterState state) {
+        boolean requested = !request(state).equals(request(newest));
+        newest = state;
+        tickWithin(requested ? MIN_PAUSE : delayAfterEntry);
+    }
+
+    private String request(ClusterState state) {
+        return state.node(self).attributes().getOrDefault(TargetCheckRequest.ATTRIBUTE, "");
+    }
+
+    private void tickWithin(Duration delay) {
+        long due = time().plus(delay).toNanos();
+        if (due < nextTick.getAndAccumulate(due, Math::min)) {
+            timer.after(delay, () -> {
+                if (nextTick.get() == due) {
+                    tickInBackground();
+                }
+            });
+        }
+    }
+
+    /** Whether a timer has asked for a {@link #tick} by now. */
+    boolean isDue() {
+        return nextTick.get() <= time().toNanos();
+    }
+
+    private void tickInBackground() {
+        var _ = CompletableFuture.completedFuture(null)
+                .thenComposeAsync(_ -> tick(), local.threads())
+                .exceptionally(failure -> {
+                    if (!closed) {
+                        tickWithin(TICK);
+                        Thread thread = Thread.currentThread();
+                        thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+                    }
+                    return null;
+                });
     }
 
     private synchronized void close() {
@@ -135,24 +184,38 @@ public final class TargetChecker implements NodeServices.Service {
 
     /** Runs all requested checks, or else at most one that is due. Completes when they have ended. */
     synchronized CompletableFuture<Void> tick() {
+        nextTick.set(Long.MAX_VALUE);
         NodeSnapshot snapshot = now.get();
         NodeRecord node = self(snapshot);
         Incarnation present = snapshot.view().members().get(snapshot.self());
-        boolean takesPart =
-                snapshot.quorate() && TargetChecks.takesPart(node) && present != null && node.isLiving(present);
-        if (closed || running.isPresent() || !takesPart) {
+        boolean joined = snapshot.quorate() && present != null && node.isLiving(present);
+        // No entry announces the return of quorum, or that the controller has caught up.
+        if (!closed && (!joined || !shows(snapshot, newest))) {
+            tickWithin(delayAfterEntry);
+        }
+        if (closed || running.isPresent() || !joined || !TargetChecks.takesPart(node)) {
             return CompletableFuture.completedFuture(null);
         }
+        Duration since = time();
         follow(snapshot);
         Optional<Check> next = schedule.next(
                 time(), check -> isFree(snapshot, check.primitive().id()));
         publish(snapshot, next.isPresent());
+        Duration time = time();
+        Stream.concat(schedule.nextDeadline(since).stream(), next.map(_ -> notBefore).stream())
+                .filter(deadline -> deadline.compareTo(since) > 0)
+                .forEach(deadline -> tickWithin(Collections.max(List.of(deadline.minus(time), MIN_PAUSE))));
         if (next.isEmpty()) {
             burstLeft = BURST;
         }
         return next.filter(check -> check.isRequested() || mayRunUnrequested(check, node))
                 .map(check -> run(check, snapshot))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the controller takes each state as it is
+    private static boolean shows(NodeSnapshot snapshot, ClusterState state) {
+        return snapshot.state() == state;
     }
 
     /** Another node waits for a reference check. The others leave the processors to a recovery. */
@@ -172,6 +235,10 @@ public final class TargetChecker implements NodeServices.Service {
         if (!inputs.equals(followed)) {
             followed = inputs;
             schedule.update(state, allowedNodes(snapshot), time());
+            long millis = DELAY_MILLIS_PER_RESOURCE * state.view().resources().stream()
+                    .flatMap(Resource::primitives)
+                    .count();
+            delayAfterEntry = Duration.ofMillis(Math.clamp(millis, TICK.toMillis(), MAX_DELAY_MILLIS));
         }
     }
 
@@ -204,7 +271,7 @@ public final class TargetChecker implements NodeServices.Service {
             fail(check, ResourceAgent.Status.GENERIC_ERROR, noResponse(check), true, before);
         }
         if (!more) {
-            timer.after(pause, this::poll);
+            tickWithin(Collections.min(List.of(pause, TICK)));
         }
         return more;
     }
@@ -298,8 +365,11 @@ public final class TargetChecker implements NodeServices.Service {
         boolean paused = time().minus(publishedAt).compareTo(REPORT_PAUSE) < 0;
         boolean answers = !report.answered().equals(submitted == null ? "" : submitted.answered());
         boolean completes = submitted != null && report.complete() != submitted.complete();
+        if (text.equals(TargetChecks.published(self(snapshot)))) {
+            return;
+        }
+        tickWithin(delayAfterEntry);
         if (publishing.isDone()
-                && !text.equals(TargetChecks.published(self(snapshot)))
                 && (!paused || answers || completes || (!checksDue && !report.equals(submitted)))) {
             submitted = report;
             publishedAt = time();

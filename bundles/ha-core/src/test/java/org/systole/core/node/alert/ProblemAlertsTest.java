@@ -74,6 +74,11 @@ class ProblemAlertsTest {
     }
 
     @Test
+    void checksFollowEachOtherOnlyUntilTheProblemIsRaised() {
+        assertThat(List.of(alerts.check(), alerts.check(), alerts.check())).containsExactly(true, true, false);
+    }
+
+    @Test
     void aShortProblemIsNot() {
         assertThat(after(2)).isEmpty();
         problems.clear();

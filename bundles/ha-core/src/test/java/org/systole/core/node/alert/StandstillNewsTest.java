@@ -45,8 +45,11 @@ class StandstillNewsTest {
                 new Votes(nodes.length, 5));
     }
 
-    private static void forLong(Runnable look) {
-        IntStream.range(0, 2 * StandstillNews.LASTING).forEach(i -> look.run());
+    /** As the node does it: once for the change, and again only on request. */
+    private void forLong(Runnable look) {
+        look.run();
+        IntStream.range(0, StandstillNews.LASTING).filter(_ -> news.isCounting()).forEach(_ -> look.run());
+        assertThat(news.isCounting()).isFalse();
     }
 
     @Test

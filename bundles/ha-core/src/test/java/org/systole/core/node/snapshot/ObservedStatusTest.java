@@ -112,7 +112,7 @@ class ObservedStatusTest {
     @Test
     void withQuorumAMemberIsUncleanOnceItCountsAsMissing() throws Xml.Malformed {
         form(true);
-        SnapshotCache cache = new SnapshotCache(source -> List.of(), NodeSnapshot::waits, System::nanoTime);
+        SnapshotCache cache = new SnapshotCache(source -> List.of(), NodeSnapshot::waits);
         ClusterView before = Views.of(cache.current(seenWithQuorum(false)), 0);
         ClusterView after = Views.of(cache.current(seenWithQuorum(true)), 0);
 

@@ -21,15 +21,8 @@ class SnapshotCacheTest {
 
     private List<String> problems = List.of();
     private List<Wait> waits = List.of();
-    private int collections;
-    private long nanos;
-    private final SnapshotCache cache = new SnapshotCache(
-            source -> {
-                collections++;
-                return ProblemCode.DISK.each("", problems);
-            },
-            source -> waits,
-            () -> nanos);
+    private final SnapshotCache cache =
+            new SnapshotCache(source -> ProblemCode.DISK.each("", problems), source -> waits);
 
     private static NodeSnapshot source(boolean quorate) {
         return new NodeSnapshot(
@@ -63,41 +56,5 @@ class SnapshotCacheTest {
         waits = List.of(new Wait(Wait.Kind.UNFENCING, List.of("n1"), "reason", Optional.empty(), "remedy"));
 
         assertThat(cache.current(source(true)).waits()).isEqualTo(waits);
-    }
-
-    @Test
-    void pollersSeeANewProblemWithinTheLimit() {
-        Snapshot first = cache.polled(source(true));
-        problems = List.of("the disk hangs");
-        nanos += SnapshotCache.PROBLEMS_MAX_AGE.toNanos() - 1;
-        assertThat(cache.polled(source(true))).isSameAs(first);
-        assertThat(collections).isEqualTo(1);
-
-        nanos++;
-
-        assertThat(cache.polled(source(true)).problems())
-                .extracting(Problem::cause)
-                .containsExactly("the disk hangs");
-    }
-
-    @Test
-    void pollersSeeAChangeOfTheClusterAtOnce() {
-        assertThat(cache.polled(source(true)).quorate()).isTrue();
-        problems = List.of("no quorum");
-
-        Snapshot next = cache.polled(source(false));
-
-        assertThat(next.quorate()).isFalse();
-        assertThat(next.problems()).extracting(Problem::cause).containsExactly("no quorum");
-    }
-
-    @Test
-    void unchangedProblemsAreCollectedOncePerInterval() {
-        Snapshot first = cache.polled(source(true));
-        nanos += SnapshotCache.PROBLEMS_MAX_AGE.toNanos();
-
-        assertThat(cache.polled(source(true))).isSameAs(first);
-        assertThat(cache.polled(source(true))).isSameAs(first);
-        assertThat(collections).isEqualTo(2);
     }
 }

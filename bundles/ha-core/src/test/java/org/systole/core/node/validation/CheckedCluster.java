@@ -146,6 +146,7 @@ final class CheckedCluster implements AutoCloseable {
                 .revealing(() -> state.secrets());
         checkers.put(
                 node, new TargetChecker(node, () -> snapshot(node), local, this::submit, new ManualTimer(), limit));
+        checkers.get(node).applied(state);
     }
 
     NodeSnapshot snapshot(NodeId self) {
@@ -164,11 +165,16 @@ final class CheckedCluster implements AutoCloseable {
         Applier.Applied applied =
                 Applier.apply(state, new Position(1, ++index), EntryCodec.decode(EntryCodec.encode(entry)));
         assertThat(applied.verdict().accepted()).as(applied.verdict().text()).isTrue();
-        state = applied.state();
+        advanceTo(applied.state());
+    }
+
+    private void advanceTo(ClusterState next) {
+        state = next;
+        checkers.values().forEach(checker -> checker.applied(next));
     }
 
     void configure(String configuration) {
-        state = state.assuming(xml("<configuration>" + configuration + "</configuration>"));
+        advanceTo(state.assuming(xml("<configuration>" + configuration + "</configuration>")));
     }
 
     void intend(String operation, String resource, NodeId node) {
@@ -196,12 +202,19 @@ final class CheckedCluster implements AutoCloseable {
                 node -> apply(new Entry.SetAttribute(node, TargetCheckRequest.ATTRIBUTE, Optional.of(value), 100)));
     }
 
-    /** Lets the time pass, with one tick of each node in each second. */
-    void advance(int seconds) {
+    /** Lets the time pass, in seconds. Returns the number of ticks that the nodes have asked for. */
+    int advance(int seconds) {
+        int ticks = 0;
         for (int i = 0; i < seconds; i++) {
             nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-            checkers.values().forEach(checker -> checker.tick().join());
+            for (TargetChecker checker : checkers.values()) {
+                if (checker.isDue()) {
+                    checker.tick().join();
+                    ticks++;
+                }
+            }
         }
+        return ticks;
     }
 
     /** The calls since the last time, each as node and resource. */

@@ -83,6 +83,14 @@ class TargetCheckerTest {
     }
 
     @Test
+    void aNodeWithNothingToCheckDoesNotWake() {
+        cluster = new CheckedCluster(resources(""), NEVER);
+        cluster.advance(10);
+
+        assertThat(cluster.advance(HOUR)).isZero();
+    }
+
+    @Test
     void manyResourcesAreCheckedLessOftenAndTheReportSaysSo() {
         webOnN1(resources(many(60) + WEB));
         cluster.advance(900);
@@ -248,7 +256,7 @@ class TargetCheckerTest {
     }
 
     private StatusModel status() {
-        return new SnapshotCache(snapshot -> List.of(), NodeSnapshot::waits, System::nanoTime)
+        return new SnapshotCache(snapshot -> List.of(), NodeSnapshot::waits)
                 .current(cluster.snapshot(N3))
                 .status();
     }
