@@ -3,6 +3,7 @@ package org.systole.support;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -14,9 +15,10 @@ public final class Redaction {
     /** What is shorter would be found in ordinary words. */
     private static final int SHORTEST = 4;
 
-    private final Pattern known;
+    /** The longest first. */
+    private final List<String> known;
 
-    private Redaction(Pattern known) {
+    private Redaction(List<String> known) {
         this.known = known;
     }
 
@@ -35,8 +37,7 @@ public final class Redaction {
                             .replace("\"", "&quot;"));
                     forms.add(URLEncoder.encode(line, StandardCharsets.UTF_8));
                 });
-        return new Redaction(Pattern.compile(
-                forms.isEmpty() ? "(?!)" : forms.stream().map(Pattern::quote).collect(Collectors.joining("|"))));
+        return new Redaction(List.copyOf(forms));
     }
 
     /** Of the secrets that {@link SecretRule} finds in these parameters. */
@@ -54,7 +55,10 @@ public final class Redaction {
 
     /** The text with stars in place of the known values, for output that is still to be parsed. */
     public String knownValues(String text) {
-        return known.matcher(text).replaceAll(SecretRule.STARS);
+        // Most texts contain none, and a search for each is much faster than one for a pattern of all.
+        String present =
+                known.stream().filter(text::contains).map(Pattern::quote).collect(Collectors.joining("|"));
+        return present.isEmpty() ? text : text.replaceAll(present, SecretRule.STARS);
     }
 
     /** The text with stars in place of the known values, and of what {@link SecretRule} finds. */

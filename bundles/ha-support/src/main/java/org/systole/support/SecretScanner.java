@@ -3,8 +3,10 @@ package org.systole.support;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -23,6 +25,8 @@ final class SecretScanner {
     private static final Set<String> SWITCHES =
             Set.of("yes", "no", "true", "false", "on", "off", "none", "0", "1", "-");
 
+    private static final Set<String> USER_OPTIONS = Set.of("user", "username", "--user", "--username");
+
     private static final Pattern PORT = Pattern.compile("\\d*+[,;)]?");
     private static final Pattern CURL_USER = Pattern.compile("-[a-zA-Z]*[uU]|--(proxy-)?user");
     private static final Pattern KEY_FILE = Pattern.compile("[\\w./-]+\\.(key|pem|crt)");
@@ -37,6 +41,10 @@ final class SecretScanner {
 
     private final String text;
     private final String parameter;
+
+    /** Which names are secret, for the time of one scan. A document repeats a few names many times. */
+    private final Map<String, Boolean> secretNames;
+
     private final List<Span> spans = new ArrayList<>();
     private boolean inDoubleQuotes;
     private boolean inSingleQuotes;
@@ -58,17 +66,22 @@ final class SecretScanner {
         }
     }
 
-    private SecretScanner(String text, String parameter) {
+    private SecretScanner(String text, String parameter, Map<String, Boolean> secretNames) {
+        this.secretNames = secretNames;
         this.text = text;
         this.parameter = parameter;
     }
 
     /** The secrets in the value of this name, in order and without overlaps. */
     static List<Span> scan(String name, String value) {
-        if (SecretRule.isSecret(name, value)) {
+        return scan(name, value, new HashMap<>());
+    }
+
+    private static List<Span> scan(String name, String value, Map<String, Boolean> secretNames) {
+        if (secretNames.computeIfAbsent(name, SecretNames::isSecret) && SecretRule.isLiteral(value)) {
             return List.of(new Span("", 0, value.length()));
         }
-        SecretScanner scanner = new SecretScanner(value, name);
+        SecretScanner scanner = new SecretScanner(value, name, secretNames);
         for (int i = 0; i < value.length(); ) {
             i = scanner.step(i);
         }
@@ -143,7 +156,7 @@ final class SecretScanner {
             return value(Span.LOGIN, start, start + 2);
         }
         boolean isUser = at(end) == '='
-                ? word.matches("(--)?user(name)?") && "?&".indexOf(at(start - 1)) < 0
+                ? USER_OPTIONS.contains(word) && "?&".indexOf(at(start - 1)) < 0
                 : at(end) == ' ' && word.equals("-U");
         if (isUser) {
             int user = end + 1; // CIFS and Samba: DOMAIN/USER%PASSWORD
@@ -364,7 +377,7 @@ final class SecretScanner {
         String valueName = valueName(tag, attributes);
         for (Span attribute : attributes) {
             String name = attribute.label().equals("value") ? valueName : attribute.label();
-            for (Span span : scan(name, attribute.in(text))) {
+            for (Span span : scan(name, attribute.in(text), secretNames)) {
                 spans.add(new Span(name, attribute.start() + span.start(), attribute.start() + span.end()));
             }
         }
