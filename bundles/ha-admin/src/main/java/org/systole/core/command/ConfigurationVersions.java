@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
+import org.systole.cib.change.Abridged;
 
 /** The versions the configuration has had, as far as the node that answers was there. Thread-safe. */
 public interface ConfigurationVersions {
@@ -33,9 +34,19 @@ public interface ConfigurationVersions {
      * @param user who made it
      * @param client the program it was made with
      * @param reason as given with {@code --reason}
-     * @param what the objects that changed, in a sentence; empty where the version before is not known
+     * @param what all objects that changed, in a sentence; empty where the version before is not known
      */
     record Version(CibVersion version, long at, String user, String client, String reason, String what) {
+        /** The objects that changed, each as its kind and id. */
+        public List<String> objects() {
+            return what.isEmpty() ? List.of() : List.of(what.split(", "));
+        }
+
+        /** {@link #what} for people: only the first few objects of a bulk change. */
+        public String whatInBrief() {
+            return Abridged.list(objects());
+        }
+
         /** The reason with a space in place of each line break or other control character. */
         public String reasonInOneLine() {
             return reason.replaceAll("[\\p{Cc}\\v]+", " ");

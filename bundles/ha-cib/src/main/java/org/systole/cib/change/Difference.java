@@ -9,8 +9,6 @@ import org.systole.cib.Element;
 
 /** Says in a sentence which objects differ between two configurations. */
 final class Difference {
-    private static final int NAMED = 6;
-
     private Difference() {}
 
     static String sentence(Element before, Element after) {
@@ -32,8 +30,7 @@ final class Difference {
         if (objects.isEmpty()) {
             return;
         }
-        String more = objects.size() > NAMED ? " and " + (objects.size() - NAMED) + " more" : "";
-        parts.add(verb + " " + String.join(", ", objects.subList(0, Math.min(NAMED, objects.size()))) + more);
+        parts.add(verb + " " + Abridged.list(objects));
     }
 
     /** The objects that may differ in the other CIB, by kind and id; members count for their own. */

@@ -57,7 +57,7 @@ public final class ConfigurationHistory {
 
     private List<String> row(Version v) {
         Show show = session.show();
-        String what = v.what().isEmpty() ? "(the previous version is not stored on this node)" : v.what();
+        String what = v.what().isEmpty() ? "(the previous version is not stored on this node)" : v.whatInBrief();
         return List.of(name(v.version()), show.time(v.at()), v.user(), v.client(), what, v.reasonInOneLine());
     }
 
@@ -143,7 +143,7 @@ public final class ConfigurationHistory {
         List<Version> rows = new ArrayList<>();
         for (int i = versions.size() - 1; i >= 0; i--) {
             Version version = versions.get(i);
-            boolean named = List.of(version.what().split(", ")).stream().anyMatch(o -> o.endsWith(" " + id));
+            boolean named = version.objects().stream().anyMatch(o -> o.endsWith(" " + id));
             if (named) {
                 rows.add(version);
             }

@@ -56,7 +56,12 @@ public final class ConfigurationReview {
         return cluster.versions().all().stream()
                 .sorted(Comparator.comparing(Version::version).reversed())
                 .map(v -> new Change(
-                        ConfigurationHistory.name(v.version()), v.at(), v.user(), v.client(), v.reason(), v.what()))
+                        ConfigurationHistory.name(v.version()),
+                        v.at(),
+                        v.user(),
+                        v.client(),
+                        v.reason(),
+                        v.whatInBrief()))
                 .toList();
     }
 

@@ -4,6 +4,9 @@ import java.util.List;
 
 /** A table in plain text. */
 public final class Columns {
+    /** A longer cell, such as the command line of a bulk change, does not widen the other rows. */
+    private static final int WIDEST = 200;
+
     private Columns() {}
 
     /** Rows with cells padded to the widest of their column; all rows have as many cells as the first. */
@@ -12,14 +15,15 @@ public final class Columns {
         int[] widths = new int[columns];
         rows.forEach(row -> {
             for (int i = 0; i < columns; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
+                int length = row.get(i).length();
+                widths[i] = length > WIDEST ? widths[i] : Math.max(widths[i], length);
             }
         });
         StringBuilder out = new StringBuilder();
         rows.forEach(row -> {
             StringBuilder line = new StringBuilder();
             for (int i = 0; i < columns; i++) {
-                line.append(row.get(i)).append(" ".repeat(widths[i] - row.get(i).length() + 2));
+                line.append(row.get(i)).append(" ".repeat(Math.max(0, widths[i] - row.get(i).length()) + 2));
             }
             out.append(line.toString().stripTrailing()).append('\n');
         });

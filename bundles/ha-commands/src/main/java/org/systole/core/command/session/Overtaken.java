@@ -27,9 +27,9 @@ final class Overtaken {
                 .collect(Collectors.toSet());
         for (int i = versions.size() - 1; i >= 0; i--) {
             Version version = versions.get(i);
-            List<String> objects = List.of(version.what().split(", "));
-            if (objects.stream().anyMatch(o -> wanted.contains(o.substring(o.indexOf(' ') + 1)))) {
-                return " " + version.what() + " was changed by " + version.user() + " with " + version.client() + " at "
+            if (version.objects().stream().anyMatch(o -> wanted.contains(o.substring(o.indexOf(' ') + 1)))) {
+                return " " + version.whatInBrief() + " was changed by " + version.user() + " with " + version.client()
+                        + " at "
                         + Instant.ofEpochSecond(version.at()).atZone(zone).toLocalDateTime()
                         + (version.reason().isEmpty() ? "" : " (" + version.reasonInOneLine() + ")")
                         + "; this change is by "

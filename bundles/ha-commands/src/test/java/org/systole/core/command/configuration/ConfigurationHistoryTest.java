@@ -2,6 +2,8 @@ package org.systole.core.command.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +42,23 @@ class ConfigurationHistoryTest {
                 .singleElement()
                 .asString()
                 .contains("crm_attribute", "cluster_property_set cib-bootstrap-options", "the new rack");
+    }
+
+    @Test
+    void aBulkChangeIsShortenedOnlyForPeople() {
+        String resources = IntStream.range(10, 40)
+                .mapToObj(i -> "<primitive id='bulk" + i + "' class='ocf' provider='heartbeat' type='Dummy'/>")
+                .collect(Collectors.joining("", "<resources>", "</resources>"));
+        assertThat(run("cibadmin", "-M", "-c", "-o", "resources", "-X", resources, "--force"))
+                .as(terminal.err())
+                .isEqualTo(ExitCode.OK);
+        terminal.clear();
+
+        assertThat(run("systole", "config", "history")).isEqualTo(ExitCode.OK);
+        assertThat(terminal.out()).contains("primitive bulk15 and 24 more").doesNotContain("bulk39");
+        assertThat(run("systole", "config", "blame", "bulk39")).isEqualTo(ExitCode.OK);
+        assertThat(run("systole", "config", "history", "--json")).isEqualTo(ExitCode.OK);
+        assertThat(terminal.out()).contains("primitive bulk39");
     }
 
     @Test
