@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.PluginJars;
+import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
@@ -227,6 +228,7 @@ final class PluginChanges {
 
     private ExitCode awaitResult(PluginSet set, Duration timeout) throws Refusal {
         long start = session.nanoTime();
+        Progress progress = new Progress(session);
         while (session.nanoTime() - start < timeout.toNanos()) {
             Optional<PluginView.Rollout> ended = session.snapshot().plugins().rollouts().stream()
                     .filter(rollout -> rollout.id().equals(id) && !rollout.inProgress())
@@ -234,6 +236,7 @@ final class PluginChanges {
             if (ended.isPresent()) {
                 return report(set, ended.get());
             }
+            session.snapshot().plugins().rolloutInProgress().ifPresent(rollout -> progress.show(rollout.message()));
             session.pause(POLL.toMillis());
         }
         String unknown = "this node has not seen the rollout end. It continues; check with systole plugin list";

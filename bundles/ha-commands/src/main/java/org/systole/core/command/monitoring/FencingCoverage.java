@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
@@ -37,7 +38,9 @@ public final class FencingCoverage {
             return ExitCode.OK;
         }
         long until = session.nanoTime() + patience.toNanos();
+        Progress progress = new Progress(session);
         while (session.nanoTime() < until && isOutstanding(session)) {
+            progress.waitingFor("the nodes to check their fence devices");
             session.pause(LOOK_EVERY_MILLIS);
         }
         return print(session);

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ClusterAccess.FencingRecord;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
@@ -120,6 +121,7 @@ public final class FencingOrders {
             throws Refusal {
         long until = session.nanoTime() + patience.toNanos();
         List<FencingRecord> seen = new ArrayList<>(before);
+        Progress progress = new Progress(session);
         while (session.nanoTime() < until) {
             boolean joined = endsWithJoin && isMember(node);
             // The history loses old attempts, so its length shows nothing.
@@ -139,6 +141,7 @@ public final class FencingOrders {
                         node + " has joined the cluster before it could be switched off, which has ended the request."
                                 + " See: systole fence history " + node);
             }
+            progress.waitingFor("fence " + node + " (" + how + ")");
             session.pause(LOOK_EVERY_MILLIS);
         }
         String last = session.snapshot().fencing().stream()

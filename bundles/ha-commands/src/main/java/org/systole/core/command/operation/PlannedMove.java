@@ -21,6 +21,7 @@ import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.PendingActions;
 import org.systole.core.command.session.PendingWork;
+import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -249,8 +250,10 @@ public final class PlannedMove {
 
     /** @param earlier the failures on the target before the move, which an operator may still clean up */
     private void waitUntilThere(List<Failure> earlier, long end) throws Refusal {
+        Progress progress = new Progress(session);
         boolean arrived = session.await(end, () -> {
             if (!there()) {
+                progress.waitingFor(id + " to run on " + node);
                 cancelIfHopeless(earlier);
             }
             return there();

@@ -9,6 +9,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -53,10 +54,10 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
                     "The restart of " + id + " is requested, but this node cannot reach the coordinator to follow it."
                             + " Run systole status on a node with quorum.");
         }
-        if (!session.await(end, this::hasStopped)) {
+        if (!await(end, "to stop", this::hasStopped)) {
             throw timeout("has not stopped within the timeout. The restart is still requested");
         }
-        if (!session.await(end, () -> up() >= up)) {
+        if (!await(end, "to start", () -> up() >= up)) {
             throw timeout("is not running again within the timeout");
         }
         session.println(id + " was restarted"
@@ -65,6 +66,17 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
                         .orElse("; it ran on " + before)
                 + " and is on " + places() + ".");
         return ExitCode.OK;
+    }
+
+    private boolean await(long end, String goal, Session.Condition condition) throws Refusal {
+        Progress progress = new Progress(session);
+        return session.await(end, () -> {
+            boolean holds = condition.holds();
+            if (!holds) {
+                progress.waitingFor(resource.id() + " " + goal);
+            }
+            return holds;
+        });
     }
 
     /** Returns whether this node shows the request by the deadline. */

@@ -1,6 +1,5 @@
 package org.systole.core.command.procedure;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +10,9 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.PendingActions;
 import org.systole.core.command.session.Command;
 import org.systole.core.command.session.PendingWork;
+import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
-import org.systole.core.command.session.Terminal;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Problem;
@@ -85,8 +84,7 @@ public record CompletionWait(Session session) {
         long idleSince = begun;
         long stalledSince = begun;
         int firstRounds = 0;
-        boolean showsProgress = !session.isQuiet() && isOnScreen();
-        String shown = "";
+        Progress progress = new Progress(session);
         while (!hasDrainedThisNode()) {
             long lookBegun = session.nanoTime();
             Duration left = Duration.ofNanos(Math.max(end - lookBegun, QUIET_TIME.toNanos()));
@@ -111,9 +109,8 @@ public record CompletionWait(Session session) {
                         "The pending actions need an operator: "
                                 + pending.stall().get().reason());
             }
-            if (showsProgress && !pending.next().isEmpty() && !pending.next().equals(shown)) {
-                shown = pending.next();
-                session.terminal().remark("Waiting for: " + shown + "\n");
+            if (!pending.next().isEmpty()) {
+                progress.waitingFor(pending.next());
             }
             if (time - end >= 0) {
                 throw new Refusal(
@@ -146,13 +143,5 @@ public record CompletionWait(Session session) {
                         .node(self)
                         .filter(node -> node.running() == 0 && (node.shutdown() || !node.online()))
                         .isPresent();
-    }
-
-    private boolean isOnScreen() {
-        try {
-            return session.terminal().read(Terminal.SCREEN).length > 0;
-        } catch (IOException e) {
-            return false;
-        }
     }
 }

@@ -18,6 +18,7 @@ import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.operation.FailedActions;
 import org.systole.core.command.session.PendingWork;
+import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -247,6 +248,7 @@ final class DrillRun {
     /** Returns for how long the check failed, or nothing if it still does. */
     private Optional<Duration> awaitCheck(DrillCheck command, String node) throws Refusal {
         long giveUp = session.nanoTime() + command.limit().toNanos();
+        Progress progress = new Progress(session);
         while (true) {
             boolean last = session.nanoTime() - giveUp >= 0;
             Optional<String> failure = command.run(last);
@@ -259,6 +261,7 @@ final class DrillRun {
                 return Optional.empty();
             }
             requireRunning("The check has not succeeded");
+            progress.show("The check has not succeeded yet");
             session.pause(POLL_MILLIS);
         }
     }
@@ -279,7 +282,9 @@ final class DrillRun {
 
     /** @param otherwise begins the message for a timeout */
     private void await(String otherwise, Predicate<Snapshot> condition) throws Refusal {
+        Progress progress = new Progress(session);
         while (!condition.test(requireRunning(otherwise))) {
+            progress.show(otherwise + " yet");
             session.pause(POLL_MILLIS);
         }
     }

@@ -9,6 +9,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
@@ -87,7 +88,9 @@ public final class FailoverCheck {
     static Result await(Session session, List<ResourceId> resources, Duration patience) throws Refusal {
         long deadline = session.nanoTime() + patience.toNanos();
         Result result = result(session.snapshot(), resources);
+        Progress progress = new Progress(session);
         while (!result.outstanding().isEmpty() && session.nanoTime() - deadline < 0) {
+            progress.waitingFor("the checks of the failover targets");
             session.pause(POLL_MILLIS);
             result = result(session.snapshot(), resources);
         }
