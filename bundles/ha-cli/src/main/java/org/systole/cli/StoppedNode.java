@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.NodeReports;
@@ -49,13 +50,14 @@ final class StoppedNode implements ClusterAccess {
     public NodeReports reports() {
         return new NodeReports() {
             @Override
-            public SortedMap<NodeId, Part> ask(Set<NodeId> nodes, Wanted wanted) {
-                return new TreeMap<>(Map.of(self, new Part(folder.files(wanted), "")));
+            public SortedMap<NodeId, CompletableFuture<Part>> ask(Set<NodeId> nodes, Wanted wanted) {
+                Part part = new Part(folder.files(wanted), "");
+                return new TreeMap<>(Map.of(self, CompletableFuture.completedFuture(part)));
             }
 
             @Override
-            public String masked(String text) {
-                return folder.masked(text);
+            public UnaryOperator<String> masking() {
+                return folder.masking();
             }
         };
     }

@@ -105,9 +105,9 @@ final class Screens {
         List<String> words = List.of("systole", "report", "--output", archive(form.getOrDefault("name", "")));
         String plan = "Collects logs, states and plans of the last three hours from every reachable node, with"
                 + " known secrets masked. The cluster is not changed.";
-        return answer(
-                Order.line(words),
-                form.getOrDefault("run", "").equals("yes") ? runner.run(words, "") : new Reply(0, plan, ""));
+        Reply reply = form.getOrDefault("run", "").equals("yes") ? runner.run(words, "") : new Reply(0, plan, "");
+        // With 1, the data of a node is missing, but there is an archive to download.
+        return answer(Order.line(words), reply.exitCode() == 1 ? new Reply(0, reply.output(), reply.errors()) : reply);
     }
 
     /** The name, if it is that of a report and of nothing else. */

@@ -58,7 +58,8 @@ final class NightReport {
     /** Makes the archive, which has to know who is missing, and holds the cluster's key nowhere. */
     void assertTells(String missing, String... words) throws IOException {
         String said = ask("rm -rf " + PLACE + " && mkdir " + PLACE + " && cd " + PLACE
-                + " && systole report --output night.tar.gz && tar xzf night.tar.gz && rm night.tar.gz");
+                + " && { systole report --output night.tar.gz; [ $? = 1 ]; }"
+                + " && tar xzf night.tar.gz && rm night.tar.gz");
         assertThat(said).contains("No data from " + missing + ": ");
         assertThat(Files.readString(bed.inside(node, PLACE + "/night/report.txt")))
                 .contains("  " + missing + ": ")

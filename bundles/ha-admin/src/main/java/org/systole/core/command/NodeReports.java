@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
@@ -21,21 +23,21 @@ public interface NodeReports {
     /** Nobody has anything: no node runs. */
     NodeReports NONE = new NodeReports() {
         @Override
-        public SortedMap<NodeId, Part> ask(Set<NodeId> nodes, Wanted wanted) {
+        public SortedMap<NodeId, CompletableFuture<Part>> ask(Set<NodeId> nodes, Wanted wanted) {
             return new TreeMap<>();
         }
 
         @Override
-        public String masked(String text) {
-            return text;
+        public UnaryOperator<String> masking() {
+            return UnaryOperator.identity();
         }
     };
 
-    /** Asks all of them at once, and answers when each has, or its time is up. */
-    SortedMap<NodeId, Part> ask(Set<NodeId> nodes, Wanted wanted);
+    /** Asks all of them at once. Each result completes normally, at the latest when that node's time is up. */
+    SortedMap<NodeId, CompletableFuture<Part>> ask(Set<NodeId> nodes, Wanted wanted);
 
-    /** The text without the secrets that the node knows, and those that stand beside their names. */
-    String masked(String text);
+    /** Masks the secrets that the node knows now, and those that stand beside their names. */
+    UnaryOperator<String> masking();
 
     /**
      * What is asked for.
@@ -53,7 +55,7 @@ public interface NodeReports {
     /**
      * What a node has sent.
      *
-     * @param trouble why there is nothing; empty if there is
+     * @param trouble why some or all files are missing; empty if none is
      */
     record Part(List<PackedFile> files, String trouble) {
         public Part {

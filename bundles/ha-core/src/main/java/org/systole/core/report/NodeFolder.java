@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
@@ -27,8 +29,8 @@ import org.systole.support.Redaction;
 import org.systole.support.SecretNames;
 
 /**
- * A node's part of a report, made of its directory and of what the running node adds. What is small comes first; logs
- * are cut to the newest and plans left out when the limit is reached, and that is said.
+ * A node's part of a report, made of its directory and of what the running node adds. The log and the state come first,
+ * because an overloaded node may not finish. Logs are cut and plans left out when the size limit is reached.
  */
 public final class NodeFolder {
     /** Characters of a log that are looked at, however well they pack. */
@@ -84,9 +86,9 @@ public final class NodeFolder {
         }
     }
 
-    /** Takes the secrets out of a text that did not come from here. */
-    public String masked(String text) {
-        return redaction(live.get()).text(text);
+    /** Takes the secrets out of texts that did not come from here. */
+    public UnaryOperator<String> masking() {
+        return redaction(live.get())::text;
     }
 
     private Redaction redaction(Live now) {
@@ -97,30 +99,36 @@ public final class NodeFolder {
 
     /** Reads and packs it all; takes seconds where logs are long. */
     public List<PackedFile> files(Wanted wanted) {
+        List<PackedFile> files = new ArrayList<>();
+        collect(wanted, files::add);
+        return files;
+    }
+
+    /** The same, and passes on each file as soon as it is ready. */
+    public void collect(Wanted wanted, Consumer<PackedFile> files) {
         Live now = live.get();
-        Collected collected = new Collected(wanted, redaction(now));
-        collected.text("machine.txt", Machine.text(base));
+        Collected collected = new Collected(wanted, redaction(now), files);
         now.texts().forEach(collected::text);
+        collected.log(base.resolve("var/log/systole.log"), 2);
+        collected.text("machine.txt", Machine.text(base));
         collected.file(base, "ha.cf");
         collected.file(base, "management.conf");
-        collected.log(base.resolve("var/log/systole.log"), 2);
         collected.log(base.resolve("var/log/audit.log"), 4);
-        if (now.texts().isEmpty()) {
-            collected.text("cib.xml", Xml.print(Secrets.masked(now.configuration())));
-        }
+        collected.text("cib.xml", Xml.print(Secrets.masked(now.configuration())));
         collected.plans(base.resolve("var/plans"));
-        return collected.end();
+        collected.end();
     }
 
     /** Files on their way into the part. */
     private static final class Collected {
         private final Wanted wanted;
         private final Redaction redaction;
-        private final List<PackedFile> files = new ArrayList<>();
+        private final Consumer<PackedFile> files;
         private final List<String> left = new ArrayList<>();
         private int room;
 
-        Collected(Wanted wanted, Redaction redaction) {
+        Collected(Wanted wanted, Redaction redaction, Consumer<PackedFile> files) {
+            this.files = files;
             this.wanted = wanted;
             this.redaction = redaction;
             this.room = wanted.largest();
@@ -137,7 +145,7 @@ public final class NodeFolder {
                 return false;
             }
             room -= file.packed().length;
-            files.add(file);
+            files.accept(file);
             return true;
         }
 
@@ -214,8 +222,12 @@ public final class NodeFolder {
             String name = file.getFileName().toString();
             try {
                 byte[] content = Files.readAllBytes(file);
-                Element input = Xml.parseStored(name, new String(Packed.plain(name, content), StandardCharsets.UTF_8));
-                byte[] masked = redaction.text(Xml.print(Secrets.masked(input))).getBytes(StandardCharsets.UTF_8);
+                String plain = new String(Packed.plain(name, content), StandardCharsets.UTF_8);
+                String shown = redaction.text(Xml.print(Secrets.masked(Xml.parseStored(name, plain))));
+                if (shown.equals(plain)) {
+                    return add("plans/" + name, written(file), content); // packing it again is slow
+                }
+                byte[] masked = shown.getBytes(StandardCharsets.UTF_8);
                 return add("plans/" + name, written(file), Packed.is(content) ? Packed.pack(masked) : masked);
             } catch (IOException | Xml.Malformed e) {
                 left.add(name + " cannot be read: " + e.getMessage());
@@ -223,12 +235,11 @@ public final class NodeFolder {
             }
         }
 
-        List<PackedFile> end() {
+        void end() {
             if (!left.isEmpty()) {
                 byte[] text = (String.join("\n", left) + "\n").getBytes(StandardCharsets.UTF_8);
-                files.add(PackedFile.of("left-out.txt", wanted.to().getEpochSecond(), text));
+                files.accept(PackedFile.of("left-out.txt", wanted.to().getEpochSecond(), text));
             }
-            return files;
         }
     }
 }

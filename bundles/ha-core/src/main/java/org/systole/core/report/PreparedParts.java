@@ -7,10 +7,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.systole.core.command.NodeReports.PackedFile;
+import org.systole.core.command.NodeReports.Part;
 import org.systole.core.command.NodeReports.Wanted;
 import org.systole.support.DaemonThreads;
 
@@ -31,7 +38,8 @@ public final class PreparedParts {
     private static final byte PREPARE = 1;
     private static final byte FETCH = 2;
 
-    private final Function<Wanted, byte[]> maker;
+    private final BiConsumer<Wanted, Consumer<PackedFile>> maker;
+    private final Duration limit;
     private final AtomicInteger making = new AtomicInteger();
 
     /** By number; the eldest first. Guarded by itself. */
@@ -42,9 +50,13 @@ public final class PreparedParts {
     /** What a node has ready, under which number. */
     public record Ready(long number, int length) {}
 
-    /** @param maker makes a part; called on a thread of its own, and may take its time */
-    public PreparedParts(Function<Wanted, byte[]> maker) {
+    /**
+     * @param maker makes the files of a part, the most important first; called on a thread of its own
+     * @param limit after this time, a part consists of the files that are ready
+     */
+    public PreparedParts(BiConsumer<Wanted, Consumer<PackedFile>> maker, Duration limit) {
         this.maker = maker;
+        this.limit = limit;
     }
 
     /** The question that has a node make its part. */
@@ -102,20 +114,30 @@ public final class PreparedParts {
             making.decrementAndGet();
             return CompletableFuture.failedFuture(new IOException("it is busy with other reports"));
         }
-        CompletableFuture<byte[]> part = new CompletableFuture<>();
-        DaemonThreads.start(
-                () -> {
-                    try {
-                        part.complete(maker.apply(wanted));
-                    } catch (RuntimeException | OutOfMemoryError e) {
-                        part.completeExceptionally(
-                                new IOException("it failed to create its part of the report: " + e, e));
-                    } finally {
-                        making.decrementAndGet();
-                    }
-                },
-                "systole-report");
-        return part;
+        List<PackedFile> files = new CopyOnWriteArrayList<>();
+        CompletableFuture<String> trouble = new CompletableFuture<>();
+        DaemonThreads.start(() -> collect(wanted, files, trouble), "systole-report");
+        return trouble.completeOnTimeout(
+                        "it could not collect all its files within " + limit.toSeconds() + " s",
+                        limit.toMillis(),
+                        TimeUnit.MILLISECONDS)
+                .thenApply(reason -> PartCodec.encode(new Part(files, reason)));
+    }
+
+    private void collect(Wanted wanted, List<PackedFile> files, CompletableFuture<String> trouble) {
+        try {
+            maker.accept(wanted, file -> {
+                if (trouble.isDone()) {
+                    throw new CancellationException("the part has been sent without this file");
+                }
+                files.add(file);
+            });
+            trouble.complete("");
+        } catch (RuntimeException | OutOfMemoryError e) {
+            trouble.complete("it failed to create its part of the report: " + e);
+        } finally {
+            making.decrementAndGet();
+        }
     }
 
     private byte[] keep(byte[] part) {
@@ -128,9 +150,7 @@ public final class PreparedParts {
             }
         }
         CompletableFuture.delayedExecutor(
-                        FORGOTTEN.toSeconds(),
-                        java.util.concurrent.TimeUnit.SECONDS,
-                        DaemonThreads.perTask("systole-report-expiry"))
+                        FORGOTTEN.toSeconds(), TimeUnit.SECONDS, DaemonThreads.perTask("systole-report-expiry"))
                 .execute(() -> forget(number));
         return ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
                 .putLong(number)

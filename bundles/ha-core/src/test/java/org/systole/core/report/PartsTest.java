@@ -1,83 +1,126 @@
 package org.systole.core.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.systole.cib.Element;
 import org.systole.core.command.NodeReports.PackedFile;
+import org.systole.core.command.NodeReports.Part;
 import org.systole.core.command.NodeReports.Wanted;
 
 /** A node's part of a report: cut to the time and the room there is, sent in pieces, read with suspicion. */
 class PartsTest {
     private static final Instant NOW = Instant.parse("2030-01-31T12:00:00Z");
     private static final Wanted WANTED = new Wanted(NOW.minusSeconds(60), NOW, 200_000);
+    private static final Duration LIMIT = Duration.ofMinutes(1);
 
     @TempDir
     private Path base;
 
     @Test
     void comesPieceByPieceOnce() throws IOException {
-        byte[] part = new byte[PreparedParts.PIECE * 2 + 5];
-        new Random(1).nextBytes(part);
-        PreparedParts parts = new PreparedParts(wanted -> part);
+        byte[] content = new byte[PreparedParts.PIECE * 2 + 5];
+        new Random(1).nextBytes(content);
+        PackedFile file = PackedFile.of("random", 0, content);
+        PreparedParts parts = new PreparedParts((_, files) -> files.accept(file), LIMIT);
         PreparedParts.Ready ready =
                 PreparedParts.ready(parts.answer(PreparedParts.prepare(WANTED)).join());
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         while (all.size() < ready.length()) {
             all.writeBytes(parts.answer(PreparedParts.fetch(ready, all.size())).join());
         }
-        assertThat(all.toByteArray()).isEqualTo(part);
+        assertThat(all.toByteArray()).isEqualTo(PartCodec.encode(new Part(List.of(file), "")));
         assertThat(parts.answer(PreparedParts.fetch(ready, 0)))
-                .failsWithin(java.time.Duration.ofSeconds(10))
+                .failsWithin(Duration.ofSeconds(10))
                 .withThrowableThat()
                 .withMessageContaining("try again");
+    }
+
+    private static void hang(CountDownLatch end) {
+        try {
+            end.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Test
+    void aSlowNodeSendsTheFilesThatAreReadyAndStopsWorking() {
+        CountDownLatch end = new CountDownLatch(1);
+        CompletableFuture<Boolean> continued = new CompletableFuture<>();
+        PreparedParts parts = new PreparedParts(
+                (_, files) -> {
+                    files.accept(PackedFile.of("systole.log", 0, new byte[1]));
+                    hang(end);
+                    try {
+                        files.accept(PackedFile.of("cib.xml", 0, new byte[1]));
+                        continued.complete(true);
+                    } finally {
+                        continued.complete(false);
+                    }
+                },
+                Duration.ofSeconds(2));
+
+        Part part = PartCodec.decode(parts.make(WANTED).join());
+        end.countDown();
+
+        assertThat(part.files()).extracting(PackedFile::name).containsExactly("systole.log");
+        assertThat(part.trouble()).isEqualTo("it could not collect all its files within 2 s");
+        assertThat(continued.join()).isFalse();
+    }
+
+    @Test
+    void theStateAndTheLogComeFirst() {
+        NodeFolder.Live live =
+                new NodeFolder.Live(List.of(), Element.of("cib"), new TreeMap<>(Map.of("state.txt", "quorum")));
+
+        assertThat(NodeFolder.running(base, () -> live).files(WANTED))
+                .extracting(PackedFile::name)
+                .startsWith("state.txt", "systole.log")
+                .endsWith("cib.xml");
     }
 
     @Test
     void doesNotPileUpWorkThatHangs() {
         CountDownLatch end = new CountDownLatch(1);
-        PreparedParts parts = new PreparedParts(wanted -> {
-            try {
-                end.await();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            return new byte[1];
-        });
+        PreparedParts parts = new PreparedParts((_, _) -> hang(end), LIMIT);
         CompletableFuture<byte[]> first = parts.make(WANTED);
         CompletableFuture<byte[]> second = parts.make(WANTED);
         assertThat(parts.make(WANTED))
-                .failsWithin(java.time.Duration.ofSeconds(10))
+                .failsWithin(Duration.ofSeconds(10))
                 .withThrowableThat()
                 .withMessageContaining("other reports");
         end.countDown();
-        assertThat(CompletableFuture.allOf(first, second)).succeedsWithin(java.time.Duration.ofSeconds(10));
+        assertThat(CompletableFuture.allOf(first, second)).succeedsWithin(Duration.ofSeconds(10));
     }
 
     @Test
     void whatMakesNoSenseIsRefusedInASentence() {
         Random random = new Random(7);
-        PreparedParts parts = new PreparedParts(wanted -> new byte[1]);
-        byte[] good = PartCodec.encode(List.of(PackedFile.of("a/b.txt", 5, new byte[100])));
+        PreparedParts parts = new PreparedParts((_, _) -> {}, LIMIT);
+        byte[] good = PartCodec.encode(new Part(List.of(PackedFile.of("a/b.txt", 5, new byte[100])), "it is slow"));
         for (int round = 0; round < 2000; round++) {
             byte[] bad = good.clone();
             for (int i = 0; i <= random.nextInt(4); i++) {
                 bad[random.nextInt(bad.length)] = (byte) random.nextInt(256);
             }
             try {
-                for (PackedFile file : PartCodec.decode(bad)) {
+                for (PackedFile file : PartCodec.decode(bad).files()) {
                     assertThat(file.name()).doesNotContain("..", "//").doesNotStartWith("/");
                     file.content();
                 }
@@ -91,9 +134,9 @@ class PartsTest {
                 return null;
             });
         }
-        assertThatThrownBy(() ->
-                        PartCodec.decode(PartCodec.encode(List.of(new PackedFile("../../etc/passwd", 0, new byte[0])))))
-                .isInstanceOf(IOException.class);
+        Part outside = new Part(List.of(new PackedFile("../../etc/passwd", 0, new byte[0])), "");
+        assertThat(PartCodec.decode(PartCodec.encode(outside)))
+                .isEqualTo(new Part(List.of(), "its response contains an invalid file name"));
     }
 
     @Test

@@ -267,7 +267,7 @@ final class ClusterBean implements ClusterMXBean {
 
     @Override
     public String collect() {
-        return operator.run("systole", "report");
+        return operator.tell("systole", "report");
     }
 
     @Override

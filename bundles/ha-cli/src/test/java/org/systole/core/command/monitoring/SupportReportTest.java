@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,16 +89,19 @@ class SupportReportTest {
                         List.of("keptAside"), configuration, new TreeMap<>(Map.of("state.txt", "keptAside here"))));
         return new NodeReports() {
             @Override
-            public SortedMap<NodeId, Part> ask(Set<NodeId> nodes, Wanted wanted) {
-                SortedMap<NodeId, Part> all = new TreeMap<>();
-                nodes.forEach(n -> all.put(n, new Part(List.of(), "it did not answer within 30 s")));
-                all.replace(new NodeId("node1"), new Part(folder.files(wanted), ""));
+            public SortedMap<NodeId, CompletableFuture<Part>> ask(Set<NodeId> nodes, Wanted wanted) {
+                SortedMap<NodeId, CompletableFuture<Part>> all = new TreeMap<>();
+                nodes.forEach(node -> all.put(node, CompletableFuture.completedFuture(switch (node.value()) {
+                    case "node1" -> new Part(folder.files(wanted), "");
+                    case "node3" -> new Part(folder.files(wanted).subList(0, 2), "it is slow");
+                    default -> new Part(List.of(), "it did not answer within 30 s");
+                })));
                 return all;
             }
 
             @Override
-            public String masked(String text) {
-                return folder.masked(text);
+            public UnaryOperator<String> masking() {
+                return folder.masking();
             }
         };
     }
@@ -158,8 +163,9 @@ class SupportReportTest {
                 .reporting(answers());
         assertThat(Typed.on(cluster, terminal, "systole", "report", "--output", "night.tar.gz"))
                 .as(terminal.err())
-                .isEqualTo(ExitCode.OK);
-        assertThat(terminal.err()).contains("No data from node2: it did not answer within 30 s");
+                .isEqualTo(ExitCode.ERROR);
+        assertThat(terminal.err())
+                .contains("No data from node2: it did not answer within 30 s", "Incomplete data from node3: it is slow");
 
         Path report = extract("night.tar.gz").resolve("night");
         assertThat(report.resolve("report.txt"))
@@ -182,10 +188,23 @@ class SupportReportTest {
                         "node1/ha.cf",
                         "node1/machine.txt",
                         "node1/systole.log",
-                        "node1/plans/pe-input-7.bz2")
+                        "node1/plans/pe-input-7.bz2",
+                        "node3/systole.log")
                 .doesNotContainKeys("node1/authkeys");
         assertThat(all.get("node1/systole.log")).contains("login as x with *** and ***", "token=***", "--password ***");
         all.forEach((name, text) -> assertThat(text).as(name).doesNotContain(PLANTED));
+    }
+
+    @Test
+    void onlyACompleteReportExitsWithZero() {
+        FakeCluster cluster =
+                FakeCluster.of(FakeCluster.document("/commands/healthy.xml")).reporting(answers());
+
+        assertThat(Typed.on(cluster, terminal, "systole", "report", "--nodes", "node1"))
+                .isEqualTo(ExitCode.OK);
+        assertThat(Typed.on(cluster, terminal, "systole", "report", "--nodes", "node3", "--output", "-"))
+                .isEqualTo(ExitCode.ERROR);
+        assertThat(terminal.err()).isEqualTo("Incomplete data from node3: it is slow\n");
     }
 
     @Test

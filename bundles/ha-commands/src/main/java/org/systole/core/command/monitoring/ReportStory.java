@@ -76,7 +76,8 @@ final class ReportStory {
         List<String> missing = new ArrayList<>();
         parts.forEach((node, part) -> {
             if (!part.trouble().isEmpty()) {
-                missing.add("  " + node + ": " + part.trouble());
+                missing.add("  " + node + ": " + part.trouble()
+                        + (part.files().isEmpty() ? "" : "; its directory has the files that were ready"));
             }
         });
         if (!missing.isEmpty()) {

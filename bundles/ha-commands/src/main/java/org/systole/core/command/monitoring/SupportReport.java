@@ -8,14 +8,19 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.cib.change.Abridged;
 import org.systole.cib.report.Show;
 import org.systole.cib.report.TextReport;
 import org.systole.cib.verify.Secrets;
@@ -29,6 +34,7 @@ import org.systole.core.command.NodeReports.Wanted;
 import org.systole.core.command.PlanRecords.Made;
 import org.systole.core.command.operation.FencingHistory;
 import org.systole.core.command.session.Archive;
+import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.syntax.Common;
@@ -48,14 +54,17 @@ public final class SupportReport {
     private static final int LARGEST_PARTS = 12 << 20;
     private static final int LARGEST_PART = 2 << 20;
     private static final int MOST_VERSIONS = 50;
+    private static final long POLL_MILLIS = 50;
 
     private final Session session;
     private final Wanted wanted;
     private final String name;
     private final Archive archive;
     private final List<Made> plans;
+    private final UnaryOperator<String> masking;
 
     private SupportReport(Session session, Wanted wanted, String name, Archive archive) {
+        this.masking = session.cluster().reports().masking();
         this.session = session;
         this.wanted = wanted;
         this.name = name;
@@ -79,8 +88,9 @@ public final class SupportReport {
             session.println("Dry run, nothing was changed. The report would be written to " + file + ".");
             return ExitCode.OK;
         }
-        SortedMap<NodeId, Part> parts = reports.ask(nodes, wanted);
-        byte[] content = content(session, wanted, folder(file), parts);
+        Progress progress = new Progress(session);
+        SortedMap<NodeId, Part> parts = await(session, reports.ask(nodes, wanted), progress);
+        byte[] content = content(session, wanted, folder(file), parts, progress);
         if (content.length > LARGEST) {
             throw new Refusal(
                     ExitCode.CANNOT_CREATE,
@@ -92,20 +102,37 @@ public final class SupportReport {
         } catch (IOException e) {
             throw new Refusal(ExitCode.CANNOT_CREATE, file + " cannot be written: " + e.getMessage());
         }
+        List<Map.Entry<NodeId, Part>> incomplete = parts.entrySet().stream()
+                .filter(part -> !part.getValue().trouble().isEmpty())
+                .toList();
+        incomplete.forEach(part -> session.warn((part.getValue().files().isEmpty() ? "No" : "Incomplete")
+                + " data from " + part.getKey() + ": " + readable(part.getValue().trouble())));
+        session.data(
+                "missing",
+                incomplete,
+                "node reason",
+                part -> List.of(part.getKey(), part.getValue().trouble()));
         if (!file.equals("-")) {
-            tell(session, file, parts);
+            session.println("The report is in " + session.terminal().place(file)
+                    + "; start with report.txt. Known secrets are masked, but review the report before you share it.");
         }
-        return ExitCode.OK;
+        return incomplete.isEmpty() ? ExitCode.OK : ExitCode.ERROR;
     }
 
-    private static void tell(Session session, String file, SortedMap<NodeId, Part> parts) {
-        parts.forEach((node, part) -> {
-            if (!part.trouble().isEmpty()) {
-                session.warn("No data from " + node + ": " + part.trouble());
+    private static SortedMap<NodeId, Part> await(
+            Session session, SortedMap<NodeId, CompletableFuture<Part>> asked, Progress progress) throws Refusal {
+        while (true) {
+            List<NodeId> outstanding = asked.keySet().stream()
+                    .filter(node -> !asked.get(node).isDone())
+                    .toList();
+            if (outstanding.isEmpty()) {
+                SortedMap<NodeId, Part> parts = new TreeMap<>();
+                asked.forEach((node, part) -> parts.put(node, part.join()));
+                return parts;
             }
-        });
-        session.println("The report is in " + session.terminal().place(file)
-                + "; start with report.txt. Known secrets are masked, but review the report before you share it.");
+            progress.waitingFor("the files of " + Abridged.list(outstanding));
+            session.pause(POLL_MILLIS);
+        }
     }
 
     private static String folder(String file) {
@@ -158,7 +185,9 @@ public final class SupportReport {
         return new Wanted(from, to, Math.min(LARGEST_PART, LARGEST_PARTS / nodes));
     }
 
-    private static byte[] content(Session session, Wanted wanted, String name, SortedMap<NodeId, Part> parts) {
+    private static byte[] content(
+            Session session, Wanted wanted, String name, SortedMap<NodeId, Part> parts, Progress progress) {
+        progress.show("Writing the summary");
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream packed = new GZIPOutputStream(bytes)) {
             Archive archive = new Archive(session.clock().instant().getEpochSecond(), packed);
@@ -166,7 +195,7 @@ public final class SupportReport {
             archive.folder(name);
             report.text("report.txt", readable(ReportStory.of(session, wanted, parts)));
             if (!session.snapshot().present().isEmpty()) {
-                report.cluster();
+                report.cluster(progress);
             }
             parts.forEach(report::node);
             archive.end();
@@ -182,10 +211,10 @@ public final class SupportReport {
     }
 
     private void text(String path, String text) {
-        archive.add(name + "/" + path, session.cluster().reports().masked(text));
+        archive.add(name + "/" + path, masking.apply(text));
     }
 
-    private void cluster() {
+    private void cluster(Progress progress) {
         Snapshot snapshot = session.snapshot();
         Show show = session.show(Show.Part.INACTIVE);
         archive.folder(name + "/cluster");
@@ -202,11 +231,11 @@ public final class SupportReport {
                         .map(p -> show.time(p.at()) + "  " + p.node() + "/" + p.input() + "  " + p.cause() + ": "
                                 + String.join(", ", p.actions()) + "\n")
                         .collect(Collectors.joining()));
-        versions(show);
+        versions(show, progress);
     }
 
     /** The versions of the configuration that were in force in that time, the newest of too many. */
-    private void versions(Show show) {
+    private void versions(Show show, Progress progress) {
         List<Version> all = session.cluster().versions().all();
         StringBuilder list = new StringBuilder();
         all.forEach(v -> list.append("%s  %s  %s with %s  %s  %s%n"
@@ -224,6 +253,7 @@ public final class SupportReport {
         }
         archive.folder(name + "/cluster/versions");
         for (Version version : all.subList(first, last)) {
+            progress.show("Adding versions of the configuration (" + (last - first) + ")");
             session.cluster()
                     .versions()
                     .configuration(version.version())

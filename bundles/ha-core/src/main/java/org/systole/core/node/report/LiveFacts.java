@@ -3,9 +3,6 @@ package org.systole.core.node.report;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.systole.cib.Element;
-import org.systole.cib.Xml;
-import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.report.Machine;
@@ -25,12 +22,10 @@ public final class LiveFacts {
         List<String> secrets = now.state().secrets().all().values().stream()
                 .flatMap(values -> values.values().stream())
                 .toList();
-        Element cib = shown.cib();
         TreeMap<String, String> texts = new TreeMap<>();
-        texts.put("cib.xml", Xml.print(Secrets.masked(cib)));
         texts.put("state.txt", state(now, shown));
         texts.put("threads.txt", Machine.threads());
-        return new NodeFolder.Live(secrets, cib, texts);
+        return new NodeFolder.Live(secrets, shown.cib(), texts);
     }
 
     private static String state(NodeSnapshot now, Snapshot shown) {

@@ -1,15 +1,15 @@
 package org.systole.core.node.report;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.NodeReports;
 import org.systole.core.node.rpc.Dispatch;
@@ -41,7 +41,8 @@ public final class ReportRounds implements NodeServices.Service, NodeReports {
         this.self = self;
         this.dispatch = dispatch;
         this.own = own;
-        this.parts = new PreparedParts(wanted -> PartCodec.encode(own.files(wanted)));
+        // The last third of the time is for the transfer.
+        this.parts = new PreparedParts(own::collect, patience.multipliedBy(2).dividedBy(3));
     }
 
     public CompletableFuture<byte[]> answer(byte[] question) {
@@ -49,65 +50,73 @@ public final class ReportRounds implements NodeServices.Service, NodeReports {
     }
 
     @Override
-    public SortedMap<NodeId, Part> ask(Set<NodeId> nodes, Wanted wanted) {
+    public SortedMap<NodeId, CompletableFuture<Part>> ask(Set<NodeId> nodes, Wanted wanted) {
         SortedMap<NodeId, CompletableFuture<Part>> asked = new TreeMap<>();
-        nodes.forEach(node -> asked.put(
-                node,
-                (node.equals(self) ? parts.make(wanted) : fetch(node, wanted))
-                        .thenApply(ReportRounds::part)
-                        .exceptionally(e -> new Part(List.of(), Dispatch.messageOf(e)))
-                        .completeOnTimeout(
-                                new Part(
-                                        List.of(),
-                                        "it did not send a complete response within " + patience.toSeconds() + " s"),
-                                patience.toMillis(),
-                                TimeUnit.MILLISECONDS)));
-        SortedMap<NodeId, Part> all = new TreeMap<>();
-        asked.forEach((node, part) -> all.put(node, part.join()));
-        return all;
+        nodes.forEach(node -> asked.put(node, new Transfer(node).start(wanted)));
+        return asked;
     }
 
-    private static Part part(byte[] bytes) {
-        try {
-            return new Part(PartCodec.decode(bytes), "");
-        } catch (IOException e) {
-            throw new CompletionException(e);
+    /** Gets the part of one node. If that fails, it keeps the files that have arrived. */
+    private final class Transfer {
+        private final NodeId node;
+        private final ByteArrayOutputStream arrived = new ByteArrayOutputStream();
+        private final CompletableFuture<Optional<String>> failure = new CompletableFuture<>();
+
+        Transfer(NodeId node) {
+            this.node = node;
         }
-    }
 
-    private CompletableFuture<byte[]> fetch(NodeId node, Wanted wanted) {
-        return dispatch.ask(node, Dispatch.REPORTS, PreparedParts.prepare(wanted), patience)
-                .thenCompose(answer -> {
-                    try {
-                        Ready ready = PreparedParts.ready(answer);
-                        // Names and times come on top of what is packed.
-                        if (ready.length() < 1 || ready.length() > 2L * wanted.largest() + PreparedParts.PIECE) {
-                            throw new IOException("it announced an invalid size of " + ready.length() + " bytes");
+        CompletableFuture<Part> start(Wanted wanted) {
+            CompletableFuture<Void> all =
+                    node.equals(self) ? parts.make(wanted).thenAccept(arrived::writeBytes) : fetch(wanted);
+            var _ = all.handle((_, e) -> failure.complete(Optional.ofNullable(e).map(Dispatch::messageOf)));
+            return failure.completeOnTimeout(
+                            Optional.of("it did not send a complete response within " + patience.toSeconds() + " s"),
+                            patience.toMillis(),
+                            TimeUnit.MILLISECONDS)
+                    .thenApply(reason -> {
+                        Part part = PartCodec.decode(arrived.toByteArray());
+                        return new Part(part.files(), reason.orElse(part.trouble()));
+                    });
+        }
+
+        private CompletableFuture<Void> fetch(Wanted wanted) {
+            return dispatch.ask(node, Dispatch.REPORTS, PreparedParts.prepare(wanted), patience)
+                    .thenCompose(answer -> {
+                        try {
+                            Ready ready = PreparedParts.ready(answer);
+                            // Names and times come on top of what is packed.
+                            if (ready.length() < 1 || ready.length() > 2L * wanted.largest() + PreparedParts.PIECE) {
+                                throw new IOException("it announced an invalid size of " + ready.length() + " bytes");
+                            }
+                            return rest(ready);
+                        } catch (IOException e) {
+                            return CompletableFuture.failedFuture(e);
                         }
-                        return rest(node, ready, ByteBuffer.allocate(ready.length()));
-                    } catch (IOException e) {
-                        return CompletableFuture.failedFuture(e);
-                    }
-                });
-    }
-
-    private CompletableFuture<byte[]> rest(NodeId node, Ready ready, ByteBuffer all) {
-        if (!all.hasRemaining()) {
-            return CompletableFuture.completedFuture(all.array());
+                    });
         }
-        byte[] question = PreparedParts.fetch(ready, all.position());
-        return dispatch.ask(node, Dispatch.REPORTS, question, PIECE_PATIENCE).thenCompose(piece -> {
-            if (piece.length == 0 || piece.length > all.remaining()) {
-                return CompletableFuture.failedFuture(
-                        new IOException("it sent an invalid chunk of " + piece.length + " bytes"));
+
+        private CompletableFuture<Void> rest(Ready ready) {
+            int remaining = ready.length() - arrived.size();
+            if (remaining == 0 || failure.isDone()) {
+                return CompletableFuture.completedFuture(null);
             }
-            return rest(node, ready, all.put(piece));
-        });
+            byte[] question = PreparedParts.fetch(ready, arrived.size());
+            return dispatch.ask(node, Dispatch.REPORTS, question, PIECE_PATIENCE)
+                    .thenCompose(piece -> {
+                        if (piece.length == 0 || piece.length > remaining) {
+                            return CompletableFuture.failedFuture(
+                                    new IOException("it sent an invalid chunk of " + piece.length + " bytes"));
+                        }
+                        arrived.writeBytes(piece);
+                        return rest(ready);
+                    });
+        }
     }
 
     @Override
-    public String masked(String text) {
-        return own.masked(text);
+    public UnaryOperator<String> masking() {
+        return own.masking();
     }
 
     @Override

@@ -8,20 +8,24 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.systole.api.model.NodeId;
+import org.systole.core.command.NodeReports.PackedFile;
 import org.systole.core.command.NodeReports.Part;
 import org.systole.core.command.NodeReports.Wanted;
 import org.systole.core.node.rpc.Dispatch;
 import org.systole.core.report.NodeFolder;
-import org.systole.core.report.PartCodec;
 import org.systole.core.report.PreparedParts;
 import org.systole.core.transport.Messenger;
 
@@ -51,10 +55,38 @@ class ReportRoundsTest {
     }
 
     @Test
+    void theFilesThatArrivedBeforeAFailureAreKept() {
+        byte[] plan = new byte[2 * PreparedParts.PIECE];
+        new Random(1).nextBytes(plan);
+        PreparedParts parts = new PreparedParts(
+                (_, files) -> List.of(PackedFile.of("systole.log", 0, new byte[9]), PackedFile.of("plans/1", 0, plan))
+                        .forEach(files),
+                Duration.ofMinutes(1));
+        AtomicInteger questions = new AtomicInteger();
+        NodeId other = new NodeId("n2");
+        Dispatch dispatch = new Dispatch(
+                new NodeId("n1"),
+                null,
+                messenger(Map.of(
+                        "n2",
+                        question -> questions.incrementAndGet() <= 2
+                                ? parts.answer(question)
+                                : CompletableFuture.failedFuture(new Messenger.NotSent(other)))));
+
+        Part part = new ReportRounds(new NodeId("n1"), dispatch, NodeFolder.stopped(base))
+                .ask(Set.of(other), WANTED)
+                .get(other)
+                .join();
+
+        assertThat(part.files()).extracting(PackedFile::name).containsExactly("systole.log");
+        assertThat(part.trouble()).isEqualTo("n2 is not in this node's view");
+    }
+
+    @Test
     void whoHangsOrSendsNonsenseIsNamed() throws IOException {
         Files.writeString(base.resolve("ha.cf"), "node n1 n2\n");
         NodeFolder folder = NodeFolder.stopped(base);
-        PreparedParts good = new PreparedParts(wanted -> PartCodec.encode(folder.files(wanted)));
+        PreparedParts good = new PreparedParts(folder::collect, Duration.ofMinutes(1));
         Dispatch dispatch = new Dispatch(
                 new NodeId("n1"),
                 null,
@@ -65,7 +97,7 @@ class ReportRoundsTest {
                         "n5", question -> CompletableFuture.completedFuture("old".getBytes()))));
         ReportRounds rounds = new ReportRounds(new NodeId("n1"), dispatch, folder, Duration.ofSeconds(8));
 
-        SortedMap<NodeId, Part> parts = rounds.ask(
+        SortedMap<NodeId, CompletableFuture<Part>> asked = rounds.ask(
                 Set.of(
                         new NodeId("n1"),
                         new NodeId("n2"),
@@ -74,6 +106,8 @@ class ReportRoundsTest {
                         new NodeId("n5"),
                         new NodeId("n6")),
                 WANTED);
+        SortedMap<NodeId, Part> parts = new TreeMap<>();
+        asked.forEach((node, part) -> parts.put(node, part.join()));
 
         for (String node : Set.of("n1", "n2")) {
             assertThat(parts.get(new NodeId(node)).files())
