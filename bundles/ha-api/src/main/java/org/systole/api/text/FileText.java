@@ -47,7 +47,9 @@ public final class FileText {
 
     /** Whether the text has neither undecodable bytes nor NUL, which is what remains of UTF-16. */
     public static boolean isIntact(String text) {
-        return text.codePoints().noneMatch(c -> c == UNDECODABLE || c == 0);
+        // The same char can be the second half of a valid character.
+        return text.indexOf(0) < 0
+                && (text.indexOf(UNDECODABLE) < 0 || text.codePoints().noneMatch(c -> c == UNDECODABLE));
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.pacemaker.AttrdUpdater;
 import org.systole.core.command.pacemaker.Cibadmin;
@@ -54,7 +55,35 @@ public final class Commands {
     private static final List<String> WITHOUT_OPERANDS =
             List.of("attrd_updater", "crm_failcount", "crm_master", "crm_mon", "crm_node", "crm_ticket");
 
-    private final Map<String, Command> programs = new TreeMap<>();
+    private static final List<String> WITH_XML_FILE = List.of("crm_mon", "crm_resource", "crm_ticket");
+
+    /** A process that runs one program does not initialize the others. */
+    private static final Map<String, Supplier<Command>> PROGRAMS = new TreeMap<>(Map.ofEntries(
+            Map.entry("attrd_updater", AttrdUpdater::new),
+            Map.entry("cibadmin", Cibadmin::new),
+            Map.entry("cibsecret", Cibsecret::new),
+            Map.entry("corosync-cfgtool", CorosyncCfgtool::new),
+            Map.entry("corosync-cmapctl", CorosyncCmapctl::new),
+            Map.entry("corosync-quorumtool", CorosyncQuorumtool::new),
+            Map.entry("crm_attribute", CrmAttribute::new),
+            Map.entry("crm_diff", CrmDiff::new),
+            Map.entry("crm_error", CrmError::new),
+            Map.entry("crm_failcount", CrmFailcount::new),
+            Map.entry("crm_master", CrmMaster::new),
+            Map.entry("crm_mon", CrmMon::new),
+            Map.entry("crm_node", CrmNode::new),
+            Map.entry("crm_report", CrmReport::new),
+            Map.entry("crm_resource", CrmResource::new),
+            Map.entry("crm_rule", CrmRule::new),
+            Map.entry("crm_simulate", CrmSimulate::new),
+            Map.entry("crm_standby", CrmStandby::new),
+            Map.entry("crm_ticket", CrmTicket::new),
+            Map.entry("crm_verify", CrmVerify::new),
+            Map.entry("crmadmin", Crmadmin::new),
+            Map.entry("iso8601", Iso8601::new),
+            Map.entry("stonith_admin", StonithAdmin::new),
+            Map.entry("systole", Systole::new)));
+
     private final Session.Surroundings surroundings;
     private final Bugs bugs;
 
@@ -66,24 +95,19 @@ public final class Commands {
     public Commands(Session.Surroundings surroundings, Bugs bugs) {
         this.surroundings = surroundings;
         this.bugs = bugs;
-        all().forEach(c -> programs.put(c.name(), c));
     }
 
     /** The file that the command line names in place of the cluster. */
     public static Optional<String> cibFile(List<String> line) {
-        for (Command command : List.of(new CrmMon(), new CrmResource(), new CrmTicket())) {
-            if (command.name().equals(line.get(0))) {
-                try {
-                    return command.syntax()
-                            .withOutput()
-                            .parse(line.subList(1, line.size()))
-                            .value("xml-file");
-                } catch (UsageError e) {
-                    return Optional.empty(); // the command reports it
-                }
-            }
+        if (!WITH_XML_FILE.contains(line.get(0))) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        Syntax syntax = PROGRAMS.get(line.get(0)).get().syntax().withOutput();
+        try {
+            return syntax.parse(line.subList(1, line.size())).value("xml-file");
+        } catch (UsageError e) {
+            return Optional.empty(); // the command reports it
+        }
     }
 
     /** The public subcommands of {@code systole}, in the order of its help. */
@@ -97,31 +121,7 @@ public final class Commands {
 
     /** Every program there is. */
     public static List<Command> all() {
-        return List.of(
-                new AttrdUpdater(),
-                new Cibadmin(),
-                new Cibsecret(),
-                new CorosyncCfgtool(),
-                new CorosyncCmapctl(),
-                new CorosyncQuorumtool(),
-                new CrmAttribute(),
-                new CrmDiff(),
-                new CrmError(),
-                new CrmFailcount(),
-                new CrmMaster(),
-                new CrmMon(),
-                new CrmNode(),
-                new CrmReport(),
-                new CrmResource(),
-                new CrmRule(),
-                new CrmSimulate(),
-                new CrmStandby(),
-                new CrmTicket(),
-                new CrmVerify(),
-                new Crmadmin(),
-                new Iso8601(),
-                new StonithAdmin(),
-                new Systole());
+        return PROGRAMS.values().stream().map(Supplier::get).toList();
     }
 
     /**
@@ -131,16 +131,16 @@ public final class Commands {
      */
     public ExitCode run(List<String> line, Terminal terminal) {
         if (line.isEmpty() || line.get(0).isEmpty()) {
-            terminal.err("no command given; available commands: " + String.join(", ", programs.keySet()) + "\n");
+            terminal.err("no command given; available commands: " + String.join(", ", PROGRAMS.keySet()) + "\n");
             return ExitCode.USAGE;
         }
-        Command command = programs.get(line.get(0));
+        Supplier<Command> command = PROGRAMS.get(line.get(0));
         if (command == null) {
             terminal.err("There is no command '" + line.get(0) + "'."
-                    + DidYouMean.hint(line.get(0), List.copyOf(programs.keySet())) + "\n");
+                    + DidYouMean.hint(line.get(0), List.copyOf(PROGRAMS.keySet())) + "\n");
             return ExitCode.USAGE;
         }
-        return run(command, line, terminal);
+        return run(command.get(), line, terminal);
     }
 
     private ExitCode run(Command command, List<String> line, Terminal terminal) {
