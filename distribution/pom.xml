@@ -166,7 +166,7 @@
                 <data>
                   <type>directory</type>
                   <src>${project.build.directory}/systole-${project.version}</src>
-                  <excludes>bin/**,lib/*.sh,lib/node.jsa</excludes>
+                  <excludes>bin/**,lib/*.sh,lib/*.jsa,lib/*.jsa.inputs</excludes>
                   <mapper><type>perm</type><prefix>/usr/share/systole</prefix><filemode>644</filemode><user>root</user><group>root</group></mapper>
                 </data>
                 <data>

@@ -179,6 +179,11 @@
       <filtered>true</filtered>
     </file>
     <file>
+      <source>${project.build.directory}/made/help.txt</source>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>src/bin/java.sh</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0755</fileMode>

@@ -5,7 +5,7 @@
 #   systole configure ...   prepares a node's directory
 #   systole join ...        makes this machine a node of a running cluster
 #   systole migrate ...     switches a running cluster between Pacemaker and Systole
-#   systole archive         once after unpacking: lets nodes on this machine start with less work
+#   systole archive         once after unpacking: lets commands and nodes on this machine start with less work
 #   systole clients         lets programs written for Pacemaker work with this node
 #   systole fence-device ...   drives one fencing device by hand
 #   NAME ...                everything else is asked of the running node, or done on a file
@@ -35,16 +35,38 @@ export LC_ALL="$utf8"
 common="-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
 # Libraries call sun.misc.Unsafe, of which Java would warn.
 common="$common --sun-misc-unsafe-memory-access=allow"
+# For a process that ends within seconds.
+brief="-XX:CICompilerCount=1 -XX:-UseDynamicNumberOfCompilerThreads -Djava.awt.headless=true"
 core=$home/bundle/20-core
 client=$home/lib/ha-cli.jar
 for bundle in "$core"/*.jar; do
     client=$client:$bundle
 done
 platform=$home/lib/launcher.jar:$home/lib/org.apache.felix.framework.jar:$home/lib/slf4j-api.jar
+client=$client:$platform
 
 # What a node loads, as the JVM reads it quickest. Under another Java, or with other jars, it is left aside unasked.
 archive=$home/lib/node.jsa
 quiet_archive="-Xlog:cds=off -Xlog:cds+dynamic=off -Xlog:class+path=off"
+
+# The same for the commands.
+commands=$home/lib/commands.jsa
+
+# What the archive of the commands depends on.
+fingerprint() {
+    stat -L -c '%s %Y' "$java" "$home"/lib/*.jar "$core"/*.jar
+}
+
+# Runs a command's main class. Java ignores an archive that does not fit, but then also its own, which is slower than
+# naming none.
+run() {
+    set -- -cp "$client" "$@"
+    if [ -r "$commands" ] && [ "$(fingerprint 2>&1)" = "$(cat "$commands.inputs" 2>/dev/null)" ]; then
+        set -- "-XX:SharedArchiveFile=$commands" '-Xlog:aot*=off,cds*=off,class+path=off' "$@"
+    fi
+    # shellcheck disable=SC2086
+    exec "$java" $common $brief "$@"
+}
 
 # What the lone node of "systole archive" runs: resources that do nothing, and a fence device without a driver.
 rehearsed_cib() {
@@ -83,28 +105,49 @@ rehearsed() {
     done
 }
 
-# A lone node on the loopback address starts and stops resources, is asked a few things, and leaves the archive behind.
+# Writes the archives. The declaration of the subcommand has the help.
 archive() {
-    case $1 in
-    "") ;;
-    -h | --help)
-        echo "usage: systole archive
-Writes $archive, an archive of the classes a node loads (class data sharing), so that it
-starts faster. Run it once after unpacking, and again after changing the Java version. Takes about ten seconds."
-        exit 0
-        ;;
-    *)
-        echo "systole archive: unexpected argument '$1'; this command takes no arguments" >&2
+    only_commands=
+    [ "$1" != --commands ] || { only_commands=yes && shift; }
+    if [ $# != 0 ]; then
+        echo "systole archive: unexpected argument '$1'; the only option is --commands" >&2
         exit 64
-        ;;
-    esac
+    fi
     if [ ! -w "$home/lib" ]; then
         echo "systole archive: no permission to write in $home/lib; run the command as the owner of that directory" >&2
         exit 77
     fi
     base=$(mktemp -d) || exit 73
     node=
-    trap '[ -z "$node" ] || kill "$node" 2>/dev/null; rm -rf "$base" "$archive.new"' EXIT
+    trap '[ -z "$node" ] || kill "$node" 2>/dev/null; rm -rf "$base" "$archive.new" "$commands.new"' EXIT
+    trap 'exit 130' HUP INT TERM
+    archive_commands
+    [ -n "$only_commands" ] || archive_node
+}
+
+# Linking the classes in advance halves the start once more. An AOT cache is no faster, and Java before 25.0.4 uses one
+# even after a jar has changed (JDK-8377932).
+archive_commands() {
+    # shellcheck disable=SC2086
+    if ! SYSTOLE_LOG=ERROR "$java" $common $brief "-XX:DumpLoadedClassList=$base/classes" -cp "$client" \
+        org.systole.cli.ArchiveTraining "$home" "$base" >"$base/log" 2>&1 ||
+        ! "$java" $common -Xshare:dump -XX:+AOTClassLinking "-XX:SharedClassListFile=$base/classes" \
+            "-XX:SharedArchiveFile=$commands.new" -cp "$client" >"$base/log" 2>&1; then
+        tail -n 20 "$base/log" >&2
+        echo "systole archive: this Java runtime wrote no archive; commands will start without one" >&2
+        exit 70
+    fi
+    replace "$commands" && fingerprint >"$commands.inputs" && chmod 644 "$commands.inputs" || exit 73
+    echo "Wrote $commands"
+}
+
+# Java does not check the content of an archive, so a loss of power must not leave an incomplete one.
+replace() {
+    chmod 644 "$1.new" && sync "$1.new" && mv -f "$1.new" "$1"
+}
+
+# A lone node on the loopback address starts and stops resources, is asked a few things, and leaves the archive behind.
+archive_node() {
     chmod 700 "$base"
     port=$(($$ % 10000 + 20000))
     printf 'udpport %s\nucast lo 127.0.0.1\nnode archive\n' $port >"$base/ha.cf"
@@ -135,7 +178,7 @@ starts faster. Run it once after unpacking, and again after changing the Java ve
         echo "systole archive: this Java runtime wrote no archive; nodes will start without one" >&2
         exit 70
     fi
-    mv -f "$archive.new" "$archive" && echo "Wrote $archive; nodes use it at their next start"
+    replace "$archive" && echo "Wrote $archive; nodes use it at their next start"
 }
 
 if [ "$name" = systole ]; then
@@ -202,30 +245,19 @@ if [ "$name" = systole ]; then
             $SYSTOLE_JAVA_OPTS -cp "$platform" org.systole.launcher.Main "$home" "$@"
         ;;
     agent | configure | join | migrate)
-        # shellcheck disable=SC2086
-        SYSTOLE_HOME=$home SYSTOLE_LOG=${SYSTOLE_LOG:-WARN} exec "$java" $common -Djava.awt.headless=true \
-            -cp "$client:$platform" org.systole.cli.Main systole "$@"
+        export SYSTOLE_HOME="$home" SYSTOLE_LOG="${SYSTOLE_LOG:-WARN}"
         ;;
     verify)
-        # shellcheck disable=SC2086
-        SYSTOLE_HOME=$home SYSTOLE_LOG=${SYSTOLE_LOG:-ERROR} exec "$java" $common -cp "$client:$platform" \
-            org.systole.cli.Main systole "$@"
+        export SYSTOLE_HOME="$home" SYSTOLE_LOG="${SYSTOLE_LOG:-ERROR}"
         ;;
     fence-device)
         shift
-        # shellcheck disable=SC2086
-        SYSTOLE_LOG=${SYSTOLE_LOG:-ERROR} exec "$java" $common \
-            -cp "$client:$platform" org.systole.cli.device.FenceDevice "$home" "$@"
+        export SYSTOLE_LOG="${SYSTOLE_LOG:-ERROR}"
+        run org.systole.cli.device.FenceDevice "$home" "$@"
         ;;
     esac
-    # shellcheck disable=SC2086
-    exec "$java" $common -cp "$client" org.systole.cli.Main systole "$@"
-fi
-if [ "$name" = crm_verify ]; then
+elif [ "$name" = crm_verify ]; then
     # Holds fencing devices against the drivers of this installation.
-    # shellcheck disable=SC2086
-    SYSTOLE_HOME=$home SYSTOLE_LOG=${SYSTOLE_LOG:-ERROR} exec "$java" $common -cp "$client:$platform" \
-        org.systole.cli.Main "$name" "$@"
+    export SYSTOLE_HOME="$home" SYSTOLE_LOG="${SYSTOLE_LOG:-ERROR}"
 fi
-# shellcheck disable=SC2086
-exec "$java" $common -cp "$client" org.systole.cli.Main "$name" "$@"
+run org.systole.cli.Main "$name" "$@"

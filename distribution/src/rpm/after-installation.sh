@@ -6,3 +6,5 @@ systemctl daemon-reload > /dev/null 2>&1 || :
 if systemctl --quiet is-active 'systole-witness@*.service' 2> /dev/null; then
     echo "Running witnesses keep their version until you run: systemctl try-restart 'systole-witness@*'"
 fi
+# Without it, commands only start more slowly.
+timeout 60 nice /usr/share/systole/bin/systole archive --commands > /dev/null 2>&1 || :

@@ -6,13 +6,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.systole.cli.HelpTexts;
 import org.systole.cli.shadow.CrmShadow;
 import org.systole.core.command.program.Commands;
 import org.systole.core.command.words.Syntax;
 
 /**
  * Called while the distribution is built: {@code Main VERSION DATE SOURCES TARGET}. Makes {@code TARGET/share}, which
- * lies beside the commands, {@code TARGET/maven}, the sources and Javadoc of the plug-in API,
+ * lies beside the commands, {@code TARGET/help.txt}, {@code TARGET/maven}, the sources and Javadoc of the plug-in API,
  * {@code TARGET/system}, what packages put elsewhere, and {@code TARGET/control}, the Debian package's scripts.
  */
 public final class Main {
@@ -24,6 +25,7 @@ public final class Main {
         Path sources = Path.of(arguments[2]);
         Path target = Path.of(arguments[3]);
         share(target.resolve("share"), version, date);
+        write(target.resolve("help.txt"), HelpTexts.of(commands()));
         system(target.resolve("system"), sources, version, date);
         control(target.resolve("control"), sources.resolve("distribution/src"));
         template(sources.resolve("docs/how-to/plugins.md"), target.resolve("share/plugin-template"));
@@ -42,7 +44,7 @@ public final class Main {
     /** The preinst runs before the package's files exist, so it gets a copy of the script that it sources. */
     private static void control(Path control, Path sources) throws IOException {
         String findJava = Files.readString(sources.resolve("bin/find-java.sh"));
-        for (String name : List.of("control", "preinst", "postinst", "prerm", "postrm")) {
+        for (String name : List.of("control", "preinst", "postinst", "prerm", "postrm", "triggers")) {
             String text = Files.readString(sources.resolve("deb/control").resolve(name));
             write(control.resolve(name), text.replace("\n. find-java.sh\n", "\n" + findJava));
         }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,13 +34,14 @@ class ClassArchiveIT {
         assertThat(run("cp", "-a", Shipped.home().toString(), home.toString()).code())
                 .isZero();
         Files.deleteIfExists(home.resolve("lib/node.jsa"));
+        Files.deleteIfExists(home.resolve("lib/commands.jsa"));
     }
 
     private static NodeUnderTest.Ended run(String... words) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
         process.getOutputStream().close();
         String text = new String(process.getInputStream().readAllBytes());
-        assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(process.waitFor(120, TimeUnit.SECONDS)).isTrue();
         return new NodeUnderTest.Ended(process.exitValue(), text);
     }
 
@@ -56,7 +59,8 @@ class ClassArchiveIT {
                 "SYSTOLE_JAVA_OPTS=-Xlog:class+load:file=" + loaded,
                 home.resolve("bin/systole").toString(),
                 "node",
-                "--help");
+                "--help",
+                "--node=n1"); // otherwise no JVM starts
         assertThat(help.code()).as(help.text()).isZero();
         assertThat(help.text()).as("nothing is said about the archive").startsWith("systole node: run a node");
         try (var lines = Files.lines(loaded)) {
@@ -82,6 +86,50 @@ class ClassArchiveIT {
 
         Files.setLastModifiedTime(home.resolve("lib/launcher.jar"), FileTime.from(Instant.now()));
         assertThat(fromArchive()).isZero();
+    }
+
+    /** Runs a command, which must work and say nothing about the archive. Returns where its main class is from. */
+    private String sourceOfCommand(String javaOptions) throws IOException, InterruptedException {
+        Path loaded = directory.resolve("loaded");
+        NodeUnderTest.Ended ended = run(
+                "env",
+                "JDK_JAVA_OPTIONS=-Xlog:class+load:file=" + loaded + "::filecount=0 " + javaOptions,
+                home.resolve("bin/crm_error").toString(),
+                "--exit",
+                "64");
+        assertThat(ended.code()).as(ended.text()).isZero();
+        assertThat(ended.text().lines().filter(line -> !line.contains("Picked up")))
+                .singleElement()
+                .matches(line -> line.contains("usage"));
+        try (Stream<String> lines = Files.lines(loaded)) {
+            return lines.filter(line -> line.contains(" org.systole.cli.Main source: "))
+                    .toList()
+                    .getLast();
+        }
+    }
+
+    @Test
+    void commandsUseTheirArchiveOnlyWhileItFits() throws Exception {
+        assertThat(sourceOfCommand("")).endsWith("ha-cli.jar");
+
+        NodeUnderTest.Ended made = systole("archive", "--commands");
+
+        assertThat(made.code()).as(made.text()).isZero();
+        assertThat(home.resolve("lib/node.jsa")).doesNotExist();
+        assertThat(sourceOfCommand("")).endsWith("shared objects file");
+        assertThat(sourceOfCommand("-XX:+UseCompactObjectHeaders")).endsWith("ha-cli.jar");
+        assertThat(sourceOfCommand("--add-modules=jdk.httpserver")).isNotEmpty();
+
+        Path jar = home.resolve("bundle/20-core/ha-cib.jar");
+        FileTime built = Files.getLastModifiedTime(jar);
+        Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
+        assertThat(sourceOfCommand("")).endsWith("ha-cli.jar");
+
+        Files.setLastModifiedTime(jar, built);
+        try (FileChannel archive = FileChannel.open(home.resolve("lib/commands.jsa"), StandardOpenOption.WRITE)) {
+            archive.truncate(archive.size() / 2);
+        }
+        assertThat(sourceOfCommand("")).endsWith("ha-cli.jar");
     }
 
     /** After an update, the archive is made beside a running node. */

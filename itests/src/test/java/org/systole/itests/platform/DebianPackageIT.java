@@ -92,6 +92,7 @@ class DebianPackageIT {
         Files.writeString(settings, "SYSTOLE_NICE=0\n");
         dpkg("-i", deb.toString());
         assertThat(settings).hasContent("SYSTOLE_NICE=0");
+        Files.createFile(root.resolve("usr/share/systole/lib/commands.jsa"));
         dpkg("-P", "systole");
 
         assertThat(root.resolve("opt/systole")).doesNotExist();
@@ -107,7 +108,7 @@ class DebianPackageIT {
         run(
                 "diff",
                 "-r",
-                "--exclude=node.jsa",
+                "--exclude=*.jsa*",
                 unpacked.resolve("usr/share/systole").toString(),
                 Shipped.home().toString());
         Path archive = Shipped.home().resolveSibling(Shipped.home().getFileName() + ".tar.gz");
@@ -116,7 +117,7 @@ class DebianPackageIT {
         run(
                 "diff",
                 "-r",
-                "--exclude=node.jsa",
+                "--exclude=*.jsa*",
                 fromArchive.toString(),
                 Shipped.home().toString());
     }

@@ -47,7 +47,7 @@ class JavaChoiceIT {
         install("jvm/java-25", "25.0.3");
         makeDefault(install("opt/java 29", "29"));
 
-        assertThat(run("", "help").text()).isEqualTo("ran 29");
+        assertThat(run("", "backup").text()).isEqualTo("ran 29");
         assertThat(work.resolve("asked")).doesNotExist();
     }
 
@@ -58,7 +58,13 @@ class JavaChoiceIT {
         install("jvm/c", "34-ea");
         Files.delete(install("jvm/removed", "25.0.1").resolve("bin/java"));
 
-        assertThat(run("", "help").text()).isEqualTo("ran 29.0.7");
+        assertThat(run("", "backup").text()).isEqualTo("ran 29.0.7");
+    }
+
+    @Test
+    void helpAndVersionNeedNoJava() {
+        assertThat(run("", "--version").text()).isEqualTo("systole Systole " + Shipped.version());
+        assertThat(run("", "help").text()).contains("Usage: systole SUBCOMMAND");
     }
 
     @Test
@@ -73,7 +79,7 @@ class JavaChoiceIT {
         install("jvm/java-25", "25.0.3");
         String old = work.resolve("jvm/java-1.8.0").toString();
 
-        assertThat(run(old, "help").text()).isEqualTo("ran 25.0.3");
+        assertThat(run(old, "backup").text()).isEqualTo("ran 25.0.3");
         assertThat(run(old, "node").text()).contains("ran 25.0.3", "JAVA_HOME=" + old + " is not Java 25 or later");
     }
 
@@ -82,7 +88,7 @@ class JavaChoiceIT {
         Files.delete(work.resolve("jvm/java-21/release"));
         Files.delete(install("jvm/wrapper", "29.0.7").resolve("release"));
 
-        assertThat(run("", "help").text()).isEqualTo("ran 29.0.7");
+        assertThat(run("", "backup").text()).isEqualTo("ran 29.0.7");
     }
 
     @Test

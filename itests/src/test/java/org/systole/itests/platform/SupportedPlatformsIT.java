@@ -53,6 +53,7 @@ class SupportedPlatformsIT {
             cp first-use.sh root
             env -i PATH=/usr/sbin:/usr/bin chroot root sh -ec '
                 dpkg -i systole.deb
+                test -s /usr/share/systole/lib/commands.jsa
                 mkdir work
                 PATH=/opt/systole/bin:$PATH bash first-use.sh work
                 dpkg --purge systole

@@ -12,6 +12,7 @@ import org.systole.cib.Xml;
 import org.systole.cib.patch.CibPatch;
 import org.systole.cib.patch.PlainPatch;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Product;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.command.session.Texts;
@@ -87,6 +88,10 @@ public final class CrmShadow {
             Parsed words = SYNTAX.parse(arguments);
             if (words.has("help") || words.has("help-all")) {
                 terminal.out(SYNTAX.help());
+                return ExitCode.OK;
+            }
+            if (words.has("version")) {
+                terminal.out("crm_shadow " + Product.NAME_AND_VERSION + "\n");
                 return ExitCode.OK;
             }
             List<String> asked = Stream.concat(QUERIES.stream(), CHANGES.stream())

@@ -194,8 +194,14 @@ public final class LocalSubcommands {
       systole fence-device fence_ipmilan --param-file /etc/systole/node2.ipmi monitor
     """);
 
-    public static final Subcommand ARCHIVE =
-            Subcommand.change("archive", "write the class archive, with which a node starts faster", LOCAL);
+    public static final Subcommand ARCHIVE = Subcommand.change(
+                    "archive",
+                    "write the class archives, with which commands and a node start faster",
+                    LOCAL,
+                    Option.flag(' ', "commands", "write only that of the commands, which needs no temporary node"))
+            .withDetails("""
+    Run it once after unpacking, and again after updating Systole or Java. It takes about 20 seconds.
+    """);
     public static final Subcommand CLIENTS =
             Subcommand.change("clients", "let crmsh, pcs and other programs find Systole's commands", LOCAL);
 
