@@ -165,7 +165,8 @@ class SupportReportTest {
                 .as(terminal.err())
                 .isEqualTo(ExitCode.ERROR);
         assertThat(terminal.err())
-                .contains("No data from node2: it did not answer within 30 s", "Incomplete data from node3: it is slow");
+                .contains("No data from node2: it did not answer within 30 s")
+                .contains("Incomplete data from node3: it is slow");
 
         Path report = extract("night.tar.gz").resolve("night");
         assertThat(report.resolve("report.txt"))
