@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -40,5 +41,19 @@ class TimeLimitTest {
         });
 
         assertThat(late).succeedsWithin(SOON);
+    }
+
+    @Test
+    void anEarlierLimitMovesTheAlarmAndALaterOneOutlivesIt() {
+        CompletableFuture<String> distant = new CompletableFuture<>();
+        CompletableFuture<String> given = new CompletableFuture<>();
+        CompletableFuture<String> late = new CompletableFuture<>();
+        TimeLimit.of(distant, ChronoUnit.FOREVER.getDuration(), () -> late.complete("distant"));
+        TimeLimit.of(given, Duration.ofMillis(100), () -> {});
+        TimeLimit.of(new CompletableFuture<>(), Duration.ofMillis(300), () -> late.complete("missing"));
+        given.complete("yes");
+
+        assertThat(late).succeedsWithin(SOON).isEqualTo("missing");
+        distant.complete("yes");
     }
 }
