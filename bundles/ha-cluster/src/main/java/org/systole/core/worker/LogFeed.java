@@ -40,7 +40,10 @@ final class LogFeed implements AutoCloseable {
     static final int KEPT_BYTES = 2 << 20;
     private static final int CHUNK_BYTES = 128 << 10;
     private static final int BATCH_MILLIS = 700;
+    /** While a worker is behind. */
     private static final long TICK_MILLIS = 100;
+
+    private static final long IDLE_TICK_MILLIS = 2000;
     private static final Duration SNAPSHOT_REUSE = Duration.ofSeconds(60);
 
     private final WorkerPlatform platform;
@@ -53,6 +56,7 @@ final class LogFeed implements AutoCloseable {
     private long allConcernedAt;
     private int storedBytes;
     private boolean ticking;
+    private boolean tickComes;
     private ClusterState state = ClusterState.empty();
     private Position head = Position.NONE;
 
@@ -148,10 +152,11 @@ final class LogFeed implements AutoCloseable {
         thread.execute(() -> {
             if (!ticking) {
                 ticking = true;
-                thread.repeat(TICK_MILLIS, TICK_MILLIS, this::respondWhereDue);
+                thread.repeat(IDLE_TICK_MILLIS, IDLE_TICK_MILLIS, this::respondWhereDue);
             }
             if (!respondIfDue(poll)) {
                 polls.add(poll);
+                tickIfBehind();
             }
         });
         return poll.response();
@@ -162,6 +167,23 @@ final class LogFeed implements AutoCloseable {
         if (snapshot != null && platform.nanoTime() - snapshot.usedNanos().get() > SNAPSHOT_REUSE.toNanos()) {
             snapshot = null;
         }
+        tickIfBehind();
+    }
+
+    private void tickIfBehind() {
+        if (!tickComes && polls.stream().anyMatch(this::isBehind)) {
+            tickComes = true;
+            thread.scheduleEssential(TICK_MILLIS, () -> thread.execute(this::tick));
+        }
+    }
+
+    private boolean isBehind(Poll poll) {
+        return poll.after().index() < head.index() || (poll.restricted() && !poll.hasView());
+    }
+
+    private void tick() {
+        tickComes = false;
+        respondWhereDue();
     }
 
     private boolean respondIfDue(Poll poll) {
