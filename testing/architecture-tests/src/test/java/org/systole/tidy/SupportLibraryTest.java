@@ -81,7 +81,6 @@ class SupportLibraryTest {
                 .as("use PeriodicExecutor; the JDK's executors silently end a periodic task that throws")
                 .containsExactlyInAnyOrder(
                         // JGroups' timer repeats a task that has failed.
-                        "JoinGuard.java",
                         "ProtocolTimer.java",
                         "Relay.java",
                         "SilenceWatch.java",

@@ -9,8 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -33,6 +31,7 @@ import org.systole.core.model.Outsider;
 import org.systole.core.model.Votes;
 import org.systole.core.state.LogLevel;
 import org.systole.core.transport.protocol.MemberAddress;
+import org.systole.core.transport.protocol.Ticks;
 
 /**
  * Lets only nodes of the node list into a view, and each name once. It stands directly below the view protocol and
@@ -59,7 +58,7 @@ public final class JoinGuard extends Protocol {
     private final Map<String, Long> reported = new LinkedHashMap<>();
     private Optional<Listening> listening = Optional.empty();
     private volatile View view;
-    private volatile Future<?> versionCheck;
+    private final Ticks versionChecks = new Ticks(1000, this::hasOlderMember, this::expelOutdatedMembers);
     private volatile OutsiderWatch outsiders = new OutsiderWatch();
 
     private record Listening(OlderPeers peers, Duration time) {}
@@ -106,21 +105,19 @@ public final class JoinGuard extends Protocol {
 
     @Override
     public void start() {
-        versionCheck =
-                getTransport().getTimer().scheduleWithFixedDelay(this::expelOutdatedMembers, 1, 1, TimeUnit.SECONDS);
+        versionChecks.start(getTransport().getTimer());
     }
 
     @Override
     public void stop() {
-        if (versionCheck != null) {
-            versionCheck.cancel(false);
-        }
+        versionChecks.stop();
     }
 
     @Override
     public Object down(Event event) {
         if (event.getType() == Event.VIEW_CHANGE) {
             view = event.getArg();
+            versionChecks.wake();
         } else if (event.getType() == Event.FIND_INITIAL_MBRS && listening.isPresent()) {
             return discoverWithoutOlderPeers(event, listening.get());
         }
@@ -211,12 +208,20 @@ public final class JoinGuard extends Protocol {
         }
     }
 
+    private boolean hasOlderMember() {
+        View present = view;
+        return present != null && present.getMembers().stream().anyMatch(this::isOlder);
+    }
+
     /** Only a passport that was shown counts against a member. */
-    private Optional<String> outdated(Address member) {
-        return Optional.ofNullable(member)
-                .flatMap(border::shownBy)
+    private boolean isOlder(Address member) {
+        return border.shownBy(member)
                 .filter(shown -> shown.knows() < LogLevel.NEWEST)
-                .flatMap(shown -> versionObjection(member));
+                .isPresent();
+    }
+
+    private Optional<String> outdated(Address member) {
+        return Optional.ofNullable(member).filter(this::isOlder).flatMap(this::versionObjection);
     }
 
     private Optional<String> versionObjection(Address joiner) {

@@ -27,6 +27,7 @@ import org.systole.core.replication.ElectionNotice.Kind;
 import org.systole.core.replication.ElectionNotice.Standing;
 import org.systole.core.replication.storage.LogStore;
 import org.systole.core.transport.protocol.MemberAddress;
+import org.systole.core.transport.protocol.Ticks;
 
 /**
  * jgroups-raft's election: the coordinator of the view collects votes and names the voter with the newest log. Added
@@ -101,6 +102,11 @@ final class GuardedElection extends BaseElection {
     /** Null before the first view. */
     View currentView() {
         return view;
+    }
+
+    /** The leader may be gone, or unable to lead. Never waits. */
+    void wake() {
+        ticks.wake();
     }
 
     List<String> stalledNames() {

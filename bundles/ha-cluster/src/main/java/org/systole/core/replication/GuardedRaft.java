@@ -23,6 +23,7 @@ import org.systole.core.replication.storage.Electorate;
 import org.systole.core.replication.storage.LogFailed;
 import org.systole.core.replication.storage.LogStore;
 import org.systole.core.transport.protocol.MemberAddress;
+import org.systole.core.transport.protocol.Ticks;
 
 /**
  * jgroups-raft's RAFT with what it leaves open closed again, after the Raft paper (Ongaro and Ousterhout, 2014):
@@ -45,6 +46,8 @@ final class GuardedRaft extends OneAtATimeRaft {
 
     /** How often jgroups-raft itself checks the followers. While one of them is behind, the ticks do that. */
     private static final long IDLE_CHECK_MILLIS = 1000;
+    /** A follower has nothing to check. */
+    private static final long NO_CHECK_MILLIS = 3_600_000;
 
     private static final long SNAPSHOT_AGAIN_NANOS = 1_000_000_000L;
 
@@ -91,7 +94,7 @@ final class GuardedRaft extends OneAtATimeRaft {
         members(voters.heard().names());
         soleVoter = voters.logged().names().equals(List.of(self.value()));
         maxLogCacheSize(0);
-        resendInterval(IDLE_CHECK_MILLIS);
+        resendInterval(NO_CHECK_MILLIS);
         log(new EngineLog(store));
         impl = new GuardedFollower(this);
     }
@@ -159,6 +162,7 @@ final class GuardedRaft extends OneAtATimeRaft {
             return this;
         }
         impl.destroy();
+        resendInterval(leads ? IDLE_CHECK_MILLIS : NO_CHECK_MILLIS);
         if (leads) {
             members(voters.logged().names());
             GuardedLeader leading = new GuardedLeader(this);

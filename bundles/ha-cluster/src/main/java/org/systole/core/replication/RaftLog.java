@@ -104,6 +104,7 @@ final class RaftLog implements ReplicatedLog {
                 tell(() -> {
                     leadership = next;
                     now.listener().leadershipChanged(next);
+                    election[0].wake();
                 });
             }
 

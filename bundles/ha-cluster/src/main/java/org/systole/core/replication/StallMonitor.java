@@ -100,6 +100,7 @@ final class StallMonitor {
         if (!announcement.leads()) {
             blockedMembers.announced(member, System.nanoTime());
         }
+        election.wake();
     }
 
     private void sample() {

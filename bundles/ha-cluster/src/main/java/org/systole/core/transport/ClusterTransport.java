@@ -17,6 +17,7 @@ import org.jgroups.View;
 import org.jgroups.protocols.NoBundler;
 import org.jgroups.protocols.TP;
 import org.jgroups.stack.IpAddress;
+import org.jgroups.stack.MessageProcessingPolicy;
 import org.jgroups.util.MessageBatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,6 +69,11 @@ final class ClusterTransport extends TP {
     /** With {@code ucast}, the addresses at which other nodes may be. */
     void use(KnownHosts known) {
         hosts = Optional.of(known);
+    }
+
+    void deliverWith(MessageProcessingPolicy policy) {
+        message_processing_policy = null; // or JGroups replaces it with the one of that name
+        msgProcessingPolicy(policy);
     }
 
     @Override

@@ -25,6 +25,7 @@ import org.systole.core.settings.NodeSettings;
 import org.systole.core.settings.NodeSettings.Transport;
 import org.systole.core.transport.protocol.Condemnation;
 import org.systole.core.transport.protocol.ConnectionWatch;
+import org.systole.core.transport.protocol.DirectDelivery;
 import org.systole.core.transport.protocol.GuardedGms;
 import org.systole.core.transport.protocol.LimitedMulticastRetransmission;
 import org.systole.core.transport.protocol.LimitedUnicastRetransmission;
@@ -206,6 +207,7 @@ public final class StackDesign {
         // A virtual thread that computes is not preempted, so it could delay heartbeats. Thread dumps also omit it.
         transport.useVirtualThreads(false);
         transport.setTimer(new ProtocolTimer(transport));
+        transport.deliverWith(new DirectDelivery(silence::hasSuspects));
         transport.getThreadPool().setMinThreads(2).setMaxThreads(64).setKeepAliveTime(30_000);
         try {
             transport.setDiagnosticsHandler(new DiagnosticsHandler().setEnabled(false));

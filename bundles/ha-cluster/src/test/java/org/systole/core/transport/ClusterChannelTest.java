@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -87,5 +89,22 @@ class ClusterChannelTest {
         assertThat(first.refused().get(0)).contains("key number 1", "does not have");
         assertThat(late.refused().get(0)).contains("key number 2", "does not have");
         assertThat(late.members()).isEqualTo(1);
+    }
+
+    @Test
+    void keepalivesNeedNoSecondThreadAndMessagesNeverRunOnTheReceivingOne() throws IOException {
+        TestChannels channels = new TestChannels(base, false);
+        End first = connect(channels, 1, TestChannels.keys(1, "secret"));
+        End second = connect(channels, 2, TestChannels.keys(1, "secret"));
+        await().atMost(LONG).until(() -> first.members() == 2 && second.members() == 2);
+        List<String> hearing = new CopyOnWriteArrayList<>();
+        CompletableFuture<String> delivering = new CompletableFuture<>();
+        second.channel().onHeard((member, nanos) -> hearing.add(Thread.currentThread().getName()));
+        second.channel().onMessage((from, bytes) -> delivering.complete(Thread.currentThread().getName()));
+
+        await().atMost(LONG).until(() -> hearing.contains("systole-receive"));
+        exchange(first, second, "hello");
+
+        assertThat(delivering).succeedsWithin(LONG).isNotEqualTo("systole-receive");
     }
 }

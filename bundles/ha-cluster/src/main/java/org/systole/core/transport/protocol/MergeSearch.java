@@ -66,6 +66,8 @@ public final class MergeSearch extends MERGE3 {
     /** This node takes part in one of so many rounds. */
     private volatile int seldom = 1;
 
+    private boolean checksPaused;
+
     /** @param nodes how many the cluster has */
     public MergeSearch(int nodes) {
         this.nodes = nodes;
@@ -215,14 +217,19 @@ public final class MergeSearch extends MERGE3 {
 
                         @Override
                         public void run() {
-                            if (!isStable() || ++round % ROUNDS_PER_STABLE_INFO == 0) {
+                            boolean stable = isStable();
+                            if (stable) {
+                                clearViews(); // as the checks would
+                            }
+                            if (!stable || ++round % ROUNDS_PER_STABLE_INFO == 0) {
                                 sendInfo();
                             }
                         }
 
                         @Override
                         public long nextInterval() {
-                            return seldom * super.nextInterval();
+                            long interval = seldom * super.nextInterval();
+                            return isStable() ? ProtocolTimer.sharedDelayMillis(interval) : interval;
                         }
                     },
                     false);
@@ -231,13 +238,40 @@ public final class MergeSearch extends MERGE3 {
 
     @Override
     protected synchronized void startViewConsistencyChecker() {
-        if (!isViewConsistencyCheckerRunning()) {
-            view_consistency_checker = timer.scheduleWithDynamicInterval(new ViewConsistencyChecker() {
-                @Override
-                public long nextInterval() {
-                    return betweenChecks;
-                }
-            });
+        if (checksPaused || !isViewConsistencyCheckerRunning()) {
+            startChecks(betweenChecks);
+        }
+    }
+
+    @Override
+    protected synchronized void stopViewConsistencyChecker() {
+        checksPaused = false;
+        super.stopViewConsistencyChecker();
+    }
+
+    private void startChecks(long firstMillis) {
+        checksPaused = false;
+        view_consistency_checker = timer.scheduleWithDynamicInterval(new ViewConsistencyChecker() {
+            private final AtomicBoolean first = new AtomicBoolean(true);
+
+            @Override
+            public long nextInterval() {
+                return first.getAndSet(false) ? firstMillis : untilNextCheck();
+            }
+        });
+    }
+
+    /** A stable view has nothing to be compared with. JGroups ends a task whose interval is 0. */
+    private synchronized long untilNextCheck() {
+        checksPaused = isStable();
+        return checksPaused ? 0 : betweenChecks;
+    }
+
+    /** After a pause, the first check comes as soon as it would on average without one. */
+    private synchronized void anotherViewWasReported() {
+        stableSince = System.nanoTime();
+        if (checksPaused) {
+            startChecks(betweenChecks / 2);
         }
     }
 
@@ -253,7 +287,7 @@ public final class MergeSearch extends MERGE3 {
             if (theirs.equals(own.getViewId())) {
                 sameView.accept(sender);
             } else {
-                stableSince = System.nanoTime();
+                anotherViewWasReported();
             }
         }
         if (seldom > 1

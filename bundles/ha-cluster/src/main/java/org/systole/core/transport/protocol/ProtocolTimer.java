@@ -15,13 +15,16 @@ import org.jgroups.util.TimeScheduler3;
  * </ul>
  */
 public final class ProtocolTimer extends TimeScheduler3 {
+    /** How often the timer wakes on an idle node with the default {@code keepalive}. */
+    static final long IDLE_MILLIS = 500;
+
+    private static final long ORIGIN = System.nanoTime();
     private static final long RETRY_MILLIS = 50;
 
     /** A delay is shortened by at most this fraction of it, so that failure detection does not become hasty. */
     private static final int SHORTENING_DIVISOR = 20;
 
     private final TP transport;
-    private final long origin = System.nanoTime();
 
     public ProtocolTimer(TP transport) {
         super(transport.getThreadPool(), null, false);
@@ -58,6 +61,18 @@ public final class ProtocolTimer extends TimeScheduler3 {
         return Math.max(period - Math.floorMod(elapsed, period), period - period / SHORTENING_DIVISOR);
     }
 
+    /** The nanoseconds until the first multiple of the period that is more than {@code least} away. */
+    static long untilMultiple(long period, long least) {
+        return least + period - Math.floorMod(System.nanoTime() + least - ORIGIN, period);
+    }
+
+    /** The delay nearest to this one that needs no wake-up of its own on an idle node. */
+    static long sharedDelayMillis(long millis) {
+        long period = TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
+        long least = Math.max(0, TimeUnit.MILLISECONDS.toNanos(millis) - period / 2);
+        return Math.ceilDiv(untilMultiple(period, least), TimeUnit.MILLISECONDS.toNanos(1));
+    }
+
     private final class AlignedTask extends TimeScheduler3.Task {
         private final long periodNanos;
 
@@ -71,7 +86,7 @@ public final class ProtocolTimer extends TimeScheduler3 {
             super.run();
             if (!cancelled) {
                 creation_time = System.nanoTime();
-                delay = alignedDelay(creation_time - origin, periodNanos);
+                delay = alignedDelay(creation_time - ORIGIN, periodNanos);
                 done = false;
                 var _ = add(this);
             }

@@ -30,6 +30,7 @@ import org.jgroups.util.ByteArray;
 import org.jgroups.util.ByteArrayDataInputStream;
 import org.jgroups.util.ByteArrayDataOutputStream;
 import org.jgroups.util.MessageBatch;
+import org.jgroups.util.TimeScheduler;
 import org.jgroups.util.Tuple;
 import org.jgroups.util.Util;
 import org.slf4j.Logger;
@@ -124,9 +125,13 @@ public final class Relay extends Protocol {
         synchronized (table) {
             millis = table.limits().tick();
         }
-        ticks = getTransport()
-                .getTimer()
-                .scheduleWithFixedDelay(this::tick, millis, millis, TimeUnit.MILLISECONDS, false);
+        TimeScheduler timer = getTransport().getTimer();
+        Runnable twoTicks = () -> {
+            if (!tick()) {
+                var _ = timer.schedule(this::tick, millis, TimeUnit.MILLISECONDS, false);
+            }
+        };
+        ticks = timer.scheduleWithFixedDelay(twoTicks, millis, 2 * millis, TimeUnit.MILLISECONDS, false);
     }
 
     @Override
@@ -137,12 +142,15 @@ public final class Relay extends Protocol {
         }
     }
 
-    private void tick() {
+    /** Returns whether the next tick can be left out. */
+    private boolean tick() {
+        boolean calm;
         List<NodeId> helpers;
         List<BrokenLink> nowBroken;
         synchronized (table) {
             long now = now();
             table.tick(now);
+            calm = table.isCalm();
             missing = table.missing();
             routes = table.routes();
             helpers = table.helpers(now);
@@ -151,6 +159,7 @@ public final class Relay extends Protocol {
         helpers.forEach(helper -> send(helper, new RelayFrame.Request(List.copyOf(missing))));
         routes.keySet().forEach(this::keepalive);
         report(nowBroken);
+        return calm;
     }
 
     private void report(List<BrokenLink> now) {

@@ -36,6 +36,7 @@ final class RelayTable {
     private long tickedAt;
     private long awakeSince;
     private int rotation;
+    private boolean calm;
 
     RelayTable(NodeId self, Collection<NodeId> nodes, Limits limits) {
         this.self = self;
@@ -93,7 +94,7 @@ final class RelayTable {
 
     /** Drops unused routes and determines who is missing. */
     void tick(long now) {
-        if (now - tickedAt > limits.silence() / 2) {
+        if (now - tickedAt > limits.silence() / 2 + (calm ? limits.tick() : 0)) {
             awakeSince = now; // this node was paused, so silence proves nothing
         }
         tickedAt = now;
@@ -107,6 +108,19 @@ final class RelayTable {
                 missing.add(node);
             }
         });
+        calm = links.entrySet().stream().allMatch(link -> needsNoTick(link.getKey(), link.getValue(), now));
+    }
+
+    /** Whether the next tick would have nothing to do, whatever is heard until then. */
+    boolean isCalm() {
+        return calm;
+    }
+
+    private boolean needsNoTick(NodeId node, RelayLink link, long now) {
+        return link.path().isEmpty()
+                && (members.contains(node)
+                        ? link.directSilence(now) + 2 * limits.tick() <= limits.silence()
+                        : Votes.isMajority(members.size(), links.size() + 1));
     }
 
     private boolean isMissing(NodeId node, RelayLink link, long now) {

@@ -98,6 +98,10 @@ public final class SilenceWatch extends FD_ALL3 {
         return last != null && suspected_mbrs.contains(member) ? last + deadtimeNanos - System.nanoTime() : 0;
     }
 
+    public boolean hasSuspects() {
+        return has_suspected_mbrs;
+    }
+
     /** The members that count as silent whatever they send. */
     public DepartedMembers departed() {
         return departed;

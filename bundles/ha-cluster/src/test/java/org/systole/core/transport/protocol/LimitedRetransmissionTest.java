@@ -5,8 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jgroups.Address;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
@@ -18,6 +23,7 @@ import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.protocols.pbcast.STABLE;
+import org.jgroups.util.TimeScheduler3;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,8 +34,13 @@ class LimitedRetransmissionTest {
     private static final int BYTES = RetransmissionLimiter.BULK_WINDOW_BYTES / 10;
 
     private static JChannel connect(DROP network, NAKACK2 multicast, UNICAST3 unicast) throws Exception {
+        return connect(new SHARED_LOOPBACK(), network, multicast, unicast);
+    }
+
+    private static JChannel connect(SHARED_LOOPBACK transport, DROP network, NAKACK2 multicast, UNICAST3 unicast)
+            throws Exception {
         return new JChannel(
-                        new SHARED_LOOPBACK(),
+                        transport,
                         network,
                         new SHARED_LOOPBACK_PING(),
                         multicast.setXmitInterval(50),
@@ -74,6 +85,60 @@ class LimitedRetransmissionTest {
             losing.set(false);
             await().atMost(SOON).until(() -> received.size() > MESSAGES);
             assertThat(received).isSorted().doesNotHaveDuplicates();
+        }
+    }
+
+    /** Counts the rounds of retransmission, the only single tasks that run on the timer's own thread. */
+    private static final class CountingTimer extends TimeScheduler3 {
+        private final AtomicInteger rounds = new AtomicInteger();
+
+        @Override
+        public Future<?> schedule(Runnable work, long delay, TimeUnit unit, boolean canBlock) {
+            rounds.addAndGet(canBlock ? 0 : 1);
+            return super.schedule(work, delay, unit, canBlock);
+        }
+
+        void awaitRest() {
+            AtomicInteger seen = new AtomicInteger(-1);
+            await().atMost(SOON)
+                    .pollInterval(Duration.ofMillis(2 * ProtocolTimer.IDLE_MILLIS))
+                    .until(() -> seen.getAndSet(rounds.get()) == rounds.get());
+        }
+    }
+
+    private static JChannel limited(DROP network, CountingTimer timer) throws Exception {
+        SHARED_LOOPBACK transport = new SHARED_LOOPBACK();
+        transport.setTimer(timer);
+        return connect(transport, network, new LimitedMulticastRetransmission(), new LimitedUnicastRetransmission());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theRoundsRestOnAQuietChannelAndResumeForLostMessages(boolean multicast) throws Exception {
+        Set<Byte> toLose = new ConcurrentSkipListSet<>(Set.of((byte) 0, (byte) 2));
+        List<Byte> received = new CopyOnWriteArrayList<>();
+        DROP network = new DROP().addDownFilter(m -> m.getLength() == BYTES && toLose.remove(m.getArray()[0]));
+        List<CountingTimer> timers = List.of(new CountingTimer(), new CountingTimer());
+        try (JChannel sender = limited(network, timers.getFirst());
+                JChannel receiver = limited(new DROP(), timers.getLast())) {
+            receiver.setReceiver(new Receiver() {
+                @Override
+                public void receive(Message message) {
+                    received.add(message.getArray()[message.getOffset()]);
+                }
+            });
+            timers.forEach(CountingTimer::awaitRest);
+
+            for (byte number = 0; number < 3; number++) {
+                byte[] payload = new byte[BYTES];
+                payload[0] = number;
+                sender.send(multicast ? null : receiver.getAddress(), payload);
+            }
+
+            await().atMost(SOON).until(() -> received.size() == 3);
+            assertThat(toLose).isEmpty();
+            assertThat(timers).allSatisfy(timer -> assertThat(timer.rounds).hasPositiveValue());
+            timers.forEach(CountingTimer::awaitRest);
         }
     }
 }

@@ -16,6 +16,7 @@ import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.JChannel;
 import org.jgroups.Message;
+import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.DISCARD;
 import org.jgroups.protocols.MERGE3;
@@ -251,6 +252,26 @@ class MergeSearchTest {
                     .as("rounds of the first member meanwhile; unasked the last one looks in one of eleven")
                     .hasSizeLessThan(4);
             cluster.sees(range(0, SIZE));
+        }
+    }
+
+    @Test
+    void aStableViewIsNotCheckedUntilAnotherIsReported() throws Exception {
+        DISCARD network = new DISCARD();
+        try (JChannel first = channel(new DISCARD());
+                JChannel second = channel(network)) {
+            MergeSearch search = first.getProtocolStack().findProtocol(MergeSearch.class);
+            await().atMost(SOON).until(() -> first.getView().size() == 2 && search.isViewConsistencyCheckerRunning());
+            await().atMost(SOON).until(() -> !search.isViewConsistencyCheckerRunning());
+
+            long id = second.getView().getViewId().getId();
+            View alone = View.create(second.getAddress(), id + 1, second.getAddress());
+            network.discardAll(true);
+            second.getProtocolStack().<GMS>findProtocol(GMS.class).installView(alone);
+            network.discardAll(false);
+
+            await().atMost(SOON).until(search::isViewConsistencyCheckerRunning);
+            await().atMost(SOON).until(() -> second.getView().size() == 2);
         }
     }
 }

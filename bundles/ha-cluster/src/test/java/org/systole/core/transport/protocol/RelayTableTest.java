@@ -128,4 +128,28 @@ class RelayTableTest {
         assertThat(table.offered(nodes(2, 9), now)).isFalse();
         assertThat(table.routes()).isEmpty();
     }
+
+    /** Runs as {@link Relay} does, and returns when a member is first missed. */
+    private long missedAt(long lastHeard, boolean skipping) {
+        now = 0;
+        start(1, 3, 1, 2, 3);
+        runHearing(5000, 2, 3);
+        table.heardDirectly(node(3), lastHeard);
+        while (table.missing().isEmpty()) {
+            now += skipping && table.isCalm() ? 500 : 250;
+            table.heardDirectly(node(2), now);
+            table.tick(now);
+        }
+        return now;
+    }
+
+    @Test
+    void leavingOutTicksWhileAllIsCalmDelaysNothing() {
+        for (long lastHeard = 5000; lastHeard < 5250; lastHeard += 5) {
+            assertThat(missedAt(lastHeard, true)).isEqualTo(missedAt(lastHeard, false));
+        }
+        assertThat(table.isCalm()).isFalse();
+        runHearing(250, 2, 3);
+        assertThat(table.isCalm()).isTrue();
+    }
 }

@@ -1,4 +1,4 @@
-package org.systole.core.replication;
+package org.systole.core.transport.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
