@@ -175,8 +175,14 @@ public final class Element {
 
     /** The same with every child passed through the function; a null answer drops the child. */
     public Element mapChildren(UnaryOperator<Element> function) {
-        return withChildren(
-                children.stream().map(function).filter(Objects::nonNull).toList());
+        List<Element> mapped = new ArrayList<>(children.size());
+        for (Element child : children) {
+            Element result = function.apply(child);
+            if (result != null) {
+                mapped.add(result);
+            }
+        }
+        return withChildren(mapped);
     }
 
     @Override

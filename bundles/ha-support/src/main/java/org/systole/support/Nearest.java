@@ -2,7 +2,6 @@ package org.systole.support;
 
 import java.util.Collection;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /** The known name that a mistyped one was probably meant to be. */
 public final class Nearest {
@@ -19,11 +18,11 @@ public final class Nearest {
         String best = null;
         int bestDistance = Math.max(1, name.length() / 3) + 1;
         String one = folded(name);
-        for (String candidate : new TreeSet<>(names)) {
-            String other = folded(candidate);
-            int atLeast = Math.abs(one.length() - other.length());
-            int distance = atLeast < bestDistance ? distance(one, other) : atLeast;
-            if (distance < bestDistance) {
+        for (String candidate : names) {
+            int atLeast = Math.abs(name.length() - candidate.length());
+            int toBeat = best != null && candidate.compareTo(best) < 0 ? bestDistance + 1 : bestDistance;
+            int distance = atLeast < toBeat ? distance(one, folded(candidate)) : atLeast;
+            if (distance < toBeat) {
                 best = candidate;
                 bestDistance = distance;
             }

@@ -49,17 +49,33 @@ public final class Authorship {
         }
     }
 
-    private final Set<String> resources = new TreeSet<>();
-    private final Set<String> inheritedNames = new TreeSet<>();
+    private final List<Element> configurations;
+    // Read on first use: few pairs need them, and they cost a walk over all resources.
+    private Set<String> resources;
+    private Set<String> inheritedNames;
 
     /** Takes the {@code <configuration>} elements whose settings will be classified. */
     Authorship(Element... configurations) {
-        Stream.of(configurations)
-                .flatMap(
-                        configuration -> configuration.childOrEmpty("resources").descendants())
-                .filter(element -> element.name().equals("primitive"))
-                .forEach(primitive -> resources.add(primitive.id()));
-        Stream.of(configurations).map(Holds::inheritedNames).forEach(inheritedNames::addAll);
+        this.configurations = List.of(configurations);
+    }
+
+    private boolean isResource(String id) {
+        if (resources == null) {
+            resources = new TreeSet<>();
+            configurations.stream()
+                    .flatMap(configuration -> configuration.childOrEmpty("resources").descendants())
+                    .filter(element -> element.name().equals("primitive"))
+                    .forEach(primitive -> resources.add(primitive.id()));
+        }
+        return resources.contains(id);
+    }
+
+    private boolean inherits(Element owner, String name) {
+        if (inheritedNames == null) {
+            inheritedNames = new TreeSet<>();
+            configurations.stream().map(Holds::inheritedNames).forEach(inheritedNames::addAll);
+        }
+        return inheritedNames.contains(owner.id() + " " + name);
     }
 
     Kind ofPair(Element owner, Element set, Element pair) {
@@ -82,7 +98,7 @@ public final class Authorship {
 
     private boolean overrides(Element owner, Element set, String name) {
         return owner.name().equals("template")
-                || (!owner.name().equals("node") && inheritedNames.contains(owner.id() + " " + name))
+                || (!owner.name().equals("node") && inherits(owner, name))
                 || owner.children(set.name())
                         .filter(other -> !other.id().equals(set.id()))
                         .anyMatch(other -> other.attribute("id-ref").isPresent()
@@ -104,10 +120,10 @@ public final class Authorship {
         if (name.equals(RebootTurn.ATTRIBUTE) || name.equals(ReturningServices.ATTRIBUTE)) {
             return Kind.TURN;
         }
-        if (name.endsWith(DATA_STATUS) && resources.contains(name.substring(0, name.lastIndexOf(DATA_STATUS)))) {
+        if (name.endsWith(DATA_STATUS) && isResource(name.substring(0, name.lastIndexOf(DATA_STATUS)))) {
             return Kind.RECORD;
         }
-        return name.startsWith(PROMOTION_SCORE) && resources.contains(name.substring(PROMOTION_SCORE.length()))
+        return name.startsWith(PROMOTION_SCORE) && isResource(name.substring(PROMOTION_SCORE.length()))
                 ? Kind.TEMPORARY
                 : Kind.USER;
     }

@@ -60,11 +60,13 @@ public final class SettingRetention {
     private final Authorship authorship;
     private final SortedSet<String> protection;
     private final Map<String, Element> currentOwners = new TreeMap<>();
-    private final Set<String> targets = new TreeSet<>();
+    private final Element wantedConfiguration;
+    private final boolean hasSameResources;
     private final SortedSet<String> kept = new TreeSet<>();
     private final SortedSet<String> ignored = new TreeSet<>();
     private final SortedSet<String> holds = new TreeSet<>();
     private final Element configuration;
+    private Set<String> targets;
     private int holdPairs;
 
     /** Takes two {@code <configuration>} elements. */
@@ -75,13 +77,17 @@ public final class SettingRetention {
         this.protection = source == Source.HISTORY
                 ? ProtectiveOptions.ended(current, wanted)
                 : ProtectiveOptions.omitted(current, wanted);
-        current.descendants()
+        this.wantedConfiguration = wanted;
+        // A stored version loses the pairs that contradict a hold, even in resources that are the same.
+        this.hasSameResources = source != Source.HISTORY
+                && current.children("resources")
+                        .toList()
+                        .equals(wanted.children("resources").toList());
+        current.mapChildren(section -> isUnchanged(section) ? null : section)
+                .descendants()
                 .filter(element -> element.name().equals("constraints")
                         || sets(element).findAny().isPresent())
                 .forEach(owner -> currentOwners.put(key(owner), owner));
-        Stream.of("resources", "tags")
-                .flatMap(section -> wanted.childOrEmpty(section).descendants())
-                .forEach(element -> targets.add(element.id()));
         Element result = retain(withDefaultsSection(withoutProtectiveOptions(wanted)));
         Element stated = source == Source.HISTORY ? Element.of("configuration") : wanted;
         this.configuration = retained.contains(Kind.HOLD)
@@ -146,8 +152,12 @@ public final class SettingRetention {
                 + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
     }
 
+    private boolean isUnchanged(Element section) {
+        return hasSameResources && section.name().equals("resources");
+    }
+
     private Element retain(Element wanted) {
-        if (wanted.name().equals("nvpair")) {
+        if (wanted.name().equals("nvpair") || isUnchanged(wanted)) {
             return wanted;
         }
         Element current = currentOwners.getOrDefault(key(wanted), Element.of(wanted.name()));
@@ -188,6 +198,12 @@ public final class SettingRetention {
     }
 
     private boolean hasTarget(Element constraint) {
+        if (targets == null) {
+            targets = new TreeSet<>();
+            Stream.of("resources", "tags")
+                    .flatMap(section -> wantedConfiguration.childOrEmpty(section).descendants())
+                    .forEach(element -> targets.add(element.id()));
+        }
         return constraint.attribute("rsc").map(targets::contains).orElse(true);
     }
 

@@ -3,11 +3,11 @@ package org.systole.cib.settings;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +28,7 @@ public final class SettingsTable {
             .flatMap(rows -> rows)
             .toList();
 
-    private static final SortedMap<Scope, SortedMap<String, Setting>> BY_NAME = index();
+    private static final SortedMap<Scope, NavigableMap<String, Setting>> BY_NAME = index();
 
     private SettingsTable() {}
 
@@ -36,8 +36,8 @@ public final class SettingsTable {
         return text.lines().map(row -> Setting.parse(scope, row));
     }
 
-    private static SortedMap<Scope, SortedMap<String, Setting>> index() {
-        SortedMap<Scope, SortedMap<String, Setting>> index = new TreeMap<>();
+    private static SortedMap<Scope, NavigableMap<String, Setting>> index() {
+        SortedMap<Scope, NavigableMap<String, Setting>> index = new TreeMap<>();
         for (Setting setting : ALL) {
             for (String name : setting.names()) {
                 if (index.computeIfAbsent(setting.scope(), s -> new TreeMap<>()).put(name, setting) != null) {
@@ -60,7 +60,6 @@ public final class SettingsTable {
 
     /** All current and older names. */
     public static SortedSet<String> names(Scope scope) {
-        return Collections.unmodifiableSortedSet(
-                new TreeSet<>(BY_NAME.get(scope).keySet()));
+        return Collections.unmodifiableSortedSet(BY_NAME.get(scope).navigableKeySet());
     }
 }

@@ -49,6 +49,10 @@ final class Report {
         findings.add(new Finding(severity, code, at.element().location(), at.object(), sentence, fix));
     }
 
+    int size() {
+        return findings.size();
+    }
+
     boolean hasErrors() {
         return findings.stream().anyMatch(Finding::isError);
     }

@@ -1,5 +1,6 @@
 package org.systole.cib.verify;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -40,6 +41,7 @@ public final class Verifier {
             new SuspectObjects(List.of(new SettingRule(), new ExpressionRule()));
 
     private static final int MAX_NEW_ERRORS = 100;
+    private static final String TOO_MANY_ERRORS = "too-many-errors";
 
     private Verifier() {}
 
@@ -55,7 +57,7 @@ public final class Verifier {
 
     /** The same, which ends at this number of errors. */
     public static List<Finding> verify(Element cib, Known known, int maxErrors) {
-        return exceptForWitnesses(verify(cib, known, maxErrors, cib), witnessesIn(cib));
+        return exceptForWitnesses(verify(cib, known, maxErrors, allRules(cib, known, cib)), witnessesIn(cib));
     }
 
     /** The nodes that the status section marks as witnesses. */
@@ -75,28 +77,28 @@ public final class Verifier {
     }
 
     /** @param whole the document of which {@code cib} is an excerpt, or that one itself */
-    private static List<Finding> verify(Element cib, Known known, int maxErrors, Element whole) {
+    private static List<Rule> allRules(Element cib, Known known, Element whole) {
         // No excerpt shows the number of probes.
         Rule probes = (document, report) -> {
             if (ProbeCountRule.mayApply(whole)) {
                 new ProbeCountRule().check(cib.equals(whole) ? document : new Document(whole, known), report);
             }
         };
+        return Stream.of(STRUCTURE, MEANING, List.of(probes))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Finding> verify(Element cib, Known known, int maxErrors, List<Rule> rules) {
         Report report = new Report(maxErrors);
         try {
-            return run(
-                    cib,
-                    known,
-                    Stream.of(STRUCTURE, MEANING, List.of(probes))
-                            .flatMap(List::stream)
-                            .toList(),
-                    report);
+            return run(cib, known, rules, report);
         } catch (Report.TooManyErrors e) {
             return Stream.concat(
                             report.sorted().stream(),
                             Stream.of(new Finding(
                                     Finding.Severity.ERROR,
-                                    "too-many-errors",
+                                    TOO_MANY_ERRORS,
                                     cib.location(),
                                     "cib",
                                     "the check ended after " + maxErrors + " errors",
@@ -206,10 +208,30 @@ public final class Verifier {
                 .orElseGet(() -> addedIn(whole, whole));
     }
 
+    /** The old document only tells which findings are not new, so it needs only the rules that have found any. */
     static List<Finding> addedIn(ChangeExcerpt part, ChangeExcerpt whole) {
-        List<Finding> before = verify(part.before(), Known.NOTHING, Integer.MAX_VALUE, whole.before());
+        List<Rule> oldRules = allRules(part.before(), Known.NOTHING, whole.before());
+        List<Rule> newRules = allRules(part.after(), Known.NOTHING, whole.after());
+        List<Rule> needed = new ArrayList<>();
+        Rule noting = (document, report) -> {
+            for (int i = 0; i < newRules.size(); i++) {
+                int found = report.size();
+                newRules.get(i).check(document, report);
+                if (report.size() > found) {
+                    needed.add(oldRules.get(i));
+                }
+            }
+        };
+        List<Finding> after = verify(part.after(), Known.NOTHING, MAX_NEW_ERRORS, List.of(noting));
+        if (after.stream().noneMatch(finding -> finding.code().equals(TOO_MANY_ERRORS))) {
+            return after.isEmpty() ? after : added(after, run(part.before(), Known.NOTHING, needed));
+        }
+        List<Finding> before = run(part.before(), Known.NOTHING, oldRules);
         int maxErrors = 2 * (int) before.stream().filter(Finding::isError).count() + MAX_NEW_ERRORS;
-        List<Finding> after = verify(part.after(), Known.NOTHING, maxErrors, whole.after());
+        return added(verify(part.after(), Known.NOTHING, maxErrors, newRules), before);
+    }
+
+    private static List<Finding> added(List<Finding> after, List<Finding> before) {
         return Stream.of(Finding.Severity.ERROR, Finding.Severity.WARNING)
                 .flatMap(severity -> added(severity, after, before).stream())
                 .toList();

@@ -45,8 +45,7 @@ public final class ClusterOptions {
 
     /** Reads only the options of a {@code <configuration>}. */
     public static ClusterOptions of(Element configuration, EvaluationTime time) {
-        AttributeSets sets = new AttributeSets(new IdIndex(configuration));
-        return new ClusterOptions(OptionResolver.resolve(configuration, sets, time.context()));
+        return OptionResolver.options(configuration, new AttributeSets(new IdIndex(configuration)), time.context());
     }
 
     /** Whether a {@code <configuration>} has {@code enable-acl}, which does not depend on the time. */

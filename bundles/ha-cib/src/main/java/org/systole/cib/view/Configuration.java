@@ -53,7 +53,7 @@ public final class Configuration {
         Element configuration = cib.childOrEmpty("configuration");
         Map<String, Element> byId = new IdIndex(configuration);
         AttributeSets sets = new AttributeSets(byId);
-        this.options = new ClusterOptions(OptionResolver.resolve(configuration, sets, context));
+        this.options = OptionResolver.options(configuration, sets, context);
         List<Node> written = configuration
                 .childOrEmpty("nodes")
                 .children("node")

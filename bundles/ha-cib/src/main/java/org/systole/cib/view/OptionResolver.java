@@ -1,6 +1,7 @@
 package org.systole.cib.view;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.systole.cib.Derived;
 import org.systole.cib.Element;
 import org.systole.cib.settings.Literals;
 import org.systole.cib.settings.Scope;
@@ -24,10 +26,20 @@ import org.systole.support.Booleans;
 final class OptionResolver {
     private static final String ENABLE_ACL = "enable-acl";
 
+    /** The options of a {@code <crm_config>} without rules and references, which depend on nothing else. */
+    private static final Derived<Optional<ClusterOptions>> SELF_CONTAINED = new Derived<>(section -> section.anyMatch(
+                    e -> e.name().equals("rule") || e.attribute("id-ref").isPresent())
+            ? Optional.empty()
+            : Optional.of(resolve(section, new AttributeSets(Map.of()), RuleContext.at(Instant.EPOCH))));
+
     private OptionResolver() {}
 
-    static SortedMap<String, String> resolve(Element configuration, AttributeSets sets, RuleContext context) {
+    static ClusterOptions options(Element configuration, AttributeSets sets, RuleContext context) {
         Element section = configuration.childOrEmpty("crm_config");
+        return SELF_CONTAINED.of(section).orElseGet(() -> resolve(section, sets, context));
+    }
+
+    private static ClusterOptions resolve(Element section, AttributeSets sets, RuleContext context) {
         SortedMap<String, String> written = sets.of(section, "cluster_property_set", context);
         SortedMap<String, String> resolved = new TreeMap<>();
         written.forEach((name, value) -> {
@@ -39,15 +51,19 @@ final class OptionResolver {
                         .ifPresent(v -> setting.get().names().forEach(n -> resolved.put(n, v)));
             }
         });
-        if (aclEnabled(configuration, sets)) {
+        if (enablesAcl(section, sets)) {
             resolved.put(ENABLE_ACL, "true");
         }
-        return resolved;
+        return new ClusterOptions(resolved);
     }
 
     /** No user gains rights by the passing of time or by a typing error: rules and scores are ignored. */
     static boolean aclEnabled(Element configuration, AttributeSets sets) {
-        return sets.candidates(configuration.childOrEmpty("crm_config"), ENABLE_ACL).stream()
+        return enablesAcl(configuration.childOrEmpty("crm_config"), sets);
+    }
+
+    private static boolean enablesAcl(Element section, AttributeSets sets) {
+        return sets.candidates(section, ENABLE_ACL).stream()
                 .anyMatch(value -> !value.equals(AttributeSets.UNSET) && Booleans.parse(value, true));
     }
 

@@ -45,6 +45,9 @@ public record PluginCrash(
 
     /** Reads {@link #format}, and skips unreadable entries. */
     public static List<PluginCrash> parse(String text) {
+        if (text.isEmpty()) {
+            return List.of(); // as nearly always, and it is asked after every change
+        }
         return Stream.of(text.split("\\s+"))
                 .flatMap(entry -> parseEntry(entry).stream())
                 .toList();
