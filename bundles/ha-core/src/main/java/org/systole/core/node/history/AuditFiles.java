@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.AuditTrail.Change;
@@ -37,6 +38,7 @@ public final class AuditFiles {
     private static final int PARTS = 7;
     private static final int RECENT = 500;
     private static final String OLDER = ".1";
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     private final Path directory;
     private final NodeId self;
@@ -131,23 +133,16 @@ public final class AuditFiles {
 
     private void writeOwn(Change change) throws IOException {
         long next = Math.max(positions().getOrDefault(self, 0L) + 1, change.at().toEpochMilli());
-        write(
-                self,
-                next + "\t" + change.at() + "\t"
-                        + String.join(
-                                "\t",
-                                change.user(),
-                                change.way(),
-                                change.from(),
-                                cut(change.what()),
-                                cut(change.outcome())));
+        String fields = String.join(
+                "\t", change.user(), change.way(), change.from(), cut(change.what()), cut(change.outcome()));
+        write(self, List.of(next + "\t" + change.at() + "\t" + fields));
     }
 
     private static String cut(String text) {
         return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
     }
 
-    private void write(NodeId node, String line) throws IOException {
+    private void write(NodeId node, List<String> lines) throws IOException {
         Path file = file(node);
         if (!Files.exists(file)) {
             Files.createDirectories(
@@ -160,11 +155,12 @@ public final class AuditFiles {
                     StandardCopyOption.ATOMIC_MOVE);
         }
         // a line that was cut off must not take this one with it
-        Files.writeString(file, "\n" + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        newest.put(node, number(line));
+        String text = "\n" + String.join("\n", lines) + "\n";
+        Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        newest.put(node, number(lines.getLast()));
         Deque<String> lately = recent.computeIfAbsent(node, n -> new ArrayDeque<>());
-        lately.add(line);
-        if (lately.size() > RECENT) {
+        lately.addAll(lines);
+        while (lately.size() > RECENT) {
             lately.remove();
         }
     }
@@ -199,23 +195,27 @@ public final class AuditFiles {
      * @return whether anything of it was new
      */
     synchronized boolean take(String lines) throws IOException {
-        boolean any = false;
+        SortedMap<NodeId, Long> known = new TreeMap<>(positions());
+        SortedMap<NodeId, List<String>> news = new TreeMap<>();
         for (String line : lines.split("\n")) {
             String[] parts = line.split("\t", 2);
             if (parts.length == 2 && !parts[0].isBlank() && change(parts[1]).isPresent()) {
                 NodeId node = new NodeId(parts[0]);
-                if (number(parts[1]) > positions().getOrDefault(node, 0L)) {
-                    write(node, parts[1]);
-                    any = true;
+                if (number(parts[1]) > known.getOrDefault(node, 0L)) {
+                    known.put(node, number(parts[1]));
+                    news.computeIfAbsent(node, n -> new ArrayList<>()).add(parts[1]);
                 }
             }
         }
-        return any;
+        for (SortedMap.Entry<NodeId, List<String>> node : news.entrySet()) {
+            write(node.getKey(), node.getValue());
+        }
+        return !news.isEmpty();
     }
 
     private static Optional<Change> change(String line) {
         String[] parts = line.split("\t", -1);
-        if (parts.length != PARTS || !parts[0].matches("\\d{1,18}")) {
+        if (parts.length != PARTS || !NUMBER.matcher(parts[0]).matches()) {
             return Optional.empty();
         }
         try {

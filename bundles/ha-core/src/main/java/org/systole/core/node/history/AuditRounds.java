@@ -128,7 +128,7 @@ public final class AuditRounds implements NodeServices.Service, AuditTrail, Auto
             log.debug("{} did not send its audit log: {}", node, failure.toString());
         } else if (answer.length > 0) {
             try {
-                if (files.take(new String(answer, StandardCharsets.UTF_8))) {
+                if (files.take(new String(answer, StandardCharsets.UTF_8)) && answer.length >= MOST) {
                     waiting.add(node); // there may be more than fits into one message
                 }
             } catch (IOException e) {

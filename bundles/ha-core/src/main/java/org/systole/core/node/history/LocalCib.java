@@ -45,7 +45,10 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LocalCib.class);
     private static final long LOOK_SECONDS = 3;
 
-    /** Of changes that follow each other faster only the last is written: the log needs the disk. */
+    /**
+     * A change is written when no other has followed it for this long: the Raft log needs the disk. During a longer
+     * series, the regular look writes the newest.
+     */
     private static final long APART_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** A large file is written less often, so that it takes a few percent of a core at most. */
@@ -64,7 +67,7 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
             new ThreadPoolExecutor.DiscardPolicy());
 
     private final AtomicBoolean due = new AtomicBoolean();
-    private volatile long lookedNanos = System.nanoTime() - APART_NANOS;
+    private volatile long changedNanos;
     private volatile long apartNanos = APART_NANOS;
     private Element written;
     private byte[] content;
@@ -94,16 +97,21 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
     public void applied(ClusterState state) {
         ClusterState before = newest.getAndSet(state);
         boolean changed = before == null || before.configuration() != state.configuration();
-        if (changed && !due.getAndSet(true)) {
-            long pause = Math.max(0, lookedNanos + apartNanos - System.nanoTime());
-            thread.schedule(
-                    () -> {
-                        lookedNanos = System.nanoTime();
-                        due.set(false);
-                        look();
-                    },
-                    pause,
-                    TimeUnit.NANOSECONDS);
+        if (changed) {
+            changedNanos = System.nanoTime();
+            if (!due.getAndSet(true)) {
+                var _ = thread.schedule(this::writeAfterPause, apartNanos, TimeUnit.NANOSECONDS);
+            }
+        }
+    }
+
+    private void writeAfterPause() {
+        long left = changedNanos + apartNanos - System.nanoTime();
+        if (left > 0) {
+            var _ = thread.schedule(this::writeAfterPause, left, TimeUnit.NANOSECONDS);
+        } else {
+            due.set(false);
+            look();
         }
     }
 
@@ -184,8 +192,9 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
         String before = content.length == 0 ? "" : BEFORE + contentDigest + " \n";
         String nextDigest = digest(next);
         // First the digest, which still knows the former copy: in between either is as it should be.
-        replace(digest, (nextDigest + "  cib.xml\n" + before).getBytes(StandardCharsets.UTF_8));
-        replace(copy, next);
+        byte[] digests = (nextDigest + "  cib.xml\n" + before).getBytes(StandardCharsets.UTF_8);
+        replace(digest, digests, Durability.FILE_AND_DIRECTORY);
+        replace(copy, next, Durability.FILE);
         content = next;
         contentDigest = nextDigest;
         written = state.configuration();
@@ -241,9 +250,9 @@ public final class LocalCib implements NodeServices.Service, AutoCloseable {
     }
 
     /** Replaces a file in one step; readable by its owner only, because a configuration holds fencing secrets. */
-    private static void replace(Path file, byte[] bytes) throws IOException {
+    private static void replace(Path file, byte[] bytes, Durability durability) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
-        AtomicFile.writeOwnerOnly(file, temporary, bytes, Durability.FILE_AND_DIRECTORY);
+        AtomicFile.writeOwnerOnly(file, temporary, bytes, durability);
     }
 
     private static String digest(byte[] bytes) {

@@ -98,11 +98,14 @@ public final class VersionFiles implements NodeServices.Service, ConfigurationVe
         Path file = file(state.version());
         Version version = version(last, state);
         try {
-            if (header(file).filter(written -> same(written, version)).isPresent()) {
+            if (Files.exists(file)
+                    && header(file).filter(written -> same(written, version)).isPresent()) {
                 return;
             }
-            Files.createDirectories(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            if (!Files.isDirectory(directory)) {
+                Files.createDirectories(
+                        directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            }
             byte[] content = compressed.of(Xml.compact(element(version)) + "\n", state.configuration());
             AtomicFile.writeOwnerOnly(file, directory.resolve("new.tmp"), content, Durability.NONE);
             removeOldest(version.version());

@@ -149,4 +149,19 @@ class AuditRoundsTest {
         List<NodeId> quiet = large.names().subList(3, 11);
         assertThat(large.pairs()).noneMatch(quiet::containsAll);
     }
+
+    @Test
+    void whatExceedsOneMessageFollowsAtOnce() {
+        start("node1");
+        for (int change = 0; change < 300; change++) {
+            ask("node1", change + "x".repeat(1900));
+        }
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> nodes.get(new NodeId("node1")).all().size() == 300);
+
+        start("node2");
+
+        await().atMost(Duration.ofSeconds(50)) // before the regular question
+                .until(() -> nodes.get(new NodeId("node2")).all().size() == 300);
+    }
 }

@@ -235,4 +235,13 @@ class LocalCibTest {
         look();
         assertThat(local.problems()).isEmpty();
     }
+
+    @Test
+    void theLastOfASeriesIsWrittenWithoutALook() {
+        for (int change = 0; change < 20; change++) {
+            configure("r" + change);
+            local.applied(state);
+        }
+        await().atMost(Duration.ofSeconds(60)).until(() -> Files.exists(copy()) && text().contains("r19"));
+    }
 }
