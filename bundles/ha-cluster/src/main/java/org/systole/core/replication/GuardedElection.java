@@ -233,11 +233,14 @@ final class GuardedElection extends BaseElection {
         return stalls.eligible(present).contains(leader) && (!leader.equals(local_addr) || majorityOfNames(present));
     }
 
-    /** Somebody leads, and nobody doubts it: as nearly always. */
+    /**
+     * Somebody leads, and nobody doubts it: as nearly always. A node that has ceased to coordinate, as in a merge,
+     * leaves its survey and the doubts it has heard until it coordinates again.
+     */
     private boolean isSettled() {
         boolean led = hasEligibleLeader();
         ticksWithoutLeader = led ? 0 : ticksWithoutLeader;
-        return led && survey == 0 && !missed;
+        return led && ((survey == 0 && !missed) || !isViewCoordinator());
     }
 
     /** Tells the coordinator that this node misses a leader, or has ceased to lead. */
