@@ -27,6 +27,7 @@ import org.systole.core.replication.ElectionNotice.Kind;
 import org.systole.core.replication.ElectionNotice.Standing;
 import org.systole.core.replication.storage.LogStore;
 import org.systole.core.transport.protocol.MemberAddress;
+import org.systole.core.transport.protocol.Ticks;
 
 /**
  * jgroups-raft's election: the coordinator of the view collects votes and names the voter with the newest log. Added
@@ -101,6 +102,11 @@ final class GuardedElection extends BaseElection {
     /** Null before the first view. */
     View currentView() {
         return view;
+    }
+
+    /** The leader may be gone, or unable to lead. Never waits. */
+    void wake() {
+        ticks.wake();
     }
 
     List<String> stalledNames() {
@@ -227,11 +233,14 @@ final class GuardedElection extends BaseElection {
         return stalls.eligible(present).contains(leader) && (!leader.equals(local_addr) || majorityOfNames(present));
     }
 
-    /** Somebody leads, and nobody doubts it: as nearly always. */
+    /**
+     * Somebody leads, and nobody doubts it: as nearly always. A node that has ceased to coordinate, as in a merge,
+     * leaves its survey and the doubts it has heard until it coordinates again.
+     */
     private boolean isSettled() {
         boolean led = hasEligibleLeader();
         ticksWithoutLeader = led ? 0 : ticksWithoutLeader;
-        return led && survey == 0 && !missed;
+        return led && ((survey == 0 && !missed) || !isViewCoordinator());
     }
 
     /** Tells the coordinator that this node misses a leader, or has ceased to lead. */
