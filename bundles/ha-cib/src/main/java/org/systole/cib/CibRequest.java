@@ -16,6 +16,9 @@ import java.util.Optional;
  */
 public record CibRequest(
         Operation operation, String target, Optional<Element> payload, String user, String client, String reason) {
+    /** Begins the reason of a change that returns to a configuration that the cluster has accepted once. */
+    public static final String ROLLBACK_REASON = "rollback to ";
+
     public CibRequest {
         Objects.requireNonNull(operation);
         Objects.requireNonNull(target);

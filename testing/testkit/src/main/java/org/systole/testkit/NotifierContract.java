@@ -151,6 +151,16 @@ public interface NotifierContract {
     }
 
     @Test
+    default void validatesWithoutSending() throws Exception {
+        try (Bench bench = bench()) {
+            bench.notifier()
+                    .validate(new Notifier.Request(
+                            event("x"), bench.recipient(), bench.parameters(), Duration.ofSeconds(20)));
+            assertThat(bench.received()).isEmpty();
+        }
+    }
+
+    @Test
     default void describesItsParameters() throws Exception {
         try (Bench bench = bench()) {
             List<Parameter> parameters = bench.notifier().parameters();

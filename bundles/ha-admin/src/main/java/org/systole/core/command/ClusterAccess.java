@@ -204,7 +204,12 @@ public interface ClusterAccess {
         return NodeReports.NONE;
     }
 
-    /** The notifiers of the node that answers. */
+    /** The notifiers of the node that answers, by name. It calls each of them. */
+    default List<NotifierType> notifiers() {
+        return List.of();
+    }
+
+    /** Sends test alerts. */
     default TestMessages testMessages() {
         return TestMessages.NONE;
     }

@@ -2,10 +2,12 @@ package org.systole.core.console;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.osgi.annotation.versioning.ProviderType;
 import org.systole.core.controller.fencing.FencingReport;
+import org.systole.core.state.DrillVerdict;
 import org.systole.core.state.OutageHistory;
 
 /**
@@ -115,13 +117,24 @@ public interface Insight {
      *
      * @param operations newest first
      * @param constraints those that name it, or what it is in, or what is in it
+     * @param lastDrill of the service that it is, or is part of
      */
     record Story(
             String id,
             List<Operation> operations,
             List<Cause> causes,
             List<Constraint> constraints,
-            List<Evidence> evidence) {
+            List<Evidence> evidence,
+            Optional<DrillVerdict> lastDrill) {
+        public Story(
+                String id,
+                List<Operation> operations,
+                List<Cause> causes,
+                List<Constraint> constraints,
+                List<Evidence> evidence) {
+            this(id, operations, causes, constraints, evidence, Optional.empty());
+        }
+
         public Story {
             evidence = List.copyOf(evidence);
             operations = List.copyOf(operations);

@@ -27,6 +27,19 @@ public interface Notifier {
     /** The parameters a recipient takes. Cheap, never blocks. */
     List<Parameter> parameters();
 
+    /** The values that a form offers for a parameter; none if they cannot be listed. Cheap, never blocks. */
+    default List<String> choices(String parameter) {
+        return List.of();
+    }
+
+    /**
+     * Checks the recipient and the parameters of an alert that is being created or changed, with the code that
+     * {@link #deliver} uses. It may read local files, but sends nothing. The request's event is a placeholder.
+     *
+     * @throws ParameterException if no event could be delivered
+     */
+    default void validate(Request request) {}
+
     /**
      * Delivers one event to one recipient.
      *

@@ -4,7 +4,7 @@
  * else of Systole. Start reading there.
  */
 @Export
-@Version("1.4.0")
+@Version("1.5.0")
 package org.systole.api.notify;
 
 import org.osgi.annotation.bundle.Export;

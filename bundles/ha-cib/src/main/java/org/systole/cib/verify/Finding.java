@@ -17,6 +17,7 @@ import org.systole.support.Nearest;
  * @param fix what to do about it
  * @param mistake whether commands refuse a change that adds it, although the result would be valid
  * @param repair the fix as a line of {@code systole batch}, if it has no alternative; otherwise empty
+ * @param parameter the name of the pair or XML attribute that it is about; otherwise empty
  */
 public record Finding(
         Severity severity,
@@ -26,7 +27,8 @@ public record Finding(
         String sentence,
         String fix,
         Mistake mistake,
-        String repair) {
+        String repair,
+        String parameter) {
     public Finding {
         Objects.requireNonNull(severity);
         Objects.requireNonNull(code);
@@ -35,6 +37,7 @@ public record Finding(
         Objects.requireNonNull(sentence);
         Objects.requireNonNull(fix);
         Objects.requireNonNull(repair);
+        Objects.requireNonNull(parameter);
     }
 
     public Finding(
@@ -45,7 +48,7 @@ public record Finding(
             String sentence,
             String fix,
             Mistake mistake) {
-        this(severity, code, location, object, sentence, fix, mistake, "");
+        this(severity, code, location, object, sentence, fix, mistake, "", "");
     }
 
     public Finding(
@@ -84,11 +87,15 @@ public record Finding(
 
     /** The same, which {@code systole verify --repair} resolves with this command. */
     public Finding repairedBy(String command) {
-        return new Finding(severity, code, location, object, sentence, fix, mistake, command);
+        return new Finding(severity, code, location, object, sentence, fix, mistake, command, parameter);
     }
 
     public Finding withFix(String other) {
-        return new Finding(severity, code, location, object, sentence, other, mistake, repair);
+        return new Finding(severity, code, location, object, sentence, other, mistake, repair, parameter);
+    }
+
+    public Finding about(String name) {
+        return new Finding(severity, code, location, object, sentence, fix, mistake, repair, name);
     }
 
     public boolean isError() {

@@ -81,6 +81,7 @@ final class GrammarRule implements Rule {
                 report.error(
                         "unknown-attribute",
                         at,
+                        name,
                         at.text() + " has the attribute " + name + "=\"" + value + "\", which <" + at.name()
                                 + "> does not support",
                         Nearest.hint(
@@ -111,6 +112,7 @@ final class GrammarRule implements Rule {
         report.error(
                 attribute.equals("id") ? "missing-id" : "missing-attribute",
                 at,
+                attribute,
                 at.text() + " has no " + attribute,
                 attribute.equals("id")
                         ? "give it an id that is unique in the whole configuration"
@@ -128,7 +130,8 @@ final class GrammarRule implements Rule {
             default -> List.of(type.split("\\|")).contains(value);
         };
         if (!good) {
-            report.error(code(type), at, at.text() + " has " + name + "=\"" + value + "\"", expected(value, type));
+            report.error(
+                    code(type), at, name, at.text() + " has " + name + "=\"" + value + "\"", expected(value, type));
         }
     }
 

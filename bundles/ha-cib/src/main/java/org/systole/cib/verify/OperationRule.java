@@ -83,6 +83,7 @@ final class OperationRule implements Rule {
             report.error(
                     "bad-time",
                     op,
+                    "interval",
                     op.text() + " has interval=\"" + interval + "\"",
                     "use a number with a unit, such as 10s, 500ms or 2min");
         } else if (!time.get().isZero() && !name.equals("monitor")) {

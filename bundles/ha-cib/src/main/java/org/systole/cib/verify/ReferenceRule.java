@@ -65,6 +65,7 @@ final class ReferenceRule implements Rule {
                 .ifPresent(id -> report.error(
                         "dangling-reference",
                         at,
+                        attribute,
                         owner(at) + " refers to the " + what + " '" + id + "', which does not exist",
                         Nearest.hint(id, ids, "add the " + what + ", or remove the reference")));
     }

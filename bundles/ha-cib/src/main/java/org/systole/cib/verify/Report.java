@@ -20,7 +20,13 @@ final class Report {
     }
 
     void error(String code, Occurrence at, String sentence, String fix) {
-        add(Finding.Severity.ERROR, code, at, sentence, fix);
+        error(code, at, pairName(at), sentence, fix);
+    }
+
+    /** An error in one XML attribute. */
+    void error(String code, Occurrence at, String attribute, String sentence, String fix) {
+        findings.add(new Finding(Finding.Severity.ERROR, code, at.element().location(), at.object(), sentence, fix)
+                .about(attribute));
         if (--errorsLeft == 0) {
             throw new TooManyErrors();
         }
@@ -33,7 +39,12 @@ final class Report {
     /** A warning with which commands may refuse a change. */
     void mistake(String code, Occurrence at, String sentence, String fix, Finding.Mistake mistake) {
         findings.add(new Finding(
-                Finding.Severity.WARNING, code, at.element().location(), at.object(), sentence, fix, mistake));
+                        Finding.Severity.WARNING, code, at.element().location(), at.object(), sentence, fix, mistake)
+                .about(pairName(at)));
+    }
+
+    private static String pairName(Occurrence at) {
+        return at.name().equals("nvpair") ? at.element().attribute("name", "") : "";
     }
 
     void info(String code, Occurrence at, String sentence, String fix) {

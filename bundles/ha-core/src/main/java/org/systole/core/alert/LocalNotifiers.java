@@ -1,20 +1,26 @@
 package org.systole.core.alert;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent.Parameter;
+import org.systole.api.notify.ClusterEvent;
 import org.systole.api.notify.Notifier;
 import org.systole.api.notify.Notifier.Delivery;
 import org.systole.api.notify.Notifier.Request;
+import org.systole.api.notify.ParameterException;
+import org.systole.core.command.NotifierType;
 import org.systole.core.registry.CallResult;
 import org.systole.core.registry.MaskedFailure;
 import org.systole.core.registry.Offers;
+import org.systole.core.request.InvalidValue;
 import org.systole.support.NetworkFailures;
 import org.systole.support.Redaction;
 import org.systole.support.SecretRule;
@@ -46,6 +52,46 @@ public final class LocalNotifiers {
                 .orElse(List.of());
     }
 
+    /** What each notifier declares, by type; without those that do not answer. */
+    public List<NotifierType> declarations() {
+        return types().stream()
+                .sorted()
+                .flatMap(type -> notifiers
+                        .call(type, "metadata", METADATA_LIMIT, notifier -> declaration(type, notifier))
+                        .flatMap(CallResult::value)
+                        .stream())
+                .toList();
+    }
+
+    private static NotifierType declaration(String type, Notifier notifier) {
+        List<Parameter> parameters = notifier.parameters();
+        Map<String, List<String>> choices = new TreeMap<>();
+        parameters.forEach(p -> choices.put(p.name(), List.copyOf(notifier.choices(p.name()))));
+        return new NotifierType(type, parameters, choices);
+    }
+
+    /** What the notifier finds wrong with a recipient of this alert; empty also if it is missing or fails. */
+    public Optional<InvalidValue> validate(
+            String alert, String type, String recipient, Map<String, String> parameters, Duration limit) {
+        ClusterEvent placeholder = new ClusterEvent(
+                "validation", Instant.EPOCH, ClusterEvent.Kind.CONFIGURATION_CHANGED, "", "", "Test", "", Map.of());
+        Request request = new Request(placeholder, recipient, parameters, limit);
+        return notifiers
+                .call(type, "validate", limit, notifier -> validate(alert, notifier, request))
+                .flatMap(CallResult::value)
+                .flatMap(Function.identity());
+    }
+
+    private static Optional<InvalidValue> validate(String alert, Notifier notifier, Request request) {
+        try {
+            notifier.validate(withDefaults(notifier, request));
+            return Optional.empty();
+        } catch (ParameterException e) {
+            String message = Redaction.ofParameters(values(request)).text(e.getMessage());
+            return Optional.of(new InvalidValue(alert, e.parameter(), message.replaceAll("\\p{Cntrl}", " ")));
+        }
+    }
+
     /**
      * Makes one attempt, with the notifier's defaults for missing parameters; empty if the type is not deployed.
      *
@@ -65,6 +111,14 @@ public final class LocalNotifiers {
     }
 
     private static Delivery deliver(Notifier notifier, Request request) throws InterruptedException {
+        try {
+            return notifier.deliver(withDefaults(notifier, request));
+        } catch (ParameterException e) {
+            return new Delivery.Refused(e.getMessage());
+        }
+    }
+
+    private static Request withDefaults(Notifier notifier, Request request) {
         Map<String, String> parameters = new TreeMap<>();
         for (Parameter p : notifier.parameters()) {
             if (!p.defaultValue().isEmpty()) {
@@ -72,7 +126,7 @@ public final class LocalNotifiers {
             }
         }
         parameters.putAll(request.parameters());
-        return notifier.deliver(new Request(request.event(), request.recipient(), parameters, request.timeout()));
+        return new Request(request.event(), request.recipient(), parameters, request.timeout());
     }
 
     /** A notifier's reason can quote its server, and reaches the status. */

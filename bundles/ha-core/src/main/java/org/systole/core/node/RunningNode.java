@@ -22,6 +22,7 @@ import org.systole.core.command.LocalAgents;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
+import org.systole.core.command.NotifierType;
 import org.systole.core.command.PendingActions;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
@@ -138,7 +139,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.audit = services.add(new AuditRounds(new AuditFiles(settings.base(), self), dispatch));
         LocalCheck localCheck = localCheck();
         ChangeCheck changeCheck = services.add(new ChangeCheck(self, localCheck, dispatch)
-                .withNotifiers(plugIns.alerts().notifiers()::parameters));
+                .withNotifiers(plugIns.alerts().notifiers()));
         this.requestPath =
                 new RequestPath(self, this::now, services, dispatch, runtime.ownChanges(), changeCheck, runtime::ask);
         LeaderRequests requests = requestPath.leader();
@@ -364,6 +365,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     @Override
     public NodeReports reports() {
         return reports;
+    }
+
+    @Override
+    public List<NotifierType> notifiers() {
+        return plugIns.alerts().notifiers().declarations();
     }
 
     @Override

@@ -38,6 +38,7 @@ import org.systole.core.command.LogLevels;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
+import org.systole.core.command.NotifierType;
 import org.systole.core.command.PendingActions;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
@@ -318,6 +319,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     @Override
     public NodeReports reports() {
         return running().reports();
+    }
+
+    @Override
+    public List<NotifierType> notifiers() {
+        return running().notifiers();
     }
 
     @Override

@@ -19,6 +19,8 @@ public enum EventType {
     FENCING_STARTED,
     FENCING_CONFIRMED,
     FENCING_FAILED,
+    DRILL_PASSED,
+    DRILL_FAILED,
 
     // Each node finds the following for itself, so they are in no journal.
     CLUSTER_QUORUM_LOST,

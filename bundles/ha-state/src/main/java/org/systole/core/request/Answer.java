@@ -27,10 +27,16 @@ public sealed interface Answer {
      * Certainly not done.
      *
      * @param code exit code of the field: 105 no such object, 65 bad data, 103 out of date, 78 invalid, 108 exists
+     * @param invalid the values that the sentence is about, if they are known
      */
-    record Refused(int code, String sentence) implements Answer {
+    record Refused(int code, String sentence, List<InvalidValue> invalid) implements Answer {
         public Refused {
             Objects.requireNonNull(sentence);
+            invalid = List.copyOf(invalid);
+        }
+
+        public Refused(int code, String sentence) {
+            this(code, sentence, List.of());
         }
     }
 

@@ -99,6 +99,9 @@ public final class LogLevel {
     /** The coordinator moves services back to a node after its turn in {@code systole reboot}. */
     public static final int RETURN_AFTER_REBOOT = 7;
 
+    /** The verdict of a drill is recorded for its service, and is an event. */
+    public static final int DRILL_VERDICTS = 7;
+
     /** What this version knows. Release 0.3.0 has level 6, so every new kind of entry or rule needs level 7. */
     public static final int NEWEST = 7;
 

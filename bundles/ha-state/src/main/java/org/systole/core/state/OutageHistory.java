@@ -31,18 +31,22 @@ public final class OutageHistory {
             Collections.nCopies(PAGES, Collections.emptySortedMap()),
             Optional.empty(),
             FailureLog.NONE,
-            EventJournal.NONE);
+            EventJournal.NONE,
+            Collections.emptySortedMap());
 
     private final List<SortedMap<String, ServiceOutages>> pages;
     private final Optional<OutageContext> context;
     private final FailureLog failures;
     private final EventJournal events;
+    private final SortedMap<String, DrillVerdict> drills;
 
     private OutageHistory(
             List<SortedMap<String, ServiceOutages>> pages,
             Optional<OutageContext> context,
             FailureLog failures,
-            EventJournal events) {
+            EventJournal events,
+            SortedMap<String, DrillVerdict> drills) {
+        this.drills = drills;
         this.events = events;
         this.failures = failures;
         this.pages = pages;
@@ -135,7 +139,7 @@ public final class OutageHistory {
     }
 
     public OutageHistory withFailures(FailureLog next) {
-        return next.equals(failures) ? this : new OutageHistory(pages, context, next, events);
+        return next.equals(failures) ? this : new OutageHistory(pages, context, next, events, drills);
     }
 
     public EventJournal events() {
@@ -143,7 +147,19 @@ public final class OutageHistory {
     }
 
     public OutageHistory withEvents(EventJournal next) {
-        return next.equals(events) ? this : new OutageHistory(pages, context, failures, next);
+        return next.equals(events) ? this : new OutageHistory(pages, context, failures, next, drills);
+    }
+
+    /** The last verdict of each configured service that has had a drill. */
+    public SortedMap<String, DrillVerdict> drills() {
+        return drills;
+    }
+
+    public OutageHistory withDrills(SortedMap<String, DrillVerdict> next) {
+        return next.equals(drills)
+                ? this
+                : new OutageHistory(
+                        pages, context, failures, events, Collections.unmodifiableSortedMap(new TreeMap<>(next)));
     }
 
     /** For a reader who may see only the outages of some services, and the failures of some resources. */
@@ -153,9 +169,12 @@ public final class OutageHistory {
                 .map(ServiceOutages::service)
                 .filter(visible.negate())
                 .forEach(name -> hidden.put(name, Optional.empty()));
+        SortedMap<String, DrillVerdict> seen = new TreeMap<>(drills);
+        seen.keySet().removeIf(visible.negate());
         return with(hidden, context)
                 .withFailures(failures.only(failure -> visibleResource.test(failure.resource())))
-                .withEvents(EventJournal.NONE);
+                .withEvents(EventJournal.NONE)
+                .withDrills(seen);
     }
 
     public Optional<OutageContext> context() {
@@ -169,7 +188,8 @@ public final class OutageHistory {
                 context.map(known ->
                         new OutageContext(-1, 0, 0, 0, new TreeMap<>(), known.deleted(), ClusterShutdown.NONE)),
                 failures,
-                events);
+                events,
+                drills);
     }
 
     /** How many closed records one service keeps. */
@@ -181,14 +201,14 @@ public final class OutageHistory {
     /** Replaces these services, and removes those that are empty. */
     public OutageHistory with(SortedMap<String, Optional<ServiceOutages>> changes, Optional<OutageContext> next) {
         if (changes.isEmpty()) {
-            return next.equals(context) ? this : new OutageHistory(pages, next, failures, events);
+            return next.equals(context) ? this : new OutageHistory(pages, next, failures, events, drills);
         }
         SortedMap<Integer, SortedMap<String, ServiceOutages>> copies = new TreeMap<>();
         changes.forEach((name, service) -> copies.computeIfAbsent(pageOf(name), i -> new TreeMap<>(pages.get(i)))
                 .compute(name, (key, old) -> service.orElse(null)));
         List<SortedMap<String, ServiceOutages>> all = new ArrayList<>(pages);
         copies.forEach(all::set);
-        return new OutageHistory(all, next, failures, events);
+        return new OutageHistory(all, next, failures, events, drills);
     }
 
     /** No result depends on the page that a service is in. */

@@ -8,6 +8,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.Notifier;
+import org.systole.api.notify.ParameterException;
 import org.systole.api.process.Command;
 import org.systole.support.TrustedWriters;
 
@@ -35,13 +36,21 @@ public final class CommandNotifier implements Notifier {
     }
 
     @Override
-    public Delivery deliver(Request request) throws InterruptedException {
-        String program = request.parameter("program").strip();
-        String fault = fault(program);
+    public void validate(Request request) {
+        String fault = fault(request.parameter("program").strip());
         if (!fault.isEmpty()) {
-            return new Delivery.Refused("parameter program: " + fault);
+            throw new ParameterException("program", "parameter program: " + fault);
         }
-        Command.Completed done = Command.of(program)
+    }
+
+    @Override
+    public Delivery deliver(Request request) throws InterruptedException {
+        try {
+            validate(request);
+        } catch (ParameterException e) {
+            return new Delivery.Refused(e.getMessage());
+        }
+        Command.Completed done = Command.of(request.parameter("program").strip())
                 .environment(EventVariables.of(request.event(), request.recipient()))
                 .input(request.event().title() + "\n\n" + request.event().text() + "\n")
                 .run(request.timeout());

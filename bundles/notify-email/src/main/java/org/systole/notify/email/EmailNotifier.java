@@ -18,12 +18,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.Notifier;
+import org.systole.api.notify.ParameterException;
 import org.systole.support.DaemonThreads;
 
 /** Sends each event as a plain-text message to one address or to several with commas between. */
@@ -39,6 +41,25 @@ public final class EmailNotifier implements Notifier {
     @Override
     public List<Parameter> parameters() {
         return MailSettings.PARAMETERS;
+    }
+
+    @Override
+    public List<String> choices(String parameter) {
+        return parameter.equals("smtp_tls")
+                ? Stream.of(MailSettings.Tls.values())
+                        .map(MailSettings.Tls::word)
+                        .toList()
+                : List.of();
+    }
+
+    @Override
+    public void validate(Request request) {
+        MailSettings settings = MailSettings.of(request.parameters());
+        if (settings.tls() != MailSettings.Tls.NO && !settings.caFile().isEmpty()) {
+            var _ = Trust.sockets(settings.caFile());
+        }
+        var _ = addresses("from", settings.from());
+        var _ = addresses(ParameterException.RECIPIENT, request.recipient());
     }
 
     /** The mail library blocks in ways that an interrupt does not end, so it works on a thread of its own. */
@@ -160,7 +181,7 @@ public final class EmailNotifier implements Notifier {
             }
         };
         message.setFrom(from);
-        message.setRecipients(Message.RecipientType.TO, addresses("recipient", request.recipient()));
+        message.setRecipients(Message.RecipientType.TO, addresses(ParameterException.RECIPIENT, request.recipient()));
         message.setSubject(letter.subject(), StandardCharsets.UTF_8.name());
         message.setText(letter.body(), StandardCharsets.UTF_8.name());
         message.setSentDate(Date.from(request.event().time()));
@@ -180,8 +201,8 @@ public final class EmailNotifier implements Notifier {
             }
             return addresses;
         } catch (AddressException e) {
-            throw new IllegalArgumentException(
-                    what + " '" + Letter.oneLine(text) + "' is not a valid e-mail address: " + e.getMessage(), e);
+            throw new ParameterException(
+                    what, what + " '" + Letter.oneLine(text) + "' is not a valid e-mail address: " + e.getMessage(), e);
         }
     }
 

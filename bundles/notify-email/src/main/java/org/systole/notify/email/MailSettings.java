@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.systole.api.agent.ResourceAgent.Parameter;
+import org.systole.api.notify.ParameterException;
 import org.systole.api.process.SecretFile;
 
 /** How to reach the SMTP server and what to write on the letters, as the parameters say, checked. Prints no secret. */
@@ -45,20 +46,26 @@ record MailSettings(
         Tls(int port) {
             this.port = port;
         }
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /**
      * Reads and checks.
      *
-     * @throws IllegalArgumentException naming the parameter that is wrong
+     * @throws ParameterException naming the parameter that is wrong
      */
     static MailSettings of(Map<String, String> parameters) {
         String host = value(parameters, "smtp_host", "localhost");
         Tls tls = tls(value(parameters, "smtp_tls", "no"));
         String user = value(parameters, "user", "");
         if (!user.isEmpty() && tls == Tls.NO && !isLocal(host)) {
-            throw new IllegalArgumentException("the password of user " + user + " would be sent to " + host
-                    + " unencrypted; set smtp_tls to starttls or ssl, or use a server on this node");
+            throw new ParameterException(
+                    "smtp_tls",
+                    "the password of user " + user + " would be sent to " + host
+                            + " unencrypted; set smtp_tls to starttls or ssl, or use a server on this node");
         }
         return new MailSettings(
                 host,
@@ -91,14 +98,15 @@ record MailSettings(
             case "starttls" -> Tls.STARTTLS;
             case "ssl" -> Tls.SSL;
             default ->
-                throw new IllegalArgumentException(
-                        "parameter smtp_tls=" + word + " is invalid; use no, starttls or ssl");
+                throw new ParameterException(
+                        "smtp_tls", "parameter smtp_tls=" + word + " is invalid; use no, starttls or ssl");
         };
     }
 
     private static int port(String port) {
         if (!port.matches("\\d{1,5}") || Integer.parseInt(port) < 1 || Integer.parseInt(port) > 65535) {
-            throw new IllegalArgumentException("parameter smtp_port=" + port + " is not a valid port; use 1 to 65535");
+            throw new ParameterException(
+                    "smtp_port", "parameter smtp_port=" + port + " is not a valid port; use 1 to 65535");
         }
         return Integer.parseInt(port);
     }
@@ -112,7 +120,7 @@ record MailSettings(
         try {
             return SecretFile.read(file);
         } catch (IOException e) {
-            throw new IllegalArgumentException("parameter password_file: " + e.getMessage(), e);
+            throw new ParameterException("password_file", "parameter password_file: " + e.getMessage(), e);
         }
     }
 
@@ -127,7 +135,7 @@ record MailSettings(
 
     /** For messages. */
     String where() {
-        return host + ":" + port + (tls == Tls.NO ? "" : " with " + tls.name().toLowerCase(Locale.ROOT));
+        return host + ":" + port + (tls == Tls.NO ? "" : " with " + tls.word());
     }
 
     @Override

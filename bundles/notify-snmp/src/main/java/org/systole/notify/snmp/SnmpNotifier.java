@@ -44,6 +44,16 @@ public final class SnmpNotifier implements Notifier {
     }
 
     @Override
+    public List<String> choices(String parameter) {
+        return Station.choices(parameter);
+    }
+
+    @Override
+    public void validate(Request request) {
+        var _ = Station.of(request);
+    }
+
+    @Override
     public Delivery deliver(Request request) throws InterruptedException {
         long end = System.nanoTime() + request.timeout().toNanos();
         try {

@@ -17,6 +17,7 @@ import org.snmp4j.security.PrivDES;
 import org.snmp4j.smi.OID;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.Notifier.Request;
+import org.systole.api.notify.ParameterException;
 import org.systole.api.process.SecretFile;
 import org.systole.support.Booleans;
 
@@ -31,18 +32,19 @@ record Station(String host, int port, boolean confirmed, String community, Optio
     private static final int PORT = 162;
     private static final int LAST_PORT = 65535;
     private static final int SHORTEST_SECRET = 8;
+    private static final Map<String, Boolean> IS_VERSION_3 = Map.of("2c", false, "3", true);
 
     static final List<Parameter> PARAMETERS = List.of(
-            Parameter.optional("snmp_version", "2c", "2c or 3"),
+            Parameter.optional("snmp_version", "2c", "version of the protocol: 2c or 3"),
             new Parameter("community", false, true, "", "community for SNMP 2c; by default public"),
             Parameter.optional("community_file", "", "a file of mode 0600 that holds the community"),
             Parameter.optional("confirmed", "yes", "no: send unacknowledged traps instead of informs; SNMP 2c only"),
             Parameter.optional("user", "", "user for SNMP 3, which requires one"),
-            Parameter.optional("auth_protocol", "sha", "md5, sha, sha256 or sha512"),
-            new Parameter("auth_password", false, true, "", "authentication passphrase"),
+            Parameter.optional("auth_protocol", "sha", "authentication for SNMP 3: md5, sha, sha256 or sha512"),
+            new Parameter("auth_password", false, true, "", "authentication passphrase, which SNMP 3 requires"),
             Parameter.optional(
                     "auth_password_file", "", "a file of mode 0600 that holds the authentication passphrase"),
-            Parameter.optional("priv_protocol", "aes", "des, aes or aes256"),
+            Parameter.optional("priv_protocol", "aes", "encryption for SNMP 3: des, aes or aes256"),
             new Parameter(
                     "priv_password",
                     false,
@@ -73,24 +75,36 @@ record Station(String host, int port, boolean confirmed, String community, Optio
         }
     }
 
-    /** @throws IllegalArgumentException naming the parameter that is wrong */
+    static List<String> choices(String parameter) {
+        return switch (parameter) {
+            case "snmp_version" -> IS_VERSION_3.keySet().stream().sorted().toList();
+            case "confirmed" -> List.of("yes", "no");
+            case "auth_protocol" -> User.AUTH.keySet().stream().sorted().toList();
+            case "priv_protocol" -> User.PRIV.keySet().stream().sorted().toList();
+            default -> List.of();
+        };
+    }
+
+    /** @throws ParameterException naming the parameter that is wrong */
     static Station of(Request request) {
         Matcher address = ADDRESS.matcher(request.recipient().strip());
         int port = address.matches() && address.group(2) != null ? Integer.parseInt(address.group(2)) : PORT;
         if (!address.matches() || port < 1 || port > LAST_PORT) {
-            throw new IllegalArgumentException(
+            throw new ParameterException(
+                    ParameterException.RECIPIENT,
                     "recipient '" + request.recipient().replaceAll("\\p{Cntrl}", " ")
                             + "' is not a valid address, such as nms.example.org or 192.0.2.7:162");
         }
         String community = secret(request, "community");
         String informs = request.parameter("confirmed").strip();
         if (Booleans.isInvalid(informs)) {
-            throw new IllegalArgumentException("parameter confirmed=" + informs + " is invalid; use yes or no");
+            throw new ParameterException("confirmed", "parameter confirmed=" + informs + " is invalid; use yes or no");
         }
         boolean confirmed = Booleans.parse(informs, true);
-        boolean three = word(request, "snmp_version", "2c", Map.of("2c", false, "3", true));
+        boolean three = word(request, "snmp_version", "2c", IS_VERSION_3);
         if (three && !confirmed) {
-            throw new IllegalArgumentException(
+            throw new ParameterException(
+                    "confirmed",
                     "parameter confirmed=no requires snmp_version=2c: with SNMP 3, the receiver would have to"
                             + " know the engine ID of every node");
         }
@@ -105,7 +119,7 @@ record Station(String host, int port, boolean confirmed, String community, Optio
     private static User user(Request request) {
         String name = request.parameter("user").strip();
         if (name.isEmpty()) {
-            throw new IllegalArgumentException("parameter user is not set; snmp_version=3 needs one");
+            throw new ParameterException("user", "parameter user is not set; snmp_version=3 needs one");
         }
         String priv = secret(request, "priv_password");
         return new User(
@@ -121,8 +135,10 @@ record Station(String host, int port, boolean confirmed, String community, Optio
         T value = known.get(
                 given.isEmpty() ? otherwise : given.toLowerCase(Locale.ROOT).replace("-", ""));
         if (value == null) {
-            throw new IllegalArgumentException("parameter " + name + "=" + given + " is invalid; use one of "
-                    + known.keySet().stream().sorted().toList());
+            throw new ParameterException(
+                    name,
+                    "parameter " + name + "=" + given + " is invalid; use one of "
+                            + known.keySet().stream().sorted().toList());
         }
         return value;
     }
@@ -136,15 +152,17 @@ record Station(String host, int port, boolean confirmed, String community, Optio
         try {
             return SecretFile.read(file);
         } catch (IOException e) {
-            throw new IllegalArgumentException("parameter " + name + "_file: " + e.getMessage(), e);
+            throw new ParameterException(name + "_file", "parameter " + name + "_file: " + e.getMessage(), e);
         }
     }
 
     private static String longEnough(String name, String secret) {
         if (secret.length() < SHORTEST_SECRET) {
-            throw new IllegalArgumentException("parameter " + name + " is "
-                    + (secret.isEmpty() ? "not set" : "shorter than " + SHORTEST_SECRET + " characters")
-                    + "; SNMP 3 requires a length of at least " + SHORTEST_SECRET);
+            throw new ParameterException(
+                    name,
+                    "parameter " + name + " is "
+                            + (secret.isEmpty() ? "not set" : "shorter than " + SHORTEST_SECRET + " characters")
+                            + "; SNMP 3 requires a length of at least " + SHORTEST_SECRET);
         }
         return secret;
     }

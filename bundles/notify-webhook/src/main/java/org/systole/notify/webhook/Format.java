@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.systole.api.notify.ClusterEvent;
+import org.systole.api.notify.ParameterException;
 import org.systole.support.Json;
 
 /** What a receiver wants to read. In chat rooms users' text stays text: it calls nobody and marks nothing up. */
@@ -90,12 +90,16 @@ enum Format {
         return Arrays.stream(values())
                 .filter(f -> f.word().equals(word))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "parameter format=" + word + " is invalid; use one of " + words()));
+                .orElseThrow(() -> new ParameterException(
+                        "format", "parameter format=" + word + " is invalid; use one of " + words()));
     }
 
     static String words() {
-        return Arrays.stream(values()).map(Format::word).collect(Collectors.joining(", "));
+        return String.join(", ", choices());
+    }
+
+    static List<String> choices() {
+        return Arrays.stream(values()).map(Format::word).toList();
     }
 
     private String word() {

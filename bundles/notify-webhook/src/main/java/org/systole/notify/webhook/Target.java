@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.notify.Notifier.Request;
+import org.systole.api.notify.ParameterException;
 import org.systole.api.process.SecretFile;
 import org.systole.support.SecretRule;
 
@@ -40,24 +41,25 @@ record Target(URI url, String authorization, Format format, String chat, String 
                     "",
                     "PEM file of CA certificates to verify the server with; by default the Java trust store"));
 
-    /** @throws IllegalArgumentException naming what is wrong */
+    /** @throws ParameterException naming what is wrong */
     static Target of(Request request) {
+        Format format = Format.of(value(request, "format", "json"));
         String hidden = secret(request, "secret_url");
         URI url = url(hidden.isEmpty() ? request.recipient().strip() : hidden, hidden.isEmpty());
         String user = request.parameter("user");
         String token = secret(request, "token");
         String authorization = !token.isEmpty() ? "Bearer " + token : user.isEmpty() ? "" : basic(user, request);
-        Format format = Format.of(value(request, "format", "json"));
         Target target = new Target(url, authorization, format, request.parameter("chat"), request.parameter("ca_file"));
         if (!authorization.isEmpty() && url.getScheme().equalsIgnoreCase("http") && !target.isLocal()) {
-            throw new IllegalArgumentException(
+            throw new ParameterException(
+                    hidden.isEmpty() ? ParameterException.RECIPIENT : "secret_url",
                     "the credentials would be sent to " + target + " unencrypted; use https");
         }
         if (authorization.chars().anyMatch(c -> c < ' ' || c > '~')) {
-            throw new IllegalArgumentException("the token contains characters that are invalid in an HTTP header");
+            throw new ParameterException("token", "the token contains characters that are invalid in an HTTP header");
         }
         if (format == Format.TELEGRAM && target.chat.isEmpty()) {
-            throw new IllegalArgumentException("parameter chat is not set; telegram needs the chat_id of the chat");
+            throw new ParameterException("chat", "parameter chat is not set; telegram needs the chat_id of the chat");
         }
         return target;
     }
@@ -71,20 +73,23 @@ record Target(URI url, String authorization, Format format, String chat, String 
         String what = shown
                 ? "recipient '" + SecretRule.shown(SecretRule.RECIPIENT, text).replaceAll("\\p{Cntrl}", "") + "'"
                 : "secret_url";
+        String parameter = shown ? ParameterException.RECIPIENT : "secret_url";
+        String invalid = what + " is not a valid URL, such as https://chat.example.org/hooks/ha";
         URI url;
         try {
             url = new URI(text);
         } catch (URISyntaxException e) {
-            throw new IllegalArgumentException(what + " is not a valid URL, such as https://chat.example.org/hooks/ha");
+            throw new ParameterException(parameter, invalid);
         }
         String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
         if (url.getHost() == null || !List.of("http", "https").contains(scheme)) {
-            throw new IllegalArgumentException(what + " is not a valid URL, such as https://chat.example.org/hooks/ha");
+            throw new ParameterException(parameter, invalid);
         }
         if (url.getUserInfo() != null) {
-            throw new IllegalArgumentException("the URL of " + url.getHost()
-                    + " contains credentials, which every user could read; use the parameters user and password, or"
-                    + " password_file");
+            throw new ParameterException(
+                    parameter,
+                    "the URL of " + url.getHost() + " contains credentials, which every user could read; use the"
+                            + " parameters user and password, or password_file");
         }
         return url;
     }
@@ -98,7 +103,7 @@ record Target(URI url, String authorization, Format format, String chat, String 
         try {
             return SecretFile.read(file).strip();
         } catch (IOException e) {
-            throw new IllegalArgumentException("parameter " + name + "_file: " + e.getMessage(), e);
+            throw new ParameterException(name + "_file", "parameter " + name + "_file: " + e.getMessage(), e);
         }
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLContext;
+import org.systole.api.notify.ParameterException;
 import org.systole.support.PemTrustStore;
 
 /**
@@ -26,8 +27,9 @@ record Trust(String file, long modified) {
         }
     }
 
-    private static IllegalArgumentException unusable(String file, Exception why) {
-        return new IllegalArgumentException("parameter ca_file=" + file + " contains no PEM certificates: " + why, why);
+    private static ParameterException unusable(String file, Exception why) {
+        return new ParameterException(
+                "ca_file", "parameter ca_file=" + file + " contains no PEM certificates: " + why, why);
     }
 
     SSLContext context() {

@@ -45,6 +45,19 @@ public final class WebhookNotifier implements Notifier {
     }
 
     @Override
+    public List<String> choices(String parameter) {
+        return parameter.equals("format") ? Format.choices() : List.of();
+    }
+
+    @Override
+    public void validate(Request request) {
+        String caFile = Target.of(request).caFile();
+        if (!caFile.isEmpty()) {
+            var _ = Trust.in(caFile).context();
+        }
+    }
+
+    @Override
     public Delivery deliver(Request request) throws InterruptedException {
         try {
             Target target = Target.of(request);

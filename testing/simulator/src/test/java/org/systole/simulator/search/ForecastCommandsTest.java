@@ -124,6 +124,62 @@ class ForecastCommandsTest {
     }
 
     @Test
+    void aResourceFailsWhereItRuns() {
+        String story = WEB + PING + "configure group create site web\n";
+
+        assertThat(output(story, "systole simulate --resource-fail site --resource-fail ping-clone"))
+                .contains("stop web on node2", "start web on node2", "stop ping");
+    }
+
+    @Test
+    void theLossOfTwoNodesAtOnceEndsQuorum() {
+        for (String option : List.of("--node-fail", "--node-down")) {
+            assertThat(output(WEB, "systole simulate %1$s node2 %1$s node3 --output-as=json".formatted(option)))
+                    .containsPattern("\"quorum\": ?false")
+                    .containsPattern("\"id\": ?\"web\"[^}]*\"after\": ?\\[]");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --resource-fail wbe | There is no resource
+            --resource-fail idle | idle is not running
+            --node-fail node9 | there is no node
+            --node-up node2 --node-fail node2 | contradict each other
+            --op-inject web_monitr_4000@node2=7 | there is no operation
+            --op-inject web_monitor_4000@node1=7 | web is not running on node1
+            """)
+    void anEventWithoutAMeaningIsRefused(String options, String error) {
+        String story = WEB + "configure resource create idle ocf:sim:Service --disabled\n";
+
+        assertThat(output(story, "systole simulate " + options)).contains(error).doesNotContain("exit 0 ");
+    }
+
+    @Test
+    void aDeviceIsJudgedByItsOwnChecksOfThisRun() {
+        assertThat(output(WEB, "systole fencing drill power --output-as=json"))
+                .contains("exit 0 ")
+                .containsPattern("\"device\": ?\"power\", ?\"node\": ?\"node3\", ?\"passed\": ?true");
+        assertThat(output(WEB + "idle: break-devices\n", "systole fencing drill power --output-as=json"))
+                .contains("exit 1 ")
+                .containsPattern("\"passed\": ?false")
+                .doesNotContainPattern("\"passed\": ?true");
+        assertThat(output(WEB, "systole fencing drill power --timeout 1 --output-as=json"))
+                .contains("exit 124 ")
+                .containsPattern("\"passed\": ?null");
+        assertThat(output(WEB, "systole fencing drill web")).contains("is not a fence device");
+    }
+
+    @Test
+    void everyNodeKeepsTheVerdictOfTheLastDrill() {
+        String passed = WEB + "idle: root@node3$ systole drill web --yes\n";
+        assertThat(output(passed, "systole why web")).contains("The drill of web has passed. web runs on");
+
+        String failed = passed + "idle: root@node3$ systole drill web --yes --timeout 1\n";
+        assertThat(output(failed, "systole why web")).contains("The drill of web has not passed.");
+    }
+
+    @Test
     void safeSeesTheAttributesThatAStopWithdraws() {
         assertThat(output(WEB + PING, "systole resource disable ping-clone --safe"))
                 .contains("exit 107", "web on node2 stops");

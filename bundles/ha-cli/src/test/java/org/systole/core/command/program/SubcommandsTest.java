@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -38,6 +39,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.Invitations;
 import org.systole.core.command.LogLevels;
 import org.systole.core.command.LostMajority;
+import org.systole.core.command.NotifierType;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PlanRecords.Made;
 import org.systole.core.command.SetAsideLogs;
@@ -146,7 +148,7 @@ class SubcommandsTest {
     drill = server0 --yes
     stonith level add = 2 node1 second
     stonith level delete = 1 node1
-    .* list|stonith level|status|diagnose|version|history( plans| audit)?|report|config (export|history)|invite|rebalance|fencing .* =
+    .* list|stonith level|status|diagnose|version|history( plans| audit)?|report|config (export|history)|invite|rebalance|fencing .*|notify types =
     resource .*|config blame|group (show|delete) = team
     stonith .* = second
     group (create|add) = new one
@@ -323,6 +325,14 @@ class SubcommandsTest {
         }
 
         @Override
+        public List<NotifierType> notifiers() {
+            List<Parameter> parameters = List.of(
+                    Parameter.optional("format", "json", "the payload"),
+                    Parameter.optional("api_token", "x", "its key"));
+            return List.of(new NotifierType("hook", parameters, Map.of("format", List.of("json", "slack"))));
+        }
+
+        @Override
         public TestMessages testMessages() {
             return (recipient, sends) ->
                     List.of(new TestMessages.Told("mail", recipient, !sends || effects.add("mail"), "sent"));
@@ -440,13 +450,40 @@ class SubcommandsTest {
         assertThat(plugins.stored).isEmpty();
 
         assertThat(data.containsKey("preview_token")).isEqualTo(declaration.accepts("dry-run"));
+        boolean hasPlan = data.containsKey("plan");
         if (name.matches("fencing drill|failover check")) {
             run(line + " --timeout=1 --output-as=json", role);
             data = data();
         }
-        assertThat(fields(data).stream().filter(field -> !field.equals("preview_token")))
+        assertThat(fields(data).stream().filter(field -> !field.matches("preview_token|confirm")))
                 .containsExactlyInAnyOrderElementsOf(documented(declaration));
         assertThat(data.isEmpty()).isEqualTo(name.matches("help|config xml|secret show"));
+
+        if (declaration.accepts("expect")) {
+            assertThat(run(line + " --expect 0123456789abcdef --output-as=json", role))
+                    .isEqualTo(ExitCode.PREVIEW_DIFFERS);
+            assertThat(data().get("preview_token")).isNotNull();
+            assertThat(data().containsKey("plan")).isEqualTo(hasPlan);
+            assertThat(effects).isEmpty();
+        }
+        assertThat(run(line + " stray stray --output-as=json", role).number()).isEqualTo(statusCode());
+    }
+
+    private Object statusCode() {
+        return new Yaml().<Map<String, Map<?, ?>>>load(terminal.out()).get("status").get("code");
+    }
+
+    @Test
+    void notifiersAreListedForForms() {
+        assertThat(run("notify types hook --output-as=json", Role.VIEWER)).isEqualTo(ExitCode.OK);
+        assertThat(data().get("types"))
+                .hasToString("[{name=hook, parameters=["
+                        + "{name=format, description=the payload, required=false, default=json, secret=false,"
+                        + " choices=[json, slack]}, {name=api_token, description=its key, required=false, default=,"
+                        + " secret=true, choices=[]}]}]");
+
+        assertThat(run("notify types hok", Role.VIEWER)).isEqualTo(ExitCode.NO_SUCH_OBJECT);
+        assertThat(terminal.err()).contains("'hook'");
     }
 
     /** JSON is YAML. */

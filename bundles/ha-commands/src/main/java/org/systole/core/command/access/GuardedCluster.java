@@ -32,6 +32,7 @@ import org.systole.core.command.LogLevels;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
+import org.systole.core.command.NotifierType;
 import org.systole.core.command.PendingActions;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
@@ -346,6 +347,11 @@ public final class GuardedCluster implements ClusterAccess {
     @Override
     public Optional<SharedFiles> sharedFiles() {
         return Optional.empty();
+    }
+
+    @Override
+    public List<NotifierType> notifiers() {
+        return cluster.notifiers();
     }
 
     /** Messages wake people, and their outcome tells of servers. */

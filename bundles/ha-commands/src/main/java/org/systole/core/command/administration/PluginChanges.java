@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.PluginJars;
+import org.systole.core.command.session.Confirmation;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
@@ -181,7 +182,7 @@ final class PluginChanges {
             if (plugin.copies().stream().anyMatch(copy -> copy.origin().equals(PluginFile.SHIPPED))) {
                 session.println("The version that is shipped with Systole takes its place.");
             }
-            if (!dependents.isEmpty() && !dryRun && !session.words().has("yes")) {
+            if (!dependents.isEmpty() && Confirmation.OTHER.isLacking(session)) {
                 throw new Refusal(
                         ExitCode.UNSAFE,
                         "Nothing was changed: " + name + " is used by " + String.join(", ", dependents)

@@ -69,14 +69,17 @@ public final class UserAccounts {
         return session.submit(new Verb.KeepUser(name, role, digest, session.origin()));
     }
 
-    private static String possible(String name) throws UsageError {
+    private static String possible(String name) throws Refusal {
         if (TAKEN.contains(name.toLowerCase(Locale.ROOT))) {
-            throw new UsageError("'" + name + "' is a reserved name; choose another one");
+            throw Refusal.of(ExitCode.USAGE, name, "id", "'" + name + "' is a reserved name; choose another one");
         }
         if (!name.matches("[\\p{L}\\p{N}][\\p{L}\\p{N}._@-]{0,63}")) {
-            throw new UsageError("'" + name
-                    + "' is not a valid user name: use at most 64 letters,"
-                    + " digits and . _ @ -, starting with a letter or digit");
+            throw Refusal.of(
+                    ExitCode.USAGE,
+                    name,
+                    "id",
+                    "'" + name + "' is not a valid user name: use at most 64 letters,"
+                            + " digits and . _ @ -, starting with a letter or digit");
         }
         return name;
     }
@@ -96,7 +99,8 @@ public final class UserAccounts {
         String typed = Texts.secret(session.terminal(), Terminal.PASSWORD);
         Optional<String> problem = PasswordDigest.problem(typed);
         if (problem.isPresent()) {
-            throw new Refusal(ExitCode.DATA, "Invalid password for " + name + ": " + problem.get() + ".");
+            throw Refusal.of(
+                    ExitCode.DATA, name, "password", "Invalid password for " + name + ": " + problem.get() + ".");
         }
         return Optional.of(session.host().digest(typed));
     }

@@ -66,13 +66,14 @@ public final class AgentCheck {
         Finding finding(
                 Severity severity, String code, String parameter, String sentence, String fix, Mistake mistake) {
             return new Finding(
-                    severity,
-                    code,
-                    pairs.getOrDefault(parameter, primitive).location(),
-                    primitive.id(),
-                    sentence,
-                    fix,
-                    mistake);
+                            severity,
+                            code,
+                            pairs.getOrDefault(parameter, primitive).location(),
+                            primitive.id(),
+                            sentence,
+                            fix,
+                            mistake)
+                    .about(parameter);
         }
     }
 

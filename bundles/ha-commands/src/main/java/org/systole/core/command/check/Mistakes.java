@@ -1,7 +1,9 @@
 package org.systole.core.command.check;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -12,6 +14,7 @@ import org.systole.cib.verify.Finding.Mistake;
 import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
+import org.systole.core.request.InvalidValue;
 import org.systole.support.Nearest;
 
 /**
@@ -20,6 +23,21 @@ import org.systole.support.Nearest;
  */
 public final class Mistakes {
     private static final String NOTIFIER = "notifier ";
+    private static final Set<String> OBJECTS = Set.of(
+            "primitive",
+            "template",
+            "group",
+            "clone",
+            "master",
+            "bundle",
+            "rsc_location",
+            "rsc_colocation",
+            "rsc_order",
+            "rsc_ticket",
+            "fencing-level",
+            "alert",
+            "node",
+            "tag");
 
     private Mistakes() {}
 
@@ -52,6 +70,23 @@ public final class Mistakes {
     public static String text(Finding finding) {
         return (finding.location().line() > 0 ? finding.location() + ": " : "") + finding.sentence() + "; "
                 + finding.fix() + (finding.fix().matches("(?s).*[.?]") ? "" : ".");
+    }
+
+    /** The findings for {@code data.invalid}. One in a pair, rule or operation counts for the object around it. */
+    public static List<InvalidValue> invalid(List<Finding> findings, Element cib) {
+        Map<String, String> owners = new HashMap<>();
+        collectOwners(cib.childOrEmpty("configuration"), "", owners);
+        return findings.stream()
+                .map(f -> new InvalidValue(owners.getOrDefault(f.object(), f.object()), f.parameter(), text(f)))
+                .toList();
+    }
+
+    private static void collectOwners(Element element, String around, Map<String, String> owners) {
+        String owner = OBJECTS.contains(element.name()) ? element.id() : around;
+        if (!element.id().isEmpty() && !element.name().endsWith("_ref")) {
+            owners.putIfAbsent(element.id(), owner);
+        }
+        element.children().forEach(child -> collectOwners(child, owner, owners));
     }
 
     public static ExitCode exitCode(Finding finding) {

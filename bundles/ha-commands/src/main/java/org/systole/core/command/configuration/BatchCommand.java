@@ -119,7 +119,7 @@ public final class BatchCommand {
             } catch (UsageError e) {
                 throw new Refusal(ExitCode.USAGE, prefix + number + ": " + e.getMessage());
             } catch (Refusal e) {
-                throw new Refusal(e.code(), prefix + number + ": " + e.getMessage());
+                throw new Refusal(e.code(), prefix + number + ": " + e.getMessage(), e.invalid());
             }
         }
         for (Map.Entry<ResourceId, Element> old : deleted.entrySet()) {
@@ -157,7 +157,7 @@ public final class BatchCommand {
             mistakes.forEach(mistake -> forced.add(Mistakes.key(mistake)));
             forced.addAll(ServiceImpact.deleted(line));
         } else if (!session.isForced()) {
-            new DraftSubmitter(session).review().refuse(mistakes, Set.of());
+            new DraftSubmitter(session).review().refuse(line, mistakes, Set.of());
         }
     }
 

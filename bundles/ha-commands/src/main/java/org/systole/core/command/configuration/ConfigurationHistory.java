@@ -89,8 +89,13 @@ public final class ConfigurationHistory {
     public ExitCode rollback() throws Refusal, UsageError {
         Element current = session.cib().childOrEmpty("configuration");
         Element wanted = restorable(session, configuration(2));
-        restoreSecrets(version(versions, session.words().operand(2, "the version")), wanted);
-        ConfigurationEdit.make(session, ChangeReview.Policy.EARLIER_VERSION, current, wanted);
+        CibVersion earlier = version(versions, session.words().operand(2, "the version"));
+        restoreSecrets(earlier, wanted);
+        Optional<ConfigurationEdit.Approved> change =
+                ConfigurationEdit.prepare(session, ChangeReview.Policy.EARLIER_VERSION, current, wanted);
+        if (change.isPresent()) {
+            change.get().submitAsRollback(name(earlier));
+        }
         return ExitCode.OK;
     }
 

@@ -13,6 +13,7 @@ import org.systole.core.command.SetAsideLogs.Log;
 import org.systole.core.command.operation.ConfigurationEdit;
 import org.systole.core.command.session.ChangeReview;
 import org.systole.core.command.session.CommandEffect;
+import org.systole.core.command.session.Confirmation;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.request.Verb;
@@ -55,7 +56,7 @@ public final class SetAsideCommand {
         List<String> overwritten = new ArrayList<>();
         List<Verb> secrets = secrets(session, wanted, overwritten);
         List<Verb> users = users(session, wanted.users(), overwritten);
-        if (!overwritten.isEmpty() && !session.words().has("yes") && !session.isDryRun()) {
+        if (!overwritten.isEmpty() && Confirmation.OTHER.isLacking(session)) {
             throw new Refusal(
                     ExitCode.UNSAFE,
                     "Nothing was changed, because these would be replaced or removed permanently: "
@@ -71,7 +72,7 @@ public final class SetAsideCommand {
             session.submit(request);
         }
         if (patch.isPresent()) {
-            patch.get().submit();
+            patch.get().submitAsRollback("the set-aside log");
         }
         for (Verb request : users) {
             session.submit(request);

@@ -28,9 +28,9 @@ final class AlertType implements ObjectType {
                 new Subcommand("create NAME TYPE|PATH " + CLAUSES, "send events to recipients", AlertType::create),
                 new Subcommand(
                         "update NAME " + CLAUSES,
-                        "change it, or add recipients",
+                        "change it, or add recipients; an empty VALUE removes a setting",
                         (draft, arguments) -> draft.update(readClauses(draft, next(draft, arguments), arguments))),
-                new Subcommand("remove-recipient NAME ADDRESS", "remove a recipient", this::removeRecipient),
+                new Subcommand("remove-recipient NAME ADDRESS|ID", "remove a recipient", this::removeRecipient),
                 new Subcommand(
                         "delete NAME",
                         "delete one",

@@ -73,7 +73,11 @@ final class ConstraintType implements ObjectType {
     private static Map<String, String> options(String elementName, Arguments arguments) throws Refusal, UsageError {
         Map<String, String> options = arguments.assignments();
         if (elementName.equals("rsc_colocation") && "".equals(options.get("score"))) {
-            throw new UsageError("a colocation needs a score to have an effect; specify a number or INFINITY");
+            throw Refusal.of(
+                    ExitCode.USAGE,
+                    "",
+                    "score",
+                    "a colocation needs a score to have an effect; specify a number or INFINITY");
         }
         return options;
     }
@@ -102,7 +106,8 @@ final class ConstraintType implements ObjectType {
             String node = parts[0];
             String score = parts.length == 1 ? "INFINITY" : parts[1];
             if (!score.matches(SCORE)) {
-                throw new UsageError("the score for " + node + " must be a whole number or INFINITY");
+                throw Refusal.of(
+                        ExitCode.USAGE, "", "score", "the score for " + node + " must be a whole number or INFINITY");
             }
             String signed = (avoids == score.startsWith("-") ? "" : "-") + score.replaceFirst("^[+-]", "");
             add(draft, location.with("node", node).with("score", signed), "location-" + resource + "-" + node);
@@ -162,7 +167,12 @@ final class ConstraintType implements ObjectType {
         arguments.expect("with");
         readRole(arguments, "with-rsc-role", values);
         values.put("with-rsc", arguments.next("the resource after 'with'"));
-        values.put("score", arguments.peek().orElse("").matches(SCORE) ? arguments.next("the score") : "INFINITY");
+        String score = arguments.hasName() ? arguments.next("the score") : "INFINITY";
+        if (!score.matches(SCORE)) {
+            throw Refusal.of(
+                    ExitCode.USAGE, "", "score", "the score '" + score + "' is not a whole number or INFINITY");
+        }
+        values.put("score", score);
         values.putAll(options("rsc_colocation", arguments));
         add(
                 draft,

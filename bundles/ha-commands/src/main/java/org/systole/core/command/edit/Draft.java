@@ -61,14 +61,19 @@ public final class Draft {
     /** Reserves an id that the user chose. */
     String claimId(String id) throws Refusal {
         if (!Values.isId(id)) {
-            throw new Refusal(
+            throw Refusal.of(
                     ExitCode.DATA,
+                    id,
+                    "id",
                     "'" + id
                             + "' is not a valid name; use letters, digits, '_', '-' and '.', and begin with a letter.");
         }
         if (!usedIds.add(id)) {
-            throw new Refusal(
-                    ExitCode.EXISTS, "The name '" + id + "' is already in use; choose another, or update that object.");
+            throw Refusal.of(
+                    ExitCode.EXISTS,
+                    id,
+                    "id",
+                    "The name '" + id + "' is already in use; choose another, or update that object.");
         }
         return id;
     }

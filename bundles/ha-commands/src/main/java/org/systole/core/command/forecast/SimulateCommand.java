@@ -1,5 +1,6 @@
 package org.systole.core.command.forecast;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
+import org.systole.cib.report.ClusterReport;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
@@ -17,6 +19,7 @@ import org.systole.core.command.ExitCode;
 import org.systole.core.command.Steps;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
+import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.controller.forecast.Forecast;
 import org.systole.core.controller.forecast.Incident;
@@ -27,6 +30,7 @@ import org.systole.policy.Plan;
 import org.systole.policy.simulate.Modification;
 import org.systole.policy.simulate.OperationSpec;
 import org.systole.policy.simulate.SimulateReport.Part;
+import org.systole.policy.state.ClusterReports;
 
 /** {@code systole simulate}: a forecast for the running cluster, or the scheduler's plan for a file. */
 public final class SimulateCommand {
@@ -35,14 +39,18 @@ public final class SimulateCommand {
     public static ExitCode run(Session session) throws Refusal, UsageError {
         Optional<String> file = session.words().nonEmpty("file");
         Element cib = SimulateInput.read(session, file);
+        Instant time = session.clock().instant();
+        ClusterReport report = file.isPresent()
+                ? ClusterReports.of(cib, ClusterReport.Surroundings.NONE)
+                : session.snapshot().report();
+        Parsed words = new SimulatedEvents(cib, report).resolve(session.words(), time);
         if (file.isPresent() || session.cluster().isFile()) {
-            session.print(SimulateInput.report(cib, session.words(), session.clock())
+            session.print(SimulateInput.report(cib, words, session.clock())
                     .text(Set.of(Part.TRANSITION, Part.REVISED)));
             return ExitCode.OK;
         }
         Scenario scenario = Scenario.NOTHING;
-        for (Modification event : SimulateInput.modifications(
-                cib, session.words(), session.clock().instant())) {
+        for (Modification event : SimulateInput.modifications(cib, words, time)) {
             scenario = with(scenario, event, session.origin());
         }
         Snapshot now = session.snapshot();

@@ -1,17 +1,10 @@
 package org.systole.core.command.monitoring;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.systole.api.model.NodeId;
 import org.systole.core.command.ExitCode;
-import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
-import org.systole.core.command.words.UsageError;
 import org.systole.core.controller.fencing.FencingReport;
-import org.systole.core.request.Verb;
 import org.systole.core.state.DeviceReport;
 
 /**
@@ -19,41 +12,11 @@ import org.systole.core.state.DeviceReport;
  * proved: the device let the node in, and the outlets could be read. Nothing is switched.
  */
 public final class FencingCoverage {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final long LOOK_EVERY_MILLIS = 200;
-
     private FencingCoverage() {}
 
-    private static FencingReport report(Session session) {
+    static FencingReport report(Session session) {
         session.cibToPlan(); // refuses a caller who may read only a part
         return session.snapshot().status().readiness().fencingReport();
-    }
-
-    /** Has every node look now, and waits for what they find. */
-    public static ExitCode drill(Session session) throws Refusal, UsageError {
-        Duration patience = session.patience(PATIENCE);
-        session.submit(new Verb.ProveDevices(session.origin()));
-        if (session.isDryRun()) {
-            return ExitCode.OK;
-        }
-        long until = session.nanoTime() + patience.toNanos();
-        while (session.nanoTime() < until && isOutstanding(session)) {
-            session.pause(LOOK_EVERY_MILLIS);
-        }
-        return print(session);
-    }
-
-    /** Whether a present node has not looked at a device it can drive since that was asked for. */
-    private static boolean isOutstanding(Session session) {
-        long asked = session.cluster().fencing().reports().asked();
-        Set<NodeId> present = session.snapshot().present();
-        return report(session).nodes().stream()
-                .flatMap(target -> target.devices().stream())
-                .anyMatch(use -> use.executors().stream()
-                        .map(NodeId::new)
-                        .filter(present::contains)
-                        .anyMatch(node -> Stream.concat(use.passed().stream(), use.failed().stream())
-                                .noneMatch(check -> check.node().equals(node) && check.at() >= asked)));
     }
 
     public static ExitCode print(Session session) {

@@ -98,7 +98,7 @@ public final class FencingQueries {
         return ExitCode.OK;
     }
 
-    private Device device(String id) throws Refusal {
+    Device device(String id) throws Refusal {
         String known = new ResourceTree(session.cib()).resource(id).id();
         return devices()
                 .device(known)

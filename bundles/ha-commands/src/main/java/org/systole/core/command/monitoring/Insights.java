@@ -31,6 +31,7 @@ import org.systole.core.console.Insight.Overview;
 import org.systole.core.console.Insight.Presence;
 import org.systole.core.console.Insight.Story;
 import org.systole.core.controller.fencing.FencingReport;
+import org.systole.core.state.DrillVerdict;
 import org.systole.policy.Plan;
 
 /** What a snapshot tells beyond the view: the same that {@code systole status} and {@code systole why} print. */
@@ -152,7 +153,9 @@ public final class Insights {
                 .map(link -> new Evidence(
                         link.node(), link.name(), link.verdict().key(), link.text(), EvidenceText.age(link)))
                 .toList();
-        return new Story(id, operations(names), causes, constraints(names), evidence);
+        Optional<DrillVerdict> lastDrill = Optional.ofNullable(
+                snapshot.outages().drills().get(path.getFirst().id()));
+        return new Story(id, operations(names), causes, constraints(names), evidence, lastDrill);
     }
 
     private List<Operation> operations(Set<String> names) {

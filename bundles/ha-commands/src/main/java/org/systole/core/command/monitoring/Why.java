@@ -25,8 +25,10 @@ import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Problem;
+import org.systole.core.state.DrillVerdict;
 import org.systole.core.status.EvidenceChain.Link;
 import org.systole.policy.Plan;
+import org.systole.support.Json;
 
 /** Says why a resource is where it is, and why it is not elsewhere: the reasons of the plan, by node. */
 public final class Why {
@@ -72,6 +74,7 @@ public final class Why {
                 .filter(link -> node.isEmpty() || !link.target() || link.node().equals(node.get()))
                 .toList();
         session.print(EvidenceText.of(evidence));
+        printLastDrill(session, why.tree.needAny(id).getFirst().id());
         session.data(
                 "evidence",
                 evidence,
@@ -95,6 +98,20 @@ public final class Why {
                 "resource node rule object score text",
                 c -> List.of(c.resource(), c.node(), c.rule(), c.object(), c.score(), c.sentence()));
         return ExitCode.OK;
+    }
+
+    private static void printLastDrill(Session session, String service) {
+        DrillVerdict last = session.snapshot().outages().drills().get(service);
+        if (last != null) {
+            session.println("Last drill, " + session.show().time(last.at()) + ": " + last.sentence(service));
+            session.data(
+                    "last_drill",
+                    Json.object(
+                            "passed", last.passed(),
+                            "time", last.at(),
+                            "reason", last.reason(),
+                            "fence", last.fence()));
+        }
     }
 
     /** The text for one resource. */

@@ -14,12 +14,14 @@ import org.systole.cib.verify.Finding;
 import org.systole.cib.verify.Secrets;
 import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.check.Mistakes;
 import org.systole.core.command.check.ProposedChange;
 import org.systole.core.command.session.ChangeReview;
 import org.systole.core.command.session.ChangeReview.Policy;
 import org.systole.core.command.session.ChangeSubmitter;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
+import org.systole.support.SecretRule;
 
 /**
  * Makes the configuration what it should be, as a patch: what others change meanwhile stays, and where they change the
@@ -32,6 +34,16 @@ public final class ConfigurationEdit {
     public record Approved(Session session, Element patch) {
         public void submit() throws Refusal {
             session.change(Operation.PATCH, patch);
+        }
+
+        /** Submits it as the return to an earlier configuration, which the history then names. */
+        public void submitAsRollback(String target) throws Refusal {
+            String given = session.reason().map(text -> ": " + text).orElse("");
+            session.change(
+                    Operation.PATCH,
+                    "",
+                    Optional.of(patch),
+                    CibRequest.ROLLBACK_REASON + target + SecretRule.masked(given));
         }
     }
 
@@ -85,14 +97,15 @@ public final class ConfigurationEdit {
     private static void refuseErrors(Element before, Element after) throws Refusal {
         List<Finding> errors = Verifier.addedBy(before, after).stream()
                 .filter(Finding::isError)
+                .limit(20)
                 .toList();
         if (!errors.isEmpty()) {
             throw new Refusal(
                     ExitCode.CONFIGURATION,
                     errors.stream()
-                            .limit(20)
                             .map(Finding::toString)
-                            .collect(Collectors.joining("\n  ", "Nothing was changed:\n  ", "")));
+                            .collect(Collectors.joining("\n  ", "Nothing was changed:\n  ", "")),
+                    Mistakes.invalid(errors, after));
         }
     }
 

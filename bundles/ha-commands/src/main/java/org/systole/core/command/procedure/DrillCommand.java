@@ -11,6 +11,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.view.Turns;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Confirmation;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Option;
@@ -74,8 +75,12 @@ public record DrillCommand(Session session) {
         }
         session.effect().announce(plan.text().lines().sorted().toList());
         plan.addData(session);
+        if (plan.fence()) {
+            Confirmation.FENCES.report(session);
+        }
+        boolean unconfirmed = Confirmation.INTERRUPTS.isLacking(session);
         boolean dry = session.isDryRun();
-        if (dry || !session.words().has("yes") || !session.isQuiet()) {
+        if (dry || unconfirmed || !session.isQuiet()) {
             session.print((dry ? "Dry run, nothing was changed.\n" : "") + plan.text());
         }
         if (session.words().has("safe") && !plan.others().isEmpty()) {
@@ -86,7 +91,7 @@ public record DrillCommand(Session session) {
             session.record("dry run");
             return Optional.empty();
         }
-        if (!session.words().has("yes")) {
+        if (unconfirmed) {
             throw unsafe("a drill interrupts the service. To proceed, add --yes.");
         }
         Optional<String> failure = check.flatMap(command -> command.run(true));

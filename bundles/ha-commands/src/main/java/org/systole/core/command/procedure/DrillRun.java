@@ -5,12 +5,12 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.systole.api.model.NodeId;
+import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Failure;
@@ -21,13 +21,15 @@ import org.systole.core.command.session.PendingWork;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
-import org.systole.core.command.words.Parsed;
 import org.systole.core.model.Incarnation;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
+import org.systole.core.state.DrillVerdict;
 import org.systole.core.state.OutageRecord;
 import org.systole.core.state.OutageRecord.Cause;
+import org.systole.core.state.report.DiagnosticText;
 import org.systole.core.state.report.DrillConstraint;
+import org.systole.support.SecretRule;
 
 /**
  * Executes a drill, on the command's thread in the node. It deletes the constraint however it ends; if it cannot,
@@ -48,6 +50,11 @@ final class DrillRun {
 
     /** Why the drill has not passed. It continues nevertheless, to bring the service back. */
     private final List<String> failures = new ArrayList<>();
+
+    /** Whether the cluster has accepted its constraint. Until then, the service has not been tested. */
+    private boolean begun;
+
+    private boolean passed;
 
     /** @param end the {@link Session#nanoTime} at which it times out, shortly before the constraint expires */
     DrillRun(Session session, DrillPlan plan, DrillConstraint drill, Optional<DrillCheck> check, long end) {
@@ -74,8 +81,10 @@ final class DrillRun {
     ExitCode run() throws Refusal {
         try {
             execute();
+            passed = failures.isEmpty();
         } catch (UncheckedIOException e) {
             session.record("unknown: the drill of " + service.id() + " was interrupted, because its caller is gone");
+            failures.add("It was interrupted, because its caller is gone.");
             throw e;
         } catch (Refusal e) {
             failures.add(e.getMessage());
@@ -83,7 +92,7 @@ final class DrillRun {
         } finally {
             deleteConstraint();
         }
-        if (!failures.isEmpty()) {
+        if (!passed) {
             throw failed(ExitCode.ERROR);
         }
         session.data("passed", true);
@@ -94,7 +103,7 @@ final class DrillRun {
 
     private Refusal failed(ExitCode code) {
         String message = "The drill of " + service.id() + " has not passed. " + String.join(" ", failures);
-        session.record("done: " + message);
+        session.record("failed: " + message);
         return new Refusal(code, message);
     }
 
@@ -102,6 +111,7 @@ final class DrillRun {
         Snapshot before = session.snapshot();
         for (Verb request : firstRequests(before)) {
             submit(request);
+            begun = true;
         }
         check.ifPresent(DrillCheck::reset);
         if (plan.fence()) {
@@ -333,17 +343,33 @@ final class DrillRun {
     }
 
     private void submit(Verb request) throws Refusal {
-        session.with(new Parsed(Map.of("quiet", List.of("")), List.of())).submit(request);
+        session.forStep().submit(request);
     }
 
     /** Does not use the terminal unless it fails, because the caller may be gone. */
     private void deleteConstraint() {
-        Verb delete = change(Operation.DELETE_ALL, drill.xpath(), Optional.empty());
+        Verb delete = begun ? deletionWithVerdict() : change(Operation.DELETE_ALL, drill.xpath(), Optional.empty());
         Answer answer = session.cluster().submit(delete, Session.PATIENCE).join();
         if (!(answer instanceof Answer.Done) && isStored(session.snapshot())) {
             session.warn("Warning: The constraint " + DrillConstraint.ID + " could not be deleted now. The cluster"
                     + " deletes it at " + drill.deadline() + " at the latest.");
         }
+    }
+
+    private Verb deletionWithVerdict() {
+        String reason = DiagnosticText.sanitize(
+                SecretRule.masked(passed ? report.summary() + "." : String.join(" ", failures))
+                        .replaceAll("\\s+", " "),
+                DrillVerdict.MAX_REASON_CHARACTERS);
+        return new Verb.ChangeConfiguration(
+                new CibRequest(
+                        Operation.DELETE_ALL,
+                        drill.xpath(),
+                        Optional.empty(),
+                        session.terminal().user(),
+                        DrillVerdict.CLIENT,
+                        new DrillVerdict(passed, 0, reason, plan.fence()).sentence(service.id())),
+                session.origin());
     }
 
     private Verb change(Operation operation, String target, Optional<Element> payload) {

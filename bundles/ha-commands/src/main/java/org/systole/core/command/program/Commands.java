@@ -47,6 +47,7 @@ import org.systole.core.command.words.Subcommand;
 import org.systole.core.command.words.Syntax;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.NotAllowed;
+import org.systole.support.SecretRule;
 
 /** Runs a command line: the first word is the program. Thread-safe. */
 public final class Commands {
@@ -189,6 +190,13 @@ public final class Commands {
             return ExitCode.USAGE;
         } catch (Refusal e) {
             session.warn(program + ": " + e.getMessage());
+            if (!e.invalid().isEmpty()) {
+                session.data(
+                        "invalid",
+                        e.invalid(),
+                        "object parameter message",
+                        value -> List.of(value.object(), value.parameter(), SecretRule.masked(value.message())));
+            }
             return e.code();
         } catch (NotAllowed e) {
             session.warn(program + ": " + e.getMessage());

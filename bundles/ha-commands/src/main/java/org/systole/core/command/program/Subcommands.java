@@ -17,6 +17,7 @@ import org.systole.core.command.administration.LogLevelCommand;
 import org.systole.core.command.administration.NodeRole;
 import org.systole.core.command.administration.NodeTimings;
 import org.systole.core.command.administration.NotifyTest;
+import org.systole.core.command.administration.NotifyTypes;
 import org.systole.core.command.administration.PluginCommand;
 import org.systole.core.command.administration.PluginResume;
 import org.systole.core.command.administration.Replacement;
@@ -31,6 +32,7 @@ import org.systole.core.command.forecast.SimulateCommand;
 import org.systole.core.command.forecast.SimulateOptions;
 import org.systole.core.command.monitoring.CibQuery;
 import org.systole.core.command.monitoring.FencingCoverage;
+import org.systole.core.command.monitoring.FencingDrill;
 import org.systole.core.command.monitoring.FencingQueries;
 import org.systole.core.command.monitoring.SupportReport;
 import org.systole.core.command.operation.NodeRemoval;
@@ -266,7 +268,9 @@ final class Subcommands {
                         .withOptions(SimulateOptions.ALL.stream()
                                 .filter(option -> option.name().matches("node-.*|op-inject"))
                                 .map(option -> Option.value(' ', option.name(), option.argument(), option.help()))
-                                .toList()),
+                                .toList())
+                        .withOptions(List.of(Option.value(
+                                ' ', "resource-fail", "RESOURCE", "simulate a failure of the resource where it runs"))),
                 SimulateCommand::run);
         table.add(
                 query("fencing drivers", "list the installed fencing drivers", VIEWER),
@@ -277,12 +281,16 @@ final class Subcommands {
                 FencingCoverage::print);
         table.add(
                 query(
-                        "fencing drill",
-                        "check the fence devices now; nothing is switched",
-                        OPERATOR,
-                        Common.DRY_RUN,
-                        Common.TIMEOUT),
-                FencingCoverage::drill);
+                                "fencing drill [DEVICE]",
+                                "check the fence devices now; nothing is switched",
+                                OPERATOR,
+                                Common.DRY_RUN,
+                                Common.TIMEOUT)
+                        .withDetails("""
+    With DEVICE, it waits for that device and judges it alone. It exits with 1 if a check has failed, and with 124 if
+    a node has not finished.
+    """),
+                FencingDrill::run);
         table.add(
                 query(
                                 "failover check [RESOURCE...]",
@@ -296,6 +304,9 @@ final class Subcommands {
     failed, and with 124 if a node has not finished.
     """),
                 FailoverCheck::print);
+        table.add(
+                query("notify types [TYPE]", "list this node's notifiers with their parameters", VIEWER),
+                NotifyTypes::run);
         table.add(
                 query("notify test [RECIPIENT]", "send a test alert", ADMINISTRATOR, Common.DRY_RUN)
                         .withDetails("Exits with 1 if a message was not delivered.\n"),

@@ -84,10 +84,9 @@ public record ChangeReview(Session session, Policy policy) {
             List<String> missing = announceMissingSecrets(change);
             ServiceImpact known = impact.orElseThrow(
                     () -> new NotAllowed("permission denied: this requires read access to the whole configuration."));
+            boolean lacksSecrets = !missing.isEmpty() && Confirmation.SECRETS.isLacking(session);
             confirm(known, outages(known));
-            if (!missing.isEmpty()
-                    && !session.words().has("yes")
-                    && !session.words().has("dry-run")) {
+            if (lacksSecrets) {
                 throw new Refusal(
                         ExitCode.UNSAFE,
                         "Nothing was changed, because secrets would be missing. To set them afterwards, add --yes.");
@@ -179,22 +178,24 @@ public record ChangeReview(Session session, Policy policy) {
         List<Finding> all = Mistakes.inNames(change, session.cluster(), session.snapshot());
         if ((policy == Policy.COMMAND || policy == Policy.FILE)
                 && !session.words().has("force")) {
-            refuse(all, forced);
-            refuse(Mistakes.duplicates(change), forced);
+            refuse(change, all, forced);
+            refuse(change, Mistakes.duplicates(change), forced);
         }
         return all;
     }
 
     /** Throws if the policy refuses one of the mistakes. */
-    public void refuse(List<Finding> mistakes, Set<String> forced) throws Refusal {
+    public void refuse(ProposedChange change, List<Finding> mistakes, Set<String> forced) throws Refusal {
         List<Finding> refused = mistakes.stream()
                 .filter(mistake -> policy.refuses(mistake) && !forced.contains(Mistakes.key(mistake)))
+                .limit(MAX_LISTED)
                 .toList();
         if (!refused.isEmpty()) {
             throw new Refusal(
                     Mistakes.exitCode(refused.get(0)),
-                    refused.stream().limit(MAX_LISTED).map(Mistakes::text).collect(Collectors.joining("\n"))
-                            + " Nothing was changed; --force skips this check.");
+                    refused.stream().map(Mistakes::text).collect(Collectors.joining("\n"))
+                            + " Nothing was changed; --force skips this check.",
+                    Mistakes.invalid(refused, change.after()));
         }
     }
 
@@ -227,11 +228,13 @@ public record ChangeReview(Session session, Policy policy) {
     /** One {@code --yes} confirms everything, so the first refusal must name a fencing too. */
     private void confirm(ServiceImpact impact, List<Outage> outages) throws Refusal {
         if (!outages.isEmpty()) {
+            Confirmation.STOPS.report(session);
             session.println("This change stops running resources:");
             outages.forEach(outage -> session.println("  " + outage));
         }
         boolean unknown = impact.hasUnknownOutages();
         if (unknown) {
+            Confirmation.UNKNOWN.report(session);
             session.println("The outcome of this change is not known, and it may stop running resources.");
         }
         new ChangeSubmitter(session).refuseFencing(impact::fencings);

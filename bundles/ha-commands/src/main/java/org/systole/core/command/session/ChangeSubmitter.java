@@ -16,9 +16,12 @@ import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.patch.CibPatch;
+import org.systole.cib.verify.Finding;
+import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.check.CausedFencings;
+import org.systole.core.command.check.Mistakes;
 import org.systole.core.command.words.UsageError;
 import org.systole.core.request.Answer;
 import org.systole.core.request.NotAllowed;
@@ -35,7 +38,12 @@ public record ChangeSubmitter(Session session) {
                     : ChangeReview.ofRequest(session, change.request());
         }
         boolean changes = changesSomething(verb);
-        ExitCode code = execute(verb);
+        ExitCode code;
+        try {
+            code = execute(verb);
+        } catch (Refusal e) {
+            throw withInvalidValues(e, verb);
+        }
         ChangeReview.warn(session, warnings.get());
         if (changes) {
             session.data("changed", true);
@@ -43,9 +51,26 @@ public record ChangeSubmitter(Session session) {
         return code;
     }
 
+    /** The cluster reports the verifier's errors only as text. */
+    private Refusal withInvalidValues(Refusal refusal, Verb verb) {
+        if (session.wantsData()
+                && refusal.code() == ExitCode.CONFIGURATION
+                && refusal.invalid().isEmpty()
+                && verb instanceof Verb.ChangeConfiguration change) {
+            Element before = session.cib();
+            Element after = CibChanges.draft(before, change.request());
+            List<Finding> errors = Verifier.addedBy(before, after).stream()
+                    .filter(Finding::isError)
+                    .toList();
+            return new Refusal(refusal.code(), refusal.getMessage(), Mistakes.invalid(errors, after));
+        }
+        return refusal;
+    }
+
     private ExitCode execute(Verb verb) throws Refusal {
         CausedFencings fenced = fencings(verb);
         boolean unconfirmed = fenced.any() && !isConfirmed() && !isIntended(verb);
+        report(fenced);
         refuseFencing(() -> fenced, unconfirmed);
         if (session.words().has("safe")) {
             refuseIfOthersStop(verb);
@@ -90,7 +115,7 @@ public record ChangeSubmitter(Session session) {
         }
         if (answer instanceof Answer.Refused refused && verb instanceof Verb.ChangeConfiguration change) {
             String who = overtaken(refused.code(), change.request());
-            throw refusal(new Answer.Refused(refused.code(), refused.sentence() + who));
+            throw refusal(new Answer.Refused(refused.code(), refused.sentence() + who, refused.invalid()));
         }
         throw refusal(answer);
     }
@@ -170,6 +195,7 @@ public record ChangeSubmitter(Session session) {
         boolean safe = session.words().has("safe");
         CausedFencings caused = safe || (unconfirmed && !session.isDryRun()) ? fenced.get() : CausedFencings.NONE;
         if (caused.any()) {
+            report(caused);
             String cause = caused.nodes().isEmpty()
                     ? "the outcome is not known, and a node may be fenced"
                     : names(caused.nodes()) + " would be fenced";
@@ -179,6 +205,12 @@ public record ChangeSubmitter(Session session) {
                     "Nothing was changed, because " + cause + ". Check systole status, and"
                             + " start Systole where it is missing. "
                             + (safe ? "--safe permits no fencing." : remedy()));
+        }
+    }
+
+    private void report(CausedFencings fenced) {
+        if (fenced.any()) {
+            (fenced.nodes().isEmpty() ? Confirmation.UNKNOWN : Confirmation.FENCES).report(session);
         }
     }
 
@@ -245,7 +277,7 @@ public record ChangeSubmitter(Session session) {
     private Refusal refusal(Answer answer) {
         if (answer instanceof Answer.Refused refused) {
             session.record("refused: " + refused.sentence());
-            return new Refusal(ExitCode.of(refused.code()).orElse(ExitCode.ERROR), refused.sentence());
+            return Refusal.of(refused);
         }
         String sentence = ((Answer.Unknown) answer).sentence();
         session.record("unknown: " + sentence);

@@ -3,9 +3,11 @@ package org.systole.core.command.session;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.words.Parsed;
@@ -27,6 +29,7 @@ public final class Printout implements Terminal {
     private final List<Element> elements = new ArrayList<>();
 
     private final Map<String, Object> data = new LinkedHashMap<>();
+    private final Set<Confirmation> confirmations = EnumSet.noneOf(Confirmation.class);
 
     private Printout(Terminal terminal, String format, String file) {
         this.terminal = terminal;
@@ -57,6 +60,11 @@ public final class Printout implements Terminal {
     /** Sets a member of {@code data} in the JSON output. */
     public void data(String name, Object value) {
         data.put(name, value);
+    }
+
+    void add(Confirmation reason) {
+        confirmations.add(reason);
+        data("confirm", confirmations.stream().map(Confirmation::word).toList());
     }
 
     public List<String> lines() {

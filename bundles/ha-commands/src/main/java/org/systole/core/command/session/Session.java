@@ -168,6 +168,27 @@ public final class Session {
         return new Session(surroundings, terminal, line, other, Optional.empty(), secrets, effect);
     }
 
+    /** For a request that is only a step of the command, so that the audit log does not call the command done. */
+    public Session forStep() {
+        Audit steps = entry -> surroundings
+                .audit()
+                .record(new Audit.Entry(
+                        entry.at(),
+                        entry.user(),
+                        entry.way(),
+                        entry.from(),
+                        entry.what(),
+                        entry.outcome().replaceFirst("^done:", "step:")));
+        return new Session(
+                new Surroundings(cluster(), steps, forecast(), clock(), host()),
+                terminal,
+                line,
+                new Parsed(Map.of("quiet", List.of("")), List.of()),
+                Optional.empty(),
+                secrets,
+                effect);
+    }
+
     /** A new run of the same command, as a dry run. */
     Session asDryRun() {
         return new Session(surroundings, terminal, line, words.with("dry-run", ""));
@@ -375,6 +396,12 @@ public final class Session {
         }
     }
 
+    void addConfirmation(Confirmation reason) {
+        if (wantsData()) {
+            ((Printout) terminal).add(reason);
+        }
+    }
+
     public void print(String text) {
         terminal.out(text);
     }
@@ -484,7 +511,7 @@ public final class Session {
     /** Throws if the cluster would refuse the request. It changes, prints and records nothing. */
     public void requireAcceptable(Verb verb) throws Refusal {
         if (cluster().dryRun(verb).join() instanceof Answer.Refused refused) {
-            throw new Refusal(ExitCode.of(refused.code()).orElse(ExitCode.ERROR), refused.sentence());
+            throw Refusal.of(refused);
         }
     }
 

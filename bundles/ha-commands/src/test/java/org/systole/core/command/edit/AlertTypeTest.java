@@ -3,6 +3,8 @@ package org.systole.core.command.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.FakeTerminal;
 
 class AlertTypeTest {
     private final EditedCluster cluster = new EditedCluster().withUnits("a", "b", "c");
@@ -32,5 +34,21 @@ class AlertTypeTest {
         cluster.run("alert remove-recipient chat chat-recipient", "alert remove-recipient chat http://b/***");
         assertThat(cluster.run("alert remove-recipient chat http://a/two", "alert show"))
                 .doesNotContain("recipient");
+    }
+
+    @Test
+    void oneBatchReplacesAMaskedRecipientAndRemovesAParameter() {
+        cluster.run("alert create chat webhook format=slack user=ana recipient https://a/secret-path");
+
+        FakeTerminal lines = new FakeTerminal()
+                .file("-", """
+                        alert remove-recipient chat chat-recipient
+                        alert update chat user= recipient https://a/new
+                        """);
+        assertThat(cluster.execute("batch", lines)).as(lines::err).isEqualTo(ExitCode.OK);
+
+        assertThat(cluster.snapshot().cib().toString())
+                .contains("https://a/new", "slack")
+                .doesNotContain("secret-path", "name=\"user\"");
     }
 }

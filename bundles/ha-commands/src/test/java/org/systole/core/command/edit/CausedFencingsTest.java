@@ -3,6 +3,7 @@ package org.systole.core.command.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,11 @@ class CausedFencingsTest {
         assertThat(execute(line + " --yes --safe", input)).isEqualTo(ExitCode.UNSAFE);
         assertThat(execute(line + " --dry-run", input)).isEqualTo(ExitCode.OK);
         assertThat(terminal.out()).contains("gets node3 fenced. To make it, add --yes.");
+
+        for (String option : List.of("", " --dry-run", " --dry-run --yes")) {
+            execute(line + option + " --output-as=json", input);
+            assertThat(terminal.out()).containsPattern("\"confirm\": ?\\[\"fences\"]");
+        }
 
         assertThat(execute(line + " --yes", input)).isEqualTo(ExitCode.OK);
         assertThat(terminal.err()).contains("gets node3 fenced");

@@ -2,6 +2,7 @@ package org.systole.core.command.procedure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,9 +15,12 @@ import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.configuration.ConfigurationHistory;
+import org.systole.core.command.forecast.PlanForecast;
+import org.systole.core.command.program.Commands;
 import org.systole.core.command.program.Typed;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
+import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;
 import org.systole.core.model.Role;
 import org.systole.core.request.Caller;
@@ -158,6 +162,23 @@ class DrillCommandTest {
                 .extracting(verb -> ((Verb.ChangeConfiguration) verb).request().operation())
                 .containsExactly(Operation.CREATE, Operation.DELETE_ALL);
         assertThat(constraints()).isEqualTo(before);
+    }
+
+    @Test
+    void theAuditLogDoesNotCallAFailedDrillDone() {
+        List<String> outcomes = new ArrayList<>();
+        Session.Surroundings surroundings = new Session.Surroundings(
+                cluster,
+                entry -> outcomes.add(entry.outcome()),
+                PlanForecast.withScheduler(FakeCluster.CLOCK),
+                FakeCluster.CLOCK);
+
+        new Commands(surroundings, (_, bug) -> outcomes.add(bug.toString()))
+                .run(List.of("systole drill server1 --yes --timeout 1 --output-as=json".split(" ")), terminal);
+
+        assertThat(outcomes).noneMatch(outcome -> outcome.startsWith("done"));
+        assertThat(outcomes.getLast()).startsWith("failed: The drill of server1 has not passed.");
+        assertThat(terminal.out()).containsPattern("\"confirm\": ?\\[\"interrupts\"]");
     }
 
     @Test

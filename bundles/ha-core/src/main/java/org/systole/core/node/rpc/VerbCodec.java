@@ -16,6 +16,7 @@ import org.systole.core.model.Role;
 import org.systole.core.plugin.PluginCodec;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
+import org.systole.core.request.InvalidValue;
 import org.systole.core.request.Verb;
 import org.systole.core.state.FileUpdate;
 import org.systole.core.state.KeptSecrets;
@@ -323,7 +324,11 @@ public final class VerbCodec {
                 e = e.and(Element.of("warning", "text", warning));
             }
         } else if (answer instanceof Answer.Refused a) {
-            e = Element.of("refused", "text", a.sentence(), "code", String.valueOf(a.code()));
+            e = Element.of("refused", "text", a.sentence(), "code", String.valueOf(a.code()))
+                    .withChildren(a.invalid().stream()
+                            .map(value -> Element.of("invalid", "object", value.object(), "text", value.message())
+                                    .with("parameter", value.parameter()))
+                            .toList());
         } else {
             e = Element.of("unknown", "text", ((Answer.Unknown) answer).sentence());
         }
@@ -354,7 +359,16 @@ public final class VerbCodec {
                 new Answer.Done(
                         text,
                         e.children("warning").map(w -> w.attribute("text", "")).toList());
-            case "refused" -> new Answer.Refused(Integer.parseInt(e.attribute("code", "1")), text);
+            case "refused" ->
+                new Answer.Refused(
+                        Integer.parseInt(e.attribute("code", "1")),
+                        text,
+                        e.children("invalid")
+                                .map(v -> new InvalidValue(
+                                        v.attribute("object", ""),
+                                        v.attribute("parameter", ""),
+                                        v.attribute("text", "")))
+                                .toList());
             case "unknown" -> new Answer.Unknown(text);
             default ->
                 throw new IllegalArgumentException("<" + e.name() + "> is not a response that this version supports");

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,26 +18,24 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.agent.AgentTemplate;
-import org.systole.api.agent.ResourceAgent.Parameter;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.api.notify.Notifier;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
-import org.systole.cib.view.Alert;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.resource.Bundle;
 import org.systole.cib.view.resource.Definition;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.rule.EvaluationTime;
-import org.systole.cib.view.rule.RuleContext;
 import org.systole.cib.view.rule.Score;
+import org.systole.core.alert.LocalNotifiers;
 import org.systole.core.controller.event.ConfigurationChangeRules;
 import org.systole.core.node.operation.CallMeta;
 import org.systole.core.node.operation.LocalOperations;
@@ -47,8 +46,10 @@ import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.node.validation.ParameterCheck.Finding;
 import org.systole.core.node.validation.ParameterCheck.Question;
 import org.systole.core.node.validation.ParameterCheck.Sheet;
+import org.systole.core.registry.Offers;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Caller;
+import org.systole.core.request.InvalidValue;
 import org.systole.core.request.Rights;
 import org.systole.core.request.Verb;
 import org.systole.core.state.KeptSecrets;
@@ -84,7 +85,7 @@ public final class ChangeCheck implements NodeServices.Service {
     private final LocalCheck local;
     private final Dispatch dispatch;
 
-    private volatile NotifierParameters notifiers;
+    private volatile NotifierCheck notifiers;
 
     /** Its threads end by themselves when no change has come for a minute. */
     public ChangeCheck(NodeId self, LocalCheck local, Dispatch dispatch) {
@@ -102,12 +103,13 @@ public final class ChangeCheck implements NodeServices.Service {
         this.self = self;
         this.local = local;
         this.dispatch = dispatch;
-        this.notifiers = new NotifierParameters(type -> List.of(), dispatch, timer, threads);
+        this.notifiers = new NotifierCheck(
+                new LocalNotifiers(new Offers<>("Notifier", Notifier.TYPE)), dispatch, timer, threads);
     }
 
-    /** The same, which also checks alerts against the parameters of each type of notifier. */
-    public ChangeCheck withNotifiers(Function<String, List<Parameter>> parameters) {
-        notifiers = new NotifierParameters(parameters, dispatch, timer, threads);
+    /** The same, which also has these notifiers check alerts. */
+    public ChangeCheck withNotifiers(LocalNotifiers deployed) {
+        notifiers = new NotifierCheck(deployed, dispatch, timer, threads);
         return this;
     }
 
@@ -125,13 +127,31 @@ public final class ChangeCheck implements NodeServices.Service {
      *
      * @param refusals values that can never be right
      * @param warnings everything else
+     * @param ofResources whether a refusal is about a resource
      */
-    record Verdict(List<String> refusals, List<String> warnings, boolean forceable) {
-        static final Verdict NOTHING = new Verdict(List.of(), List.of(), true);
+    record Verdict(List<InvalidValue> refusals, List<String> warnings, boolean forceable, boolean ofResources) {
+        static final Verdict NOTHING = new Verdict(List.of(), List.of(), true, false);
 
         Verdict warning(List<String> more) {
+            return and(new Verdict(List.of(), more, true, false));
+        }
+
+        Verdict and(Verdict other) {
             return new Verdict(
-                    refusals, Stream.concat(warnings.stream(), more.stream()).toList(), forceable);
+                    Stream.concat(refusals.stream(), other.refusals.stream()).toList(),
+                    Stream.concat(warnings.stream(), other.warnings.stream()).toList(),
+                    forceable && other.forceable,
+                    ofResources || other.ofResources);
+        }
+
+        Answer.Refused refusal() {
+            String risk = ofResources ? " If the agent then fails to stop the resource, its node is fenced." : "";
+            return new Answer.Refused(
+                    Outcome.INVALID,
+                    "Nothing was changed, because a value is invalid. "
+                            + refusals.stream().map(InvalidValue::message).collect(Collectors.joining(". "))
+                            + (forceable ? ". Correct it, or repeat the command with --force." + risk : "."),
+                    refusals);
         }
     }
 
@@ -145,14 +165,7 @@ public final class ChangeCheck implements NodeServices.Service {
             NodeSnapshot now, Verb.ChangeConfiguration change, Supplier<CompletableFuture<Answer>> commit) {
         return of(now, change.request(), change.secrets()).thenCompose(verdict -> {
             if (!verdict.refusals().isEmpty() && !(change.force() && verdict.forceable())) {
-                return CompletableFuture.completedFuture(new Answer.Refused(
-                        Outcome.INVALID,
-                        "Nothing was changed, because a value is invalid. "
-                                + String.join(". ", verdict.refusals())
-                                + (verdict.forceable()
-                                        ? ". Correct it, or repeat the command with --force. If the agent then fails to stop the"
-                                                + " resource, its node is fenced."
-                                        : ".")));
+                return CompletableFuture.completedFuture(verdict.refusal());
             }
             return commit.get().thenApply(answer -> told(answer, verdict));
         });
@@ -163,7 +176,8 @@ public final class ChangeCheck implements NodeServices.Service {
             return answer;
         }
         List<String> warnings = new ArrayList<>(done.warnings());
-        verdict.refusals().forEach(r -> warnings.add("changed because of --force, although it is invalid. " + r));
+        verdict.refusals()
+                .forEach(r -> warnings.add("changed because of --force, although it is invalid. " + r.message()));
         warnings.addAll(verdict.warnings());
         return new Answer.Done(done.sentence(), warnings);
     }
@@ -178,18 +192,16 @@ public final class ChangeCheck implements NodeServices.Service {
                 .thenComposeAsync(
                         draft -> ask(sheets(
                                         now, request, draft, SecretReferences.withRenamed(now.state(), draft, secrets)))
-                                .thenCombine(checkAlerts(now, draft), (verdict, alerts) -> alerts.apply(verdict))
+                                .thenCombine(checkAlerts(now, request, draft, secrets), Verdict::and)
                                 .thenApply(verdict -> withLockedOutUsers(verdict, now, draft))
                                 .thenApply(verdict -> verdict.warning(SecretWarnings.of(now.state(), draft, secrets))),
                         threads)
-                .exceptionally(e -> new Verdict(
-                        List.of(),
-                        List.of("the agents could not validate this change: " + Dispatch.messageOf(e)),
-                        true));
+                .exceptionally(e -> Verdict.NOTHING.warning(
+                        List.of("the agents could not validate this change: " + Dispatch.messageOf(e))));
     }
 
     private Verdict withLockedOutUsers(Verdict verdict, NodeSnapshot now, Element draft) {
-        List<String> warnings = new ArrayList<>(verdict.warnings());
+        List<String> warnings = new ArrayList<>();
         now.state().users().all().forEach((name, user) -> {
             Caller caller = Caller.of(name, user.role());
             if (!draft.children().isEmpty()
@@ -199,39 +211,24 @@ public final class ChangeCheck implements NodeServices.Service {
                         + " give that user a role that reads /cib");
             }
         });
-        return new Verdict(verdict.refusals(), warnings, verdict.forceable());
+        return verdict.warning(warnings);
     }
 
-    private CompletableFuture<UnaryOperator<Verdict>> checkAlerts(NodeSnapshot now, Element draft) {
-        if (draft.child("alerts").equals(now.state().configuration().child("alerts"))) {
-            return CompletableFuture.completedFuture(UnaryOperator.identity());
+    private CompletableFuture<Verdict> checkAlerts(
+            NodeSnapshot now, CibRequest request, Element draft, KeptSecrets given) {
+        Element current = now.state().configuration();
+        if (given.all().isEmpty() && draft.child("alerts").equals(current.child("alerts"))) {
+            return CompletableFuture.completedFuture(Verdict.NOTHING);
         }
-        List<Alert> before = alerts(now.state().configuration(), now);
-        List<Alert> after = alerts(draft, now);
-        Set<String> types = after.stream()
-                .filter(alert -> !before.contains(alert))
-                .map(Alert::notifierType)
-                .collect(Collectors.toSet());
+        KeptSecrets stored = now.state().secrets();
         List<NodeId> others = now.view().members().keySet().stream()
                 .filter(node -> !node.equals(self) && !now.state().isWorker(node))
                 .toList();
-        return notifiers
-                .of(types, others, LIMIT)
-                .thenApply(declared -> verdict -> withAlerts(verdict, before, after, declared));
-    }
-
-    private static Verdict withAlerts(
-            Verdict verdict, List<Alert> before, List<Alert> after, Function<String, List<Parameter>> notifiers) {
-        List<String> refusals = AlertParameters.missing(after, notifiers);
-        refusals.removeAll(AlertParameters.missing(before, notifiers));
-        refusals.addAll(verdict.refusals());
-        List<String> misspelled = AlertParameters.misspelled(after, notifiers);
-        misspelled.removeAll(AlertParameters.misspelled(before, notifiers));
-        return new Verdict(refusals, verdict.warnings(), verdict.forceable()).warning(misspelled);
-    }
-
-    private static List<Alert> alerts(Element configuration, NodeSnapshot now) {
-        return Alert.allOf(configuration, RuleContext.at(Instant.ofEpochSecond(now.time())));
+        return AlertChange.between(
+                        AlertChange.revealed(current, now.time(), KeptSecrets.NONE, stored),
+                        AlertChange.revealed(draft, now.time(), given, stored),
+                        request)
+                .verdict(notifiers, others);
     }
 
     private synchronized Element cib(NodeSnapshot now) {
@@ -377,7 +374,7 @@ public final class ChangeCheck implements NodeServices.Service {
                         CompletableFuture.anyOf(all, local ? all : answered(sheets, asked.values())),
                         LIMIT.plus(WAY),
                         null)
-                .thenApply(done -> verdict(asked));
+                .thenApply(done -> verdict(sheets, asked));
     }
 
     /** A moment after some node has answered each question: agents are the same everywhere, and one node may hang. */
@@ -403,20 +400,37 @@ public final class ChangeCheck implements NodeServices.Service {
         return answer.exceptionally(e -> List.of());
     }
 
-    private static Verdict verdict(Map<NodeId, CompletableFuture<List<Finding>>> answers) {
-        Map<String, List<String>> refusals = new TreeMap<>();
+    private static Verdict verdict(
+            Map<NodeId, List<Question>> sheets, Map<NodeId, CompletableFuture<List<Finding>>> answers) {
+        Map<InvalidValue, List<String>> refusals = new TreeMap<>(Comparator.comparing(InvalidValue::message));
         Map<String, List<String>> warnings = new TreeMap<>();
         answers.forEach((node, findings) -> findings.getNow(List.of()).stream()
                 .filter(f -> !f.silent())
-                .forEach(f -> (f.refuses() ? refusals : warnings)
-                        .computeIfAbsent(sentence(f), s -> new ArrayList<>())
+                .forEach(f -> (f.refuses()
+                                ? refusals.computeIfAbsent(invalid(f, sheets.get(node)), _ -> new ArrayList<>())
+                                : warnings.computeIfAbsent(sentence(f), _ -> new ArrayList<>()))
                         .add(node.value())));
         return new Verdict(
-                sentences(refusals),
+                refusals.entrySet().stream()
+                        .map(e -> new InvalidValue(
+                                e.getKey().object(),
+                                e.getKey().parameter(),
+                                String.join(", ", e.getValue()) + ": " + e.getKey().message()))
+                        .toList(),
                 sentences(warnings),
                 answers.values().stream()
                         .flatMap(findings -> findings.getNow(List.of()).stream())
-                        .noneMatch(f -> f.rc() == Finding.FORBIDDEN));
+                        .noneMatch(f -> f.rc() == Finding.FORBIDDEN),
+                !refusals.isEmpty());
+    }
+
+    private static InvalidValue invalid(Finding finding, List<Question> questions) {
+        String parameter = questions.stream()
+                .filter(question -> question.resource().equals(finding.resource()))
+                .findFirst()
+                .map(question -> finding.parameterAmong(question.is().keySet()))
+                .orElse("");
+        return new InvalidValue(finding.resource().value(), parameter, sentence(finding));
     }
 
     private static String sentence(Finding finding) {

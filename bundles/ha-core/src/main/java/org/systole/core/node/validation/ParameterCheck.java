@@ -5,8 +5,11 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
@@ -15,6 +18,9 @@ import org.systole.support.SkippedValidation;
 
 /** What nodes are asked about parameters that are to be changed, what they answer, and how both travel. */
 public final class ParameterCheck {
+    private static final Pattern NAMED_PARAMETER =
+            Pattern.compile("(?<=^|[Pp]arameter )[\\w-]++|(?<![\\w-])[\\w-]++(?==)");
+
     private ParameterCheck() {}
 
     /**
@@ -60,6 +66,17 @@ public final class ParameterCheck {
         /** Whether the value can never be right, and is new: only a native agent is believed that. */
         boolean refuses() {
             return rc == FORBIDDEN || (rc == Status.INVALID_PARAMETER.code() && !byProgram && !old);
+        }
+
+        /** The first of these that the text names as agents do: first, after "parameter", or before "=". Or "". */
+        String parameterAmong(Set<String> names) {
+            return NAMED_PARAMETER
+                    .matcher(text)
+                    .results()
+                    .map(MatchResult::group)
+                    .filter(names::contains)
+                    .findFirst()
+                    .orElse("");
         }
 
         /** Whether there is nothing to say: all is well, or the agent has no validation. */

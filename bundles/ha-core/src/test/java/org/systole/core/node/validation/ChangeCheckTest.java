@@ -23,9 +23,13 @@ import org.systole.api.agent.ResourceAgent;
 import org.systole.api.fencing.FencingDriver;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.api.notify.Notifier;
+import org.systole.api.notify.ParameterException;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
+import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.core.alert.LocalNotifiers;
 import org.systole.core.executor.OperationLedger;
 import org.systole.core.executor.OperationRunner;
 import org.systole.core.model.Incarnation;
@@ -36,9 +40,11 @@ import org.systole.core.model.Votes;
 import org.systole.core.node.LogMachine;
 import org.systole.core.node.LoneLink;
 import org.systole.core.node.rpc.Dispatch;
+import org.systole.core.node.service.NodeTimer;
 import org.systole.core.node.snapshot.NodeSnapshot;
 import org.systole.core.registry.Offers;
 import org.systole.core.request.Answer;
+import org.systole.core.request.InvalidValue;
 import org.systole.core.request.Verb;
 import org.systole.core.state.ClusterState;
 import org.systole.core.state.Entry;
@@ -103,13 +109,34 @@ class ChangeCheckTest {
         }
     }
 
+    private static final class Mail implements Notifier {
+        @Override
+        public List<ResourceAgent.Parameter> parameters() {
+            return List.of(ResourceAgent.Parameter.required("server", "the mail server"));
+        }
+
+        @Override
+        public void validate(Request request) {
+            if (!request.parameter("server").matches("\\w+")) {
+                throw new ParameterException("server", "parameter server is not a host name");
+            }
+        }
+
+        @Override
+        public Delivery deliver(Request request) {
+            throw new AssertionError("a check sends nothing");
+        }
+    }
+
     private ChangeCheck check() {
         Messenger others = new Messenger() {
             @Override
             public CompletableFuture<byte[]> ask(NodeId node, byte[] question, Duration timeout) {
                 if (question[0] == Dispatch.NOTIFIER && node.value().equals("n2")) {
-                    return CompletableFuture.completedFuture(NotifierParameters.encode(
-                            List.of(ResourceAgent.Parameter.required("server", "the mail server"))));
+                    Offers<Notifier> offers = new Offers<>("notifier", Notifier.TYPE);
+                    offers.add(new Mail(), Map.of(Notifier.TYPE, "email"));
+                    return new NotifierCheck(new LocalNotifiers(offers), null, NodeTimer.SYSTEM, Runnable::run)
+                            .answer(Arrays.copyOfRange(question, 1, question.length));
                 }
                 return switch (node.value()) {
                     case "n2" ->
@@ -242,12 +269,36 @@ class ChangeCheckTest {
     }
 
     @Test
+    void aNotifiersFaultRefusesSystolesCommandAlsoForAStoredSecret() throws Exception {
+        Element alert = Xml.parse("test", """
+                <cib><configuration><alerts><alert id="mail" path="email"><instance_attributes id="mail-p">
+                  <nvpair id="mail-s" name="server" value="lrm://"/></instance_attributes>
+                  <recipient id="mail-r" value="ops"/></alert></alerts></configuration></cib>
+                """);
+        CibRequest request = new CibRequest(Operation.MODIFY_OR_CREATE, "", Optional.of(alert), "ana", "systole", "");
+        KeptSecrets secret = KeptSecrets.NONE.with(new ResourceId("mail"), "server", Optional.of("no host"));
+
+        Answer answer = check().before(now(), new Verb.ChangeConfiguration(request, "ana", false, secret), () -> null)
+                .get(60, TimeUnit.SECONDS);
+
+        assertThat(answer).isInstanceOfSatisfying(Answer.Refused.class, refused -> {
+            assertThat(refused.invalid())
+                    .containsExactly(
+                            new InvalidValue("mail", "server", "Alert mail: parameter server is not a host name"));
+            assertThat(refused.sentence()).doesNotContain("fenced");
+        });
+    }
+
+    @Test
     void aValueThatCanNeverBeRightIsRefusedWithNodeParameterValueAndRemedy() throws Exception {
         assertThat(change(Operation.MODIFY, MISTYPED, false)).isInstanceOfSatisfying(Answer.Refused.class, refused -> {
             assertThat(refused.code()).isEqualTo(78);
             assertThat(refused.sentence())
                     .contains("Nothing was changed", "n1, n2: mode=maybe of web is neither on nor off")
                     .contains("give one of them", "--force");
+            assertThat(refused.invalid())
+                    .extracting(value -> value.object() + "." + value.parameter())
+                    .containsExactly("web.mode");
         });
         assertThat(commits).hasValue(0);
         assertThat(asked).contains("n1 web").as("n5 may not run it").noneMatch(a -> a.startsWith("n5"));

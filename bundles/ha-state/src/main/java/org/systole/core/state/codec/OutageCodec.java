@@ -16,6 +16,7 @@ import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.core.state.ClusterShutdown;
+import org.systole.core.state.DrillVerdict;
 import org.systole.core.state.FailureLog;
 import org.systole.core.state.OutageContext;
 import org.systole.core.state.OutageHistory;
@@ -43,6 +44,9 @@ final class OutageCodec {
         }
         children.addAll(write(history.failures(), base.failures()));
         EventCodec.write(history.events(), base.events()).ifPresent(children::add);
+        if (!history.drills().equals(base.drills())) {
+            children.add(write(history.drills()));
+        }
         if (children.isEmpty() && history.context().equals(base.context())) {
             return Stream.empty();
         }
@@ -59,9 +63,32 @@ final class OutageCodec {
                     root.children("service").forEach(e -> changes.put(e.id(), Optional.of(service(e))));
                     return base.with(changes, root.child("context").map(OutageCodec::context))
                             .withFailures(failures(root, base.failures()))
-                            .withEvents(EventCodec.read(root, base.events()));
+                            .withEvents(EventCodec.read(root, base.events()))
+                            .withDrills(root.child("drills").map(OutageCodec::drills).orElse(base.drills()));
                 })
                 .orElse(base);
+    }
+
+    private static Element write(SortedMap<String, DrillVerdict> drills) {
+        List<Element> all = new ArrayList<>();
+        drills.forEach((service, verdict) -> all.add(StoredXml.of("drill", "id", service, "at", verdict.at())
+                .with("passed", String.valueOf(verdict.passed()))
+                .with("fence", String.valueOf(verdict.fence()))
+                .with("reason", verdict.reason())));
+        return Element.of("drills").withChildren(all);
+    }
+
+    private static SortedMap<String, DrillVerdict> drills(Element all) {
+        SortedMap<String, DrillVerdict> drills = new TreeMap<>();
+        all.children("drill")
+                .forEach(e -> drills.put(
+                        e.id(),
+                        new DrillVerdict(
+                                Boolean.parseBoolean(need(e, "passed")),
+                                number(e, "at"),
+                                need(e, "reason"),
+                                Boolean.parseBoolean(need(e, "fence")))));
+        return drills;
     }
 
     private static List<Element> write(FailureLog log, FailureLog base) {

@@ -3,6 +3,7 @@ package org.systole.core.state.outage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.view.resource.Primitive;
@@ -11,6 +12,7 @@ import org.systole.core.model.EventJournal;
 import org.systole.core.model.EventJournal.Event;
 import org.systole.core.model.EventType;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.DrillVerdict;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.Life;
 import org.systole.core.state.LogLevel;
@@ -47,7 +49,12 @@ final class EventRecorder {
     }
 
     /** Returns the next journal. The changes are those of the entry's resources. */
-    static EventJournal record(ClusterState before, ClusterState after, List<Change> changes, long millis) {
+    static EventJournal record(
+            ClusterState before,
+            ClusterState after,
+            List<Change> changes,
+            SortedMap<String, DrillVerdict> drills,
+            long millis) {
         EventRecorder recorder = new EventRecorder(before, after, millis);
         if (before.seeded()) {
             recorder.cluster();
@@ -55,6 +62,7 @@ final class EventRecorder {
             recorder.nodes();
             recorder.management();
             changes.forEach(recorder::resource);
+            recorder.drills(drills);
         }
         return recorder.journal.with(recorder.added);
     }
@@ -66,6 +74,18 @@ final class EventRecorder {
     private void add(EventType type, Change change, String message) {
         String id = change.resource().value();
         added.add(new Event(millis, type, id, change.after().node().value(), id + " " + message + "."));
+    }
+
+    private void drills(SortedMap<String, DrillVerdict> drills) {
+        SortedMap<String, DrillVerdict> known = before.outages().drills();
+        if (!drills.equals(known)) {
+            drills.forEach((service, verdict) -> {
+                if (!verdict.equals(known.get(service))) {
+                    EventType type = verdict.passed() ? EventType.DRILL_PASSED : EventType.DRILL_FAILED;
+                    added.add(new Event(millis, type, service, "", verdict.sentence(service)));
+                }
+            });
+        }
     }
 
     private void cluster() {

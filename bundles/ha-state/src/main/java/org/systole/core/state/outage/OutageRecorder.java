@@ -17,6 +17,7 @@ import org.systole.cib.Element;
 import org.systole.core.model.Position;
 import org.systole.core.state.ClusterShutdown;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.DrillVerdict;
 import org.systole.core.state.Entry;
 import org.systole.core.state.EntryStamp;
 import org.systole.core.state.FailureLog;
@@ -28,6 +29,7 @@ import org.systole.core.state.OutageRecord;
 import org.systole.core.state.ServiceOutages;
 import org.systole.core.state.machine.RequestedRestarts;
 import org.systole.core.state.outage.OutageRules.Change;
+import org.systole.core.state.report.DrillConstraint;
 import org.systole.core.state.report.LostCarriers;
 
 /**
@@ -93,8 +95,23 @@ public final class OutageRecorder {
             OutageRules rules = new OutageRules(new OutageCauses(after, entry, stamp, context), history.limit());
             affected.forEach((service, records) -> update(rules, service, records, changes));
         }
+        recordDrills();
         return history.with(changes, Optional.of(context))
-                .withEvents(EventRecorder.record(before, after, changedInstances, stamp.millis()));
+                .withEvents(EventRecorder.record(before, after, changedInstances, history.drills(), stamp.millis()));
+    }
+
+    /** A refused change is submitted again, and brings its verdict then. */
+    private void recordDrills() {
+        if (entry instanceof Entry.Configure && before.level() >= LogLevel.DRILL_VERDICTS) {
+            SortedMap<String, DrillVerdict> drills = new TreeMap<>(history.drills());
+            DrillVerdict.in(entry)
+                    .filter(_ -> DrillConstraint.in(after.configuration()).isEmpty())
+                    .ifPresent(verdict -> drills.put(verdict.getKey(), verdict.getValue()));
+            drills.keySet()
+                    .removeIf(service -> reconfigured.contains(service)
+                            && ServiceDefinition.of(after, service).isEmpty());
+            history = history.withDrills(drills);
+        }
     }
 
     private void recordFailures(NodeId node) {

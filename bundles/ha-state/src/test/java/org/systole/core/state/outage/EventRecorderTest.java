@@ -3,11 +3,14 @@ package org.systole.core.state.outage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.systole.cib.Element;
+import org.systole.cib.patch.CibPatch;
 import org.systole.core.model.EventJournal;
 import org.systole.core.state.ClusterState;
+import org.systole.core.state.DrillVerdict;
 import org.systole.core.state.Entry;
 import org.systole.core.state.Fencing;
 import org.systole.core.state.LogLevel;
@@ -184,5 +187,23 @@ class EventRecorderTest {
 
         assertThat(stored(running).events()).hasSize(1);
         assertThat(stored(restarted)).isEqualTo(stored(running));
+    }
+
+    @Test
+    void aDrillsVerdictIsAnEventAndStaysUntilItsServiceIsDeleted() {
+        DrillVerdict verdict = new DrillVerdict(false, 100, "The start failed.", true);
+        story.change("constraints", verdict.sentence("app"), all -> all);
+        assertThat(story.history().drills()).as("a user's reason").isEmpty();
+        news();
+
+        Element base = cluster.state().configurationDocument();
+        cluster.apply(new Entry.Configure(
+                CibPatch.between(base, base), "ana", DrillVerdict.CLIENT, verdict.sentence("app"), 100));
+
+        assertThat(news())
+                .containsExactly("DRILL_FAILED The drill of app with fencing has not passed. The start failed.");
+        assertThat(cluster.restored().state().outages().drills()).containsExactly(Map.entry("app", verdict));
+        story.change("resources", "", all -> all.mapChildren(one -> one.id().equals("app") ? null : one));
+        assertThat(story.history().drills()).isEmpty();
     }
 }
