@@ -64,6 +64,8 @@ class DrillIT {
                     .contains("Run it on another node");
             assertThat(agreesWithTheClient("node1", " --fence")).contains("node confirmed down");
             assertThat(running.fencings()).containsExactly("node2");
+            await().untilAsserted(() -> assertThat(running.require("node2", "systole why service"))
+                    .contains("The drill of service with fencing has passed."));
         }
     }
 

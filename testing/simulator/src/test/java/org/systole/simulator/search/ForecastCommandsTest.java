@@ -171,12 +171,9 @@ class ForecastCommandsTest {
     }
 
     @Test
-    void everyNodeKeepsTheVerdictOfTheLastDrill() {
-        String passed = WEB + "idle: root@node3$ systole drill web --yes\n";
-        assertThat(output(passed, "systole why web")).contains("The drill of web has passed. web runs on");
-
-        String failed = passed + "idle: root@node3$ systole drill web --yes --timeout 1\n";
-        assertThat(output(failed, "systole why web")).contains("The drill of web has not passed.");
+    void thePreviewOfARestartShowsTheStopTheStartAndThePlace() {
+        assertThat(output(WEB, "systole resource restart web --dry-run"))
+                .containsSubsequence("stop web on node2", "start web on node2");
     }
 
     @Test

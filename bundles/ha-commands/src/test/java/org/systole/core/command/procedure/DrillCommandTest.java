@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
@@ -25,6 +26,8 @@ import org.systole.core.command.session.Terminal;
 import org.systole.core.model.Role;
 import org.systole.core.request.Caller;
 import org.systole.core.request.Verb;
+import org.systole.core.state.DrillVerdict;
+import org.systole.core.state.Entry;
 import org.systole.core.state.report.DrillConstraint;
 
 /** The command runs on node1, with server0. The group server1 runs on node2, and node5 is idle. Nothing ever moves. */
@@ -165,7 +168,7 @@ class DrillCommandTest {
     }
 
     @Test
-    void theAuditLogDoesNotCallAFailedDrillDone() {
+    void aFailedDrillReportsItsVerdictAndIsNotAuditedAsDone() {
         List<String> outcomes = new ArrayList<>();
         Session.Surroundings surroundings = new Session.Surroundings(
                 cluster,
@@ -178,6 +181,13 @@ class DrillCommandTest {
 
         assertThat(outcomes).noneMatch(outcome -> outcome.startsWith("done"));
         assertThat(outcomes.getLast()).startsWith("failed: The drill of server1 has not passed.");
+        CibRequest last = ((Verb.ChangeConfiguration) cluster.asked().getLast()).request();
+        assertThat(DrillVerdict.in(new Entry.Configure(Element.of("diff"), "", last.client(), last.reason(), 7)))
+                .hasValueSatisfying(verdict -> {
+                    assertThat(verdict.getKey()).isEqualTo("server1");
+                    assertThat(verdict.getValue().passed()).isFalse();
+                    assertThat(verdict.getValue().reason()).contains("within --timeout");
+                });
         assertThat(terminal.out()).containsPattern("\"confirm\": ?\\[\"interrupts\"]");
     }
 
