@@ -177,6 +177,19 @@ class ForecastCommandsTest {
     }
 
     @Test
+    void aRunningGroupThatIsDeletedStopsInOrder() {
+        String story = WEB + """
+                configure resource create disk ocf:sim:Service --group site
+                configure resource create app ocf:sim:Service --group site
+                configure constraint order site then web
+                """;
+
+        assertThat(output(story, "systole resource delete site --dry-run"))
+                .containsSubsequence("add --yes", "stop web on", "stop app on", "stop disk on", "start web on");
+        assertThat(output(story, "systole resource delete site --yes --wait")).contains("exit 0 ");
+    }
+
+    @Test
     void safeSeesTheAttributesThatAStopWithdraws() {
         assertThat(output(WEB + PING, "systole resource disable ping-clone --safe"))
                 .contains("exit 107", "web on node2 stops");

@@ -91,17 +91,32 @@ public final class UserAccounts {
                         + all.stream().collect(Collectors.joining(", ")) + "." + DidYouMean.hint(word, all)));
     }
 
-    /** A dry run needs none. */
+    /** A dry run needs none, but checks one that it gets. */
     private static Optional<String> password(Session session, String name) throws Refusal {
+        session.data("password_rule", PasswordDigest.rule());
+        String typed = read(session);
         if (session.isDryRun()) {
-            return Optional.of("");
+            session.println(PasswordDigest.rule() + (typed.isEmpty() ? " None was given to check." : ""));
+            if (typed.isEmpty()) {
+                return Optional.of("");
+            }
         }
-        String typed = Texts.secret(session.terminal(), Terminal.PASSWORD);
         Optional<String> problem = PasswordDigest.problem(typed);
         if (problem.isPresent()) {
             throw Refusal.of(
                     ExitCode.DATA, name, "password", "Invalid password for " + name + ": " + problem.get() + ".");
         }
-        return Optional.of(session.host().digest(typed));
+        return Optional.of(session.isDryRun() ? "" : session.host().digest(typed));
+    }
+
+    private static String read(Session session) throws Refusal {
+        try {
+            return Texts.secret(session.terminal(), Terminal.PASSWORD);
+        } catch (Refusal e) {
+            if (session.isDryRun() && e.code() == ExitCode.NO_INPUT) {
+                return "";
+            }
+            throw e;
+        }
     }
 }

@@ -202,6 +202,10 @@ public final class Arguments {
         return requireLegal(secret);
     }
 
+    void warn(String warning) {
+        session.warn("Warning: " + warning);
+    }
+
     void refuseUnlessForced(String reason) throws Refusal {
         if (!hasOption("force")) {
             throw new Refusal(ExitCode.CONFIGURATION, reason + " Nothing was changed; --force skips this check.");

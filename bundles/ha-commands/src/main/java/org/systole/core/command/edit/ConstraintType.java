@@ -32,7 +32,7 @@ final class ConstraintType implements ObjectType {
         return List.of(
                 new Subcommand(
                         "location RESOURCE prefers|avoids NODE[=SCORE]... [resource-discovery=MODE]\n| RESOURCE rule [score=SCORE] [role=ROLE] EXPRESSION",
-                        "choose its nodes",
+                        "choose its nodes; a negative total score bans a node",
                         ConstraintType::location),
                 new Subcommand(
                         "colocation [ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [OPTION=VALUE...]" + SETS,
@@ -101,6 +101,7 @@ final class ConstraintType implements ObjectType {
             location = location.with(
                     "resource-discovery", entries.remove(entries.size() - 1).split("=", 2)[1]);
         }
+        boolean weighs = false;
         for (String entry : entries) {
             String[] parts = entry.split("=", 2);
             String node = parts[0];
@@ -111,6 +112,11 @@ final class ConstraintType implements ObjectType {
             }
             String signed = (avoids == score.startsWith("-") ? "" : "-") + score.replaceFirst("^[+-]", "");
             add(draft, location.with("node", node).with("score", signed), "location-" + resource + "-" + node);
+            weighs |= signed.matches("-0*[1-9]\\d{0,5}");
+        }
+        if (weighs) {
+            arguments.warn(resource + " does not run on a node whose total score is negative, even if no other node is"
+                    + " left. To rank the nodes instead, use 'prefers' for the others.");
         }
     }
 

@@ -49,6 +49,11 @@ public final class PasswordDigest {
                 : Optional.empty();
     }
 
+    /** What {@link #problem} requires, as a sentence. */
+    public static String rule() {
+        return "A password has " + SHORTEST + " to " + LONGEST + " characters, and no control characters.";
+    }
+
     /** Of this password, with a salt of its own. */
     public static PasswordDigest of(String password) {
         byte[] salt = new byte[SALT_BYTES];

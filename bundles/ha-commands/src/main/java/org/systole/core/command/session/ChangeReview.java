@@ -25,6 +25,7 @@ import org.systole.core.model.Problem;
 import org.systole.core.request.NotAllowed;
 import org.systole.core.request.Verb;
 import org.systole.core.state.KeptSecrets;
+import org.systole.core.state.LogLevel;
 
 /**
  * The checks and the preview that every change of the configuration passes. The policy only decides whether a finding
@@ -35,7 +36,7 @@ public record ChangeReview(Session session, Policy policy) {
 
     /** What each kind of command refuses. Released commands refuse no less than they did, and only outages more. */
     public enum Policy {
-        /** A command names each setting, so an unknown name is refused, as is the deletion of an active resource. */
+        /** A command names each setting, so an unknown name is refused. Deleting what is active needs --yes. */
         COMMAND,
         /** A file may have names for other programs. An outage needs {@code --yes}. */
         FILE,
@@ -93,11 +94,14 @@ public record ChangeReview(Session session, Policy policy) {
             }
             return session.reviewed(List::of);
         }
-        if (impact.isPresent() && !session.words().has("force")) {
-            refuseDeletion(impact.get().deletedWhileActive(), forced);
-        }
+        boolean deletesActive = impact.isPresent()
+                && !session.words().has("force")
+                && refuseDeletion(impact.get().deletedWhileActive(), forced);
         if (session.words().has("dry-run")) {
             printDifference(change);
+            if (deletesActive && !session.words().has("yes")) {
+                session.println("This change deletes active resources. To make it, add --yes.");
+            }
         }
         // A form has no --safe, and its user may not know what a constraint does.
         if (impact.isPresent()
@@ -199,18 +203,30 @@ public record ChangeReview(Session session, Policy policy) {
         }
     }
 
-    /** A deleted resource has lost its constraints, so it would stop while its dependents still use it. */
-    private void refuseDeletion(Map<String, String> active, Set<String> forced) throws Refusal {
-        for (Map.Entry<String, String> resource : active.entrySet()) {
-            if (!forced.contains(resource.getKey())) {
-                String named =
-                        session.words().operands().stream().skip(2).findFirst().orElse(resource.getKey());
-                throw new Refusal(
-                        ExitCode.UNSAFE,
-                        resource.getKey() + " is active on " + resource.getValue() + ", so nothing was deleted. Stop it"
-                                + " in order with systole resource disable " + named + ", or add --force.");
-            }
+    /** Returns whether the change deletes an active resource, and so needs {@code --yes}. */
+    private boolean refuseDeletion(Map<String, String> active, Set<String> forced) throws Refusal {
+        Optional<Map.Entry<String, String>> first = active.entrySet().stream()
+                .filter(resource -> !forced.contains(resource.getKey()))
+                .findFirst();
+        // Under a coordinator of 0.3.0, a deleted resource stops while its dependents still use it.
+        boolean inOrder = first.isEmpty()
+                || session.snapshot()
+                        .live()
+                        .map(live -> live.state().level() >= LogLevel.REMOVED_RESOURCES)
+                        .orElse(true);
+        if (first.isPresent() && (!inOrder || Confirmation.STOPS.isLacking(session))) {
+            String named = session.words().operands().stream()
+                    .skip(2)
+                    .findFirst()
+                    .orElse(first.get().getKey());
+            throw new Refusal(
+                    ExitCode.UNSAFE,
+                    first.get().getKey() + " is active on " + first.get().getValue() + ", so nothing was deleted. "
+                            + (inOrder
+                                    ? "To stop and delete it, add --yes."
+                                    : "Stop it in order with systole resource disable " + named + ", or add --force."));
         }
+        return first.isPresent();
     }
 
     private static List<Outage> outages(ServiceImpact impact) {

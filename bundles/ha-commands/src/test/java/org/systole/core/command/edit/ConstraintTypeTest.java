@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.FakeTerminal;
 
 class ConstraintTypeTest {
     private final EditedCluster cluster = new EditedCluster().withUnits("a", "b", "c");
@@ -48,5 +50,16 @@ class ConstraintTypeTest {
         assertThat(cluster.refusal("constraint colocation a with b score=")).contains("needs a score");
         cluster.run("constraint colocation a with b id=x");
         assertThat(cluster.refusal("constraint update x score=")).contains("needs a score");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"avoids node1=10, true", "prefers node1=-10, true", "avoids node1, false", "prefers node1=10, false"})
+    void aFiniteNegativeScoreIsSaidToBan(String words, boolean warns) {
+        FakeTerminal terminal = new FakeTerminal();
+
+        assertThat(cluster.execute("constraint location a " + words, terminal))
+                .isEqualTo(ExitCode.OK);
+
+        assertThat(terminal.err().contains("total score is negative")).isEqualTo(warns);
     }
 }

@@ -79,9 +79,12 @@ class ResourceTypeTest {
     }
 
     @Test
-    void anActiveResourceIsDeletedOnlyByForce() {
+    void anActiveResourceIsDeletedOnlyWithAConfirmation() {
         EditedCluster running = new EditedCluster(FakeCluster.document("/commands/healthy.xml"));
-        assertThat(running.refusal("resource delete server1")).contains("systole resource disable server1");
+        assertThat(running.refusal("resource delete server1")).contains("is active on node2", "add --yes");
+        assertThat(running.run("resource delete server1 --dry-run --output-as=json"))
+                .contains("\"confirm\":[\"stops\"]");
+        assertThat(running.run("resource delete server2 --yes", "resource list")).doesNotContain("server2");
         assertThat(running.run("resource delete server1 --force", "resource list"))
                 .doesNotContain("server1");
     }

@@ -60,6 +60,9 @@ class TypedRefusalsTest {
     void soIsOneOfAFileOrOfAUser() {
         assertThat(invalid("apply -f -", "properties: {batch-limit: many}")).containsExactly(".batch-limit");
         assertThat(invalid("user add vera viewer", "short")).containsExactly("vera.password");
+        assertThat(invalid("user add vera viewer --dry-run", "short")).containsExactly("vera.password");
+        assertThat(data("user add vera viewer --dry-run", "")).containsKey("password_rule");
+        assertThat(code).as("a dry run needs no password").isEqualTo(ExitCode.OK);
         assertThat(invalid("user add root viewer", "long enough")).containsExactly("root.id");
     }
 
