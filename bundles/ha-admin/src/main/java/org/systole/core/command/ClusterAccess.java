@@ -118,6 +118,11 @@ public interface ClusterAccess {
         return Clock.systemDefaultZone();
     }
 
+    /** The cluster time in milliseconds at which the node that answers lost quorum last; 0 if it has not. */
+    default long quorumLostAt() {
+        return 0;
+    }
+
     /** Whether a configuration change can bring secrets. A change of a file cannot. */
     default boolean storesSecretsWithChanges() {
         return false;

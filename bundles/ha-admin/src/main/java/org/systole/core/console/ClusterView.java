@@ -60,6 +60,11 @@ public record ClusterView(
         failures = List.copyOf(failures);
     }
 
+    /** Whether enough voters are present, and quorum only waits for the election of a coordinator. */
+    public boolean electing() {
+        return !quorate && votes.hasMajority();
+    }
+
     /** What an operator should look at, worst first; empty when all is well. */
     public List<String> problems() {
         return Problem.causes(health.problems());

@@ -47,6 +47,15 @@ public interface Insight {
      */
     Review review(String since, String xml);
 
+    /**
+     * The current configuration with the changes of a draft, which wins where somebody else has changed the same.
+     * That resolves the findings of {@link #review} with the code {@code conflict}. Changes nothing.
+     *
+     * @return the text, and the version that it is now made of
+     * @throws IllegalArgumentException if the draft is no configuration, or this node lacks that version
+     */
+    Text rebase(String since, String xml);
+
     /** The versions that the configuration has had, as far as this node was there; newest first. */
     List<Change> changes();
 
@@ -58,8 +67,16 @@ public interface Insight {
         return new Outages(OutageHistory.NONE, 0);
     }
 
-    /** The outages, and the cluster time in milliseconds at which they were read. */
-    record Outages(OutageHistory history, long now) {}
+    /**
+     * The outages, and the cluster time in milliseconds at which they were read.
+     *
+     * @param knownUntil equals {@code now} with quorum. Nothing is recorded without it, so what came later is unknown.
+     */
+    record Outages(OutageHistory history, long now, long knownUntil) {
+        public Outages(OutageHistory history, long now) {
+            this(history, now, now);
+        }
+    }
 
     /** The plug-ins of all nodes. */
     default PluginView plugins() {

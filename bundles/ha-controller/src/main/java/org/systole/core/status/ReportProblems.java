@@ -72,7 +72,12 @@ final class ReportProblems {
     }
 
     private void cluster() {
-        if (!report.summary().quorate()) {
+        if (!report.summary().quorate() && votes.hasMajority()) {
+            found.add(ProblemCode.NO_QUORUM
+                    .of("", "no quorum yet: an election is in progress")
+                    .withRemedy("Enough nodes are present, and a coordinator follows within seconds. If it does not,"
+                            + " check the other problems and the nodes' logs."));
+        } else if (!report.summary().quorate()) {
             found.add(ProblemCode.NO_QUORUM
                     .of("", "no quorum")
                     .withRemedy("No resources are started until " + votes.needed() + " of " + votes.expected()

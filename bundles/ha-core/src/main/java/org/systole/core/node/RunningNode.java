@@ -45,6 +45,7 @@ import org.systole.core.node.history.AuditFiles;
 import org.systole.core.node.history.AuditRounds;
 import org.systole.core.node.history.LocalCib;
 import org.systole.core.node.history.MergedPlans;
+import org.systole.core.node.history.QuorumLoss;
 import org.systole.core.node.history.VersionFiles;
 import org.systole.core.node.membership.Hosting;
 import org.systole.core.node.membership.Outliving;
@@ -91,6 +92,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final ControllerRuntime runtime;
     private final VersionFiles versions;
     private final AuditRounds audit;
+    private final QuorumLoss quorumLoss;
     private final RequestPath requestPath;
     private final Hosting hosting;
     private final Outliving outliving;
@@ -137,6 +139,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.setAside = services.add(new SetAsideReview(self, settings.base(), this::now));
         this.versions = services.add(new VersionFiles(settings.base()));
         this.audit = services.add(new AuditRounds(new AuditFiles(settings.base(), self), dispatch));
+        this.quorumLoss = services.add(new QuorumLoss(() -> now().quorate(), new ClusterTime(this::now)::millis));
         LocalCheck localCheck = localCheck();
         ChangeCheck changeCheck = services.add(new ChangeCheck(self, localCheck, dispatch)
                 .withNotifiers(plugIns.alerts().notifiers()));
@@ -365,6 +368,11 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     @Override
     public NodeReports reports() {
         return reports;
+    }
+
+    @Override
+    public long quorumLostAt() {
+        return quorumLoss.at();
     }
 
     @Override

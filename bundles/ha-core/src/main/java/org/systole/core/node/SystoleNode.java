@@ -322,6 +322,11 @@ public final class SystoleNode implements ClusterAccess, Drainable {
     }
 
     @Override
+    public long quorumLostAt() {
+        return running().quorumLostAt();
+    }
+
+    @Override
     public List<NotifierType> notifiers() {
         return running().notifiers();
     }

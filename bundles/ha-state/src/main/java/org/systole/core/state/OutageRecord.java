@@ -193,4 +193,14 @@ public record OutageRecord(
                 outcome,
                 isOpen() ? 0 : ended + millis);
     }
+
+    /** Whether a change has stopped the service, and it has not run since, as after the stop of what it needs. */
+    public boolean isPlannedStop() {
+        return cause == Cause.MOVE && outcome != Outcome.RECOVERED;
+    }
+
+    /** The cause as it is shown. It is only known afterwards whether a stop was the beginning of a move. */
+    public String causeLabel() {
+        return isPlannedStop() ? "stop" : cause.label();
+    }
 }

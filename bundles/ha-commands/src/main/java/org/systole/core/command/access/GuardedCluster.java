@@ -350,6 +350,11 @@ public final class GuardedCluster implements ClusterAccess {
     }
 
     @Override
+    public long quorumLostAt() {
+        return cluster.quorumLostAt();
+    }
+
+    @Override
     public List<NotifierType> notifiers() {
         return cluster.notifiers();
     }

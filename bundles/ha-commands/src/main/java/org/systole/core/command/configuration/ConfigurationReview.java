@@ -7,11 +7,13 @@ import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.change.Alterations;
+import org.systole.cib.change.ThreeWayMerge;
 import org.systole.cib.load.CibFile;
 import org.systole.cib.load.Loading;
 import org.systole.cib.patch.CibPatch;
 import org.systole.cib.verify.Finding.Severity;
 import org.systole.cib.verify.Known;
+import org.systole.cib.verify.Secrets;
 import org.systole.cib.verify.Verifier;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.Snapshot;
@@ -34,6 +36,8 @@ import org.systole.core.console.Insight.Text;
 public final class ConfigurationReview {
     /** Where findings about the text are. */
     private static final String TEXT = "the text";
+
+    private static final String CONFLICT = "conflict";
 
     private final ClusterAccess cluster;
     private volatile Base base = new Base("", Element.of("configuration"));
@@ -112,15 +116,40 @@ public final class ConfigurationReview {
         return new Finding(0, 0, true, code, sentence, "");
     }
 
-    /** What somebody else has changed meanwhile, and this text changes as well. */
+    /** What keeps the text from being applied after the changes that somebody else has made meanwhile. */
     private static List<Finding> conflicts(Element now, Element before, Element after) {
+        CibPatch.Application merged;
         try {
-            return CibPatch.applyToObjects(now, CibPatch.changes(before, after))
-                            instanceof CibPatch.Application.Refused refused
-                    ? List.of(error("overtaken", refused.sentence()))
-                    : List.of();
+            merged = CibPatch.applyToObjects(now, CibPatch.changes(before, Secrets.restored(before, after)));
         } catch (IllegalArgumentException e) {
             return List.of(error("unusable", e.getMessage()));
+        }
+        return switch (merged) {
+            case CibPatch.Application.Refused refused -> List.of(error(CONFLICT, refused.sentence()));
+            case CibPatch.Application.Applied applied -> {
+                var own = Verifier.addedBy(before, after);
+                yield Verifier.addedBy(now, applied.document()).stream()
+                        .filter(finding -> finding.isError() && own.stream().noneMatch(finding::sameAs))
+                        .map(finding -> error(CONFLICT, "after a concurrent update, " + finding.sentence()))
+                        .toList();
+            }
+        };
+    }
+
+    /** See {@link org.systole.core.console.Insight#rebase}. */
+    public Text rebase(String since, String xml) {
+        if (!(CibFile.load(TEXT, xml, Known.NOTHING) instanceof Loading.Loaded loaded)) {
+            throw new IllegalArgumentException("The text is not well-formed XML; correct that first.");
+        }
+        try {
+            Element made = base(since);
+            Element draft = Apply.wanted(made, Apply.configuration(TEXT, loaded.cib()), true);
+            Element cib = cluster.snapshot().cib();
+            return new Text(
+                    ConfigurationHistory.name(CibVersion.of(cib)),
+                    Xml.print(ThreeWayMerge.of(made, draft, cib.childOrEmpty("configuration"))));
+        } catch (Refusal e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 

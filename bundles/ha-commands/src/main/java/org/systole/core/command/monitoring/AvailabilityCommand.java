@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.systole.cib.Element;
 import org.systole.cib.report.Show;
+import org.systole.core.command.ClusterAccess;
+import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.session.Columns;
 import org.systole.core.command.session.Refusal;
@@ -35,18 +37,33 @@ public final class AvailabilityCommand {
     private final Session session;
     private final OutageHistory history;
     private final Show show;
+    private final boolean quorate;
+
+    /** The end of the period. */
     private final long now;
 
     public AvailabilityCommand(Session session) {
         this.session = session;
-        this.history = session.snapshot().outages();
-        this.show = session.show();
-        this.now = show.now().toEpochMilli();
+        Snapshot snapshot = session.snapshot();
+        this.history = snapshot.outages();
+        Show present = session.show();
+        this.quorate = snapshot.quorate();
+        this.now = knownUntil(session.cluster(), snapshot, present.now().toEpochMilli());
+        this.show = new Show(Set.of(), Instant.ofEpochMilli(now), present.zone());
+    }
+
+    /** Up to which cluster time, in milliseconds, this node knows the outages. Nothing is recorded without quorum. */
+    public static long knownUntil(ClusterAccess cluster, Snapshot snapshot, long now) {
+        if (snapshot.quorate()) {
+            return now;
+        }
+        long lastEntry = snapshot.live().map(live -> live.state().time() * 1000).orElse(0L);
+        return Math.min(now, Math.max(lastEntry, cluster.quorumLostAt()));
     }
 
     public ExitCode run() throws Refusal, UsageError {
         Optional<String> since = session.words().value("since");
-        long from = since.isPresent() ? since(since.get(), show).toEpochMilli() : 0;
+        long from = since.isPresent() ? since(since.get(), session.show()).toEpochMilli() : 0;
         if (!history.isRecording()) {
             throw new Refusal(
                     ExitCode.NOT_YET,
@@ -72,6 +89,11 @@ public final class AvailabilityCommand {
         session.data(
                 "outages",
                 outages.stream().map(outage -> OutageData.of(outage, now)).toList());
+        session.data("known_until_ms", now);
+        if (!quorate) {
+            session.warn("Warning: this node has no quorum, so nothing is known of the time since "
+                    + show.time(now / 1000) + ". The figures end there.");
+        }
         printTable(services, from);
         if (named.isPresent() && !outages.isEmpty()) {
             session.println("");

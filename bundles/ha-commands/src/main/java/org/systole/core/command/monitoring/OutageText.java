@@ -39,7 +39,7 @@ public final class OutageText {
             case NODE_LOST, FENCED, FAILURE -> outage.detail();
             case NO_QUORUM -> node + " had no quorum";
             case INDIRECT -> "stopped on " + node + " after a failure or a changed node attribute";
-            case MOVE -> "move from " + node;
+            case MOVE -> (outage.isPlannedStop() ? "stop on " : "move from ") + node;
             case RESTART -> "restart on " + node;
             case STANDBY -> "standby of " + node;
             case SHUTDOWN -> "shutdown of " + node;

@@ -11,6 +11,7 @@ import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.configuration.ConfigurationReview;
 import org.systole.core.command.forecast.PlanForecast;
+import org.systole.core.command.monitoring.AvailabilityCommand;
 import org.systole.core.command.monitoring.Insights;
 import org.systole.core.console.Insight;
 import org.systole.core.console.PluginView;
@@ -90,13 +91,20 @@ public final class NodeInsight implements Insight {
     }
 
     @Override
+    public Text rebase(String since, String xml) {
+        return configuration.rebase(since, xml);
+    }
+
+    @Override
     public List<Change> changes() {
         return configuration.changes();
     }
 
     @Override
     public Outages outages() {
-        return new Outages(cluster.snapshot().outages(), cluster.clock().millis());
+        long now = cluster.clock().millis();
+        Snapshot snapshot = cluster.snapshot();
+        return new Outages(snapshot.outages(), now, AvailabilityCommand.knownUntil(cluster, snapshot, now));
     }
 
     @Override

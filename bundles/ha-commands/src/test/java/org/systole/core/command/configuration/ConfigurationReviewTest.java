@@ -1,6 +1,7 @@
 package org.systole.core.command.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.console.Insight.Change;
 import org.systole.core.console.Insight.Finding;
 import org.systole.core.console.Insight.Review;
+import org.systole.core.console.Insight.Text;
 
 /** Somebody edits the configuration of a cluster that is at 0.12. */
 class ConfigurationReviewTest {
@@ -66,7 +68,38 @@ class ConfigurationReviewTest {
         assertThat(review.review("0.12", text.replace("value=\"freeze\"", "value=\"demote\""))
                         .findings())
                 .first()
-                .matches(f -> f.code().equals("overtaken") && f.sentence().contains("a concurrent update changed"));
+                .matches(f -> f.code().equals("conflict") && f.sentence().contains("a concurrent update changed"));
+    }
+
+    @Test
+    void aReferenceToWhatAColleagueHasDeletedIsAConflict() {
+        type("systole", "resource", "delete", "server2", "--yes");
+        String draft =
+                text.replace("</constraints>", "<rsc_order id='o' first='server2' then='server1'/></constraints>");
+
+        assertThat(review.review("0.12", draft).findings())
+                .anyMatch(f -> f.error() && f.code().equals("conflict") && f.sentence().contains("server2"));
+    }
+
+    @Test
+    void aRebaseKeepsTheDraftAndTheOtherChangesOfAColleague() {
+        type("systole", "property", "set", "no-quorum-policy=stop", "batch-limit=7");
+
+        Text rebased = review.rebase("0.12", text.replace("value=\"freeze\"", "value=\"demote\""));
+
+        Review found = review.review(rebased.version(), rebased.xml());
+        assertThat(found.findings()).noneMatch(Finding::error);
+        assertThat(found.differences()).hasSize(2).endsWith("    no-quorum-policy: stop -> demote");
+        assertThatIllegalArgumentException().isThrownBy(() -> review.rebase("0.12", "<configuration>"));
+    }
+
+    @Test
+    void aRollbackSaysThatItIsOneAndInheritsNoReason() {
+        type("systole", "property", "set", "batch-limit=7", "--reason", "the new rack");
+        type("systole", "config", "rollback", "0.12", "--yes");
+        type("systole", "property", "set", "batch-limit=8");
+
+        assertThat(review.changes()).extracting(Change::reason).startsWith("", "rollback to 0.12", "the new rack");
     }
 
     @Test

@@ -2,12 +2,15 @@ package org.systole.core.command.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.systole.cib.report.Show;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.LazyStatus;
@@ -103,6 +106,32 @@ public class AvailabilityCommandTest {
                         server0  running  99.980%    1        7.2 s      7.2 s      1        0.90 s  0.90 s   Mon Nov 23 02:00:00 2026
                         server1  down     90.000%    1        1 h 0 min  1 h 0 min  0        -       -        Mon Nov 23 02:00:00 2026
                         """);
+    }
+
+    @Test
+    void theTimeWithoutQuorumIsNotCounted() {
+        cluster.withoutQuorum();
+        record();
+
+        assertThat(run("systole", "availability", "server0", "--since", "2h", "--output-as=json"))
+                .isEqualTo(ExitCode.OK);
+        assertThat(terminal.out()).contains("\"wanted_ms\":5400000,", "\"known_until_ms\":" + (NOW - HOUR / 2));
+        assertThat(terminal.err()).contains("no quorum", "11:30:00");
+
+        run("systole", "availability", "server0", "--since", "10min", "--output-as=json");
+        assertThat(terminal.out()).contains("\"wanted_ms\":0,").doesNotContain("\"availability\"");
+    }
+
+    @Test
+    void aPlannedStopIsAMoveOnlyOnceTheServiceRunsElsewhere() {
+        OutageRecord open = outage("server0", Cause.MOVE, HOUR, 0);
+
+        assertThat(open.causeLabel()).isEqualTo("stop");
+        assertThat(OutageText.lines(open, new Show(Set.of(), FakeCluster.NOW, ZoneOffset.UTC)))
+                .first()
+                .asString()
+                .contains("planned: stop on node");
+        assertThat(outage("server0", Cause.MOVE, HOUR, 900).causeLabel()).isEqualTo("move");
     }
 
     @Test

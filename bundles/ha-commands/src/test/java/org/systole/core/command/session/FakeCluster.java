@@ -341,6 +341,11 @@ public final class FakeCluster implements ClusterAccess {
     }
 
     @Override
+    public long quorumLostAt() {
+        return snapshot.quorate() ? 0 : NOW.minusSeconds(1800).toEpochMilli();
+    }
+
+    @Override
     public ClusterUsers users() {
         return users;
     }

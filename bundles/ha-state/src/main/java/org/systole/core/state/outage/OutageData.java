@@ -16,7 +16,7 @@ public final class OutageData {
     public static Map<String, Object> of(OutageRecord outage, long now) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("service", outage.service());
-        data.put("cause", outage.cause().label());
+        data.put("cause", outage.causeLabel());
         data.put("planned", outage.planned());
         data.put("drill", outage.drill());
         data.put("node", outage.node());
