@@ -118,6 +118,11 @@ public interface ClusterAccess {
         return Clock.systemDefaultZone();
     }
 
+    /** The cluster time in milliseconds at which the node that answers lost quorum last; 0 if it has not. */
+    default long quorumLostAt() {
+        return 0;
+    }
+
     /** Whether a configuration change can bring secrets. A change of a file cannot. */
     default boolean storesSecretsWithChanges() {
         return false;
@@ -204,7 +209,12 @@ public interface ClusterAccess {
         return NodeReports.NONE;
     }
 
-    /** The notifiers of the node that answers. */
+    /** The notifiers of the node that answers, by name. It calls each of them. */
+    default List<NotifierType> notifiers() {
+        return List.of();
+    }
+
+    /** Sends test alerts. */
     default TestMessages testMessages() {
         return TestMessages.NONE;
     }

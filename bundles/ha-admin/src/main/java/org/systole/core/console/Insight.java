@@ -2,10 +2,12 @@ package org.systole.core.console;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.osgi.annotation.versioning.ProviderType;
 import org.systole.core.controller.fencing.FencingReport;
+import org.systole.core.state.DrillVerdict;
 import org.systole.core.state.OutageHistory;
 
 /**
@@ -54,6 +56,15 @@ public interface Insight {
      */
     Review review(String since, String xml);
 
+    /**
+     * The current configuration with the changes of a draft, which wins where somebody else has changed the same.
+     * That resolves the findings of {@link #review} with the code {@code conflict}. Changes nothing.
+     *
+     * @return the text, and the version that it is now made of
+     * @throws IllegalArgumentException if the draft is no configuration, or this node lacks that version
+     */
+    Text rebase(String since, String xml);
+
     /** The versions that the configuration has had, as far as this node was there; newest first. */
     List<Change> changes();
 
@@ -65,8 +76,16 @@ public interface Insight {
         return new Outages(OutageHistory.NONE, 0);
     }
 
-    /** The outages, and the cluster time in milliseconds at which they were read. */
-    record Outages(OutageHistory history, long now) {}
+    /**
+     * The outages, and the cluster time in milliseconds at which they were read.
+     *
+     * @param knownUntil equals {@code now} with quorum. Nothing is recorded without it, so what came later is unknown.
+     */
+    record Outages(OutageHistory history, long now, long knownUntil) {
+        public Outages(OutageHistory history, long now) {
+            this(history, now, now);
+        }
+    }
 
     /** The plug-ins of all nodes. */
     default PluginView plugins() {
@@ -124,13 +143,24 @@ public interface Insight {
      *
      * @param operations newest first
      * @param constraints those that name it, or what it is in, or what is in it
+     * @param lastDrill of the service that it is, or is part of
      */
     record Story(
             String id,
             List<Operation> operations,
             List<Cause> causes,
             List<Constraint> constraints,
-            List<Evidence> evidence) {
+            List<Evidence> evidence,
+            Optional<DrillVerdict> lastDrill) {
+        public Story(
+                String id,
+                List<Operation> operations,
+                List<Cause> causes,
+                List<Constraint> constraints,
+                List<Evidence> evidence) {
+            this(id, operations, causes, constraints, evidence, Optional.empty());
+        }
+
         public Story {
             evidence = List.copyOf(evidence);
             operations = List.copyOf(operations);

@@ -22,6 +22,7 @@ import org.systole.core.command.LocalAgents;
 import org.systole.core.command.LostMajority;
 import org.systole.core.command.Measures;
 import org.systole.core.command.NodeReports;
+import org.systole.core.command.NotifierType;
 import org.systole.core.command.PendingActions;
 import org.systole.core.command.PlanRecords;
 import org.systole.core.command.PluginJars;
@@ -44,6 +45,7 @@ import org.systole.core.node.history.AuditFiles;
 import org.systole.core.node.history.AuditRounds;
 import org.systole.core.node.history.LocalCib;
 import org.systole.core.node.history.MergedPlans;
+import org.systole.core.node.history.QuorumLoss;
 import org.systole.core.node.history.VersionFiles;
 import org.systole.core.node.membership.Hosting;
 import org.systole.core.node.membership.Outliving;
@@ -92,6 +94,7 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     private final ControllerRuntime runtime;
     private final VersionFiles versions;
     private final AuditRounds audit;
+    private final QuorumLoss quorumLoss;
     private final RequestPath requestPath;
     private final Hosting hosting;
     private final Outliving outliving;
@@ -139,9 +142,10 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
         this.setAside = services.add(new SetAsideReview(self, settings.base(), this::now));
         this.versions = services.add(new VersionFiles(settings.base()));
         this.audit = services.add(new AuditRounds(new AuditFiles(settings.base(), self), dispatch));
+        this.quorumLoss = services.add(new QuorumLoss(() -> now().quorate(), new ClusterTime(this::now)::millis));
         LocalCheck localCheck = localCheck();
         ChangeCheck changeCheck = services.add(new ChangeCheck(self, localCheck, dispatch)
-                .withNotifiers(plugIns.alerts().notifiers()::parameters));
+                .withNotifiers(plugIns.alerts().notifiers()));
         this.requestPath =
                 new RequestPath(self, this::now, services, dispatch, runtime.ownChanges(), changeCheck, runtime::ask);
         LeaderRequests requests = requestPath.leader();
@@ -389,6 +393,16 @@ public final class RunningNode implements ClusterAccess, AutoCloseable {
     @Override
     public NodeReports reports() {
         return reports;
+    }
+
+    @Override
+    public long quorumLostAt() {
+        return quorumLoss.at();
+    }
+
+    @Override
+    public List<NotifierType> notifiers() {
+        return plugIns.alerts().notifiers().declarations();
     }
 
     @Override

@@ -32,7 +32,7 @@ final class ConstraintType implements ObjectType {
         return List.of(
                 new Subcommand(
                         "location RESOURCE prefers|avoids NODE[=SCORE]... [resource-discovery=MODE]\n| RESOURCE rule [score=SCORE] [role=ROLE] EXPRESSION",
-                        "choose its nodes",
+                        "choose its nodes; a negative total score bans a node",
                         ConstraintType::location),
                 new Subcommand(
                         "colocation [ROLE] RESOURCE with [ROLE] RESOURCE [SCORE] [OPTION=VALUE...]" + SETS,
@@ -73,7 +73,11 @@ final class ConstraintType implements ObjectType {
     private static Map<String, String> options(String elementName, Arguments arguments) throws Refusal, UsageError {
         Map<String, String> options = arguments.assignments();
         if (elementName.equals("rsc_colocation") && "".equals(options.get("score"))) {
-            throw new UsageError("a colocation needs a score to have an effect; specify a number or INFINITY");
+            throw Refusal.of(
+                    ExitCode.USAGE,
+                    "",
+                    "score",
+                    "a colocation needs a score to have an effect; specify a number or INFINITY");
         }
         return options;
     }
@@ -97,15 +101,22 @@ final class ConstraintType implements ObjectType {
             location = location.with(
                     "resource-discovery", entries.remove(entries.size() - 1).split("=", 2)[1]);
         }
+        boolean weighs = false;
         for (String entry : entries) {
             String[] parts = entry.split("=", 2);
             String node = parts[0];
             String score = parts.length == 1 ? "INFINITY" : parts[1];
             if (!score.matches(SCORE)) {
-                throw new UsageError("the score for " + node + " must be a whole number or INFINITY");
+                throw Refusal.of(
+                        ExitCode.USAGE, "", "score", "the score for " + node + " must be a whole number or INFINITY");
             }
             String signed = (avoids == score.startsWith("-") ? "" : "-") + score.replaceFirst("^[+-]", "");
             add(draft, location.with("node", node).with("score", signed), "location-" + resource + "-" + node);
+            weighs |= signed.matches("-0*[1-9]\\d{0,5}");
+        }
+        if (weighs) {
+            arguments.warn(resource + " does not run on a node whose total score is negative, even if no other node is"
+                    + " left. To rank the nodes instead, use 'prefers' for the others.");
         }
     }
 
@@ -162,7 +173,12 @@ final class ConstraintType implements ObjectType {
         arguments.expect("with");
         readRole(arguments, "with-rsc-role", values);
         values.put("with-rsc", arguments.next("the resource after 'with'"));
-        values.put("score", arguments.peek().orElse("").matches(SCORE) ? arguments.next("the score") : "INFINITY");
+        String score = arguments.hasName() ? arguments.next("the score") : "INFINITY";
+        if (!score.matches(SCORE)) {
+            throw Refusal.of(
+                    ExitCode.USAGE, "", "score", "the score '" + score + "' is not a whole number or INFINITY");
+        }
+        values.put("score", score);
         values.putAll(options("rsc_colocation", arguments));
         add(
                 draft,
