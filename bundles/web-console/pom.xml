@@ -12,6 +12,7 @@
   <name>Systole: web console</name>
 
   <properties>
+    <lit-html.version>3.3.3</lit-html.version>
     <!-- As in the start script of a node. -->
     <test.module.options>-Djdk.httpserver.maxConnections=200</test.module.options>
   </properties>
@@ -24,5 +25,12 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.systole</groupId><artifactId>ha-commands</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>org.mvnpm</groupId>
+      <artifactId>lit-html</artifactId>
+      <version>${lit-html.version}</version>
+      <scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
   </dependencies>
 </project>

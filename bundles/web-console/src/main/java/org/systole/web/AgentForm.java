@@ -28,11 +28,11 @@ final class AgentForm {
         return Json.object(
                 "name",
                 parameter.name(),
-                "help",
+                "description",
                 parameter.longDescription().isEmpty() ? parameter.shortDescription() : parameter.longDescription(),
                 "required",
                 parameter.required(),
-                "fallback",
+                "default",
                 parameter.defaultValue(),
                 "secret",
                 SecretNames.isSecret(parameter.name()),

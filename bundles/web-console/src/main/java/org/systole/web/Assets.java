@@ -19,7 +19,7 @@ final class Assets {
     /** The file of this path; {@code /} is the page itself. */
     static Optional<Response> file(String path) throws IOException {
         String name = path.equals("/") ? "index.html" : path.substring(1);
-        if (!name.matches("[a-z]+\\.(html|css|js|svg)")) {
+        if (!name.matches("([a-z]+/){0,2}[a-z-]+\\.(html|css|js|svg)")) {
             return Optional.empty();
         }
         try (InputStream in = Assets.class.getResourceAsStream("page/" + name)) {

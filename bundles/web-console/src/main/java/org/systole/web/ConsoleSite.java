@@ -10,24 +10,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.systole.core.console.Accounts.Account;
 import org.systole.core.console.ClusterView.NodeView;
 import org.systole.core.console.Console;
 import org.systole.core.console.Insight;
-import org.systole.core.console.Order;
 import org.systole.core.model.Role;
 import org.systole.management.event.EventLog;
 import org.systole.management.login.Certificates;
 import org.systole.management.login.Logins;
+import org.systole.support.DaemonThreads;
 import org.systole.support.Json;
+import org.systole.web.action.Actions;
 import org.systole.web.http.Request;
 import org.systole.web.http.Response;
 import org.systole.web.http.WebServer;
 import org.systole.web.login.Entrance;
 import org.systole.web.show.Live;
-import org.systole.web.show.OutagesJson;
 import org.systole.web.show.Stories;
 
 /** Every address of the console, and who may ask for it. */
@@ -37,17 +36,23 @@ final class ConsoleSite implements WebServer.Site {
     private static final int FORBIDDEN = 403;
     private static final int BAD_REQUEST = 400;
 
+    /** The whole configuration, with the secrets in it, and the logs of all nodes. */
+    private static final Set<String> WITH_SECRETS =
+            Set.of("/api/configuration", "/api/review", "/api/rebase", "/api/report", "/api/log");
+
+    private static final String ADMINISTRATORS_ONLY =
+            "Only administrators can download reports, read the node's log and edit the configuration in the console."
+                    + " Other users can run 'systole config export' to see the part that they may read.";
+
     private final Console console;
-    private final Insight insight;
     private final Live live;
-    private final EventLog events;
     private final List<String> certifiedNames;
     private final Logins logins;
     private final Entrance entrance;
     private final ConsoleSettings settings;
-    private final Screens screens;
+    private final ViewRoutes views;
+    private final Actions actions;
     private final Path reports;
-    private final Path logFile;
 
     ConsoleSite(
             Console console,
@@ -58,17 +63,15 @@ final class ConsoleSite implements WebServer.Site {
             ConsoleSettings settings,
             Path base) {
         this.reports = base.resolve("var/reports");
-        this.logFile = base.resolve("var/log/systole.log");
         this.console = console;
-        this.insight = insight;
         this.live = live;
-        this.events = events;
         this.logins = logins;
         this.settings = settings;
         this.certifiedNames = settings.certificate().isEmpty()
                 ? List.of()
                 : Certificates.hostNames(base.resolve(settings.certificate()));
-        this.screens = new Screens(insight);
+        this.views = new ViewRoutes(insight, events, base.resolve("var/log/systole.log"));
+        this.actions = new Actions(DaemonThreads.perTask("systole-console-action"), Clock.systemUTC(), live::changed);
         this.entrance = new Entrance(logins, this::isOwnName, Clock.systemUTC());
     }
 
@@ -125,39 +128,50 @@ final class ConsoleSite implements WebServer.Site {
         }
         if (path.equals("/api/live")) {
             return Response.events(out -> live.tell(
-                    () -> entrance.sees(request),
+                    () -> entrance.account(request),
                     request.query("brief").equals("yes"),
                     (event, data) -> out.send("event: " + event + "\ndata: " + data + "\n\n")));
         }
-        if (!entrance.sees(request)) {
-            return says(FORBIDDEN, "Log in to see this.");
+        Optional<Account> account = entrance.account(request);
+        return account.isPresent()
+                ? view(request, account.get(), request.query())
+                : says(FORBIDDEN, "Log in to see this.");
+    }
+
+    private Response view(Request request, Account account, Map<String, String> form) throws IOException {
+        String path = request.path();
+        if (path.equals("/api/actions")) {
+            return Response.json(OK, Json.HTML_SAFE.write(actions.summaries(account.name())));
         }
-        if (entrance.account(request)
-                .filter(account -> Screens.isOpenTo(account, path))
-                .isEmpty()) {
-            return says(FORBIDDEN, Screens.CLOSED);
+        if (path.equals("/api/action")) {
+            return Response.json(OK, Json.HTML_SAFE.write(actions.details(account.name(), form.getOrDefault("id", ""))));
+        }
+        if (!account.readsAll()) {
+            return says(FORBIDDEN, "The ACLs do not permit " + account.name() + " to read the whole cluster.");
+        }
+        if (account.role() != Role.ADMINISTRATOR && WITH_SECRETS.contains(path)) {
+            return says(FORBIDDEN, ADMINISTRATORS_ONLY);
         }
         return switch (path) {
-            case "/api/resource" -> Response.json(OK, Stories.of(insight.story(request.query("id"))));
-            case "/api/report" -> report(Screens.archive(request.query("name")));
-            case "/api/outages" -> Response.json(OK, OutagesJson.timeline(insight.outages(), request.query("hours")));
-            case "/api/log" -> Response.json(OK, Json.HTML_SAFE.write(LogTail.of(logFile)));
-            case "/api/events" -> Response.json(OK, Stories.of(events.since(since(request))));
+            case "/api/report" -> report(form.getOrDefault("name", ""));
             case "/api/events.csv" ->
                 Response.of(
                                 OK,
                                 "text/csv; charset=utf-8",
-                                Stories.table(Stories.matching(events.since(0), request.query("find")))
+                                Stories.table(Stories.matching(views.events().since(0), form.getOrDefault("find", "")))
                                         .getBytes(StandardCharsets.UTF_8))
                         .with("Content-Disposition", "attachment; filename=\"systole-events.csv\"");
             default ->
-                screens.read(path)
+                views.answer(path, form)
                         .map(json -> Response.json(OK, json))
                         .orElseGet(() -> says(NOT_FOUND, "Not found: " + path));
         };
     }
 
     private Response report(String name) throws IOException {
+        if (!name.matches("systole-report-[0-9-]{1,40}\\.tar\\.gz")) {
+            throw new IllegalArgumentException("'" + name + "' is not a valid report name.");
+        }
         try {
             return Response.of(OK, "application/gzip", Files.readAllBytes(reports.resolve(name)))
                     .with("Content-Disposition", "attachment; filename=\"" + name + "\"");
@@ -166,18 +180,12 @@ final class ConsoleSite implements WebServer.Site {
         }
     }
 
-    /** The newest event that the page knows. */
-    private static long since(Request request) {
-        String since = request.query("since");
-        return since.matches("[0-9]{1,18}") ? Long.parseLong(since) : 0;
-    }
-
     /** Scripts and styles of ours alone, nothing from elsewhere, in no other page's frame. */
     private String policy() {
         return "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self' "
                 + String.join(" ", others())
                 + "; form-action 'none'; base-uri 'none'; frame-ancestors 'none'; require-trusted-types-for 'script';"
-                + " trusted-types 'none'";
+                + " trusted-types lit-html";
     }
 
     private String session(Request request) {
@@ -197,42 +205,22 @@ final class ConsoleSite implements WebServer.Site {
             default -> {
                 Optional<Account> account = entrance.mayChange(request);
                 yield account.isPresent()
-                        ? ordered(request, account.get())
+                        ? command(request, account.get())
                         : says(FORBIDDEN, "Your session has expired. Log in again; nothing was changed.");
             }
         };
     }
 
-    private Response ordered(Request request, Account account) throws IOException {
-        BiFunction<List<String>, String, Console.Call> calls = (words, input) -> logins.withRole(
-                new Console.Call(words, account.name(), "web", request.from().getHostAddress(), input));
-        Screens.Runner runner = (words, input) -> console.run(calls.apply(words, input));
-        if (request.path().equals("/api/order")) {
-            return order(request.form(), runner);
-        }
-        if (request.path().equals(PluginUpload.PATH)) {
-            boolean allowed = account.role() == Role.ADMINISTRATOR;
-            return Response.json(OK, PluginUpload.answer(request, allowed, console, words -> calls.apply(words, "")));
-        }
-        if (!Screens.isOpenTo(account, request.path())) {
-            return says(FORBIDDEN, Screens.CLOSED);
-        }
-        return screens.ask(request.path(), request.form(Screens.LONGEST_FORM), runner)
-                .map(json -> Response.json(OK, json))
-                .orElseGet(() -> says(NOT_FOUND, "Not found: " + request.path()));
-    }
-
-    /** Does what is ordered, or says what it would lead to, by the command that a person would type. */
-    private static Response order(Map<String, String> form, Screens.Runner runner) {
-        String kind = form.getOrDefault("kind", "");
-        Order order = new Order(
-                Stream.of(Order.Kind.values())
-                        .filter(k -> k.name().equals(kind))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("Unknown object kind '" + kind + "'.")),
-                form.getOrDefault("object", ""),
-                form.getOrDefault("verb", ""),
-                form.getOrDefault("node", ""));
-        return Response.json(OK, Screens.carry(order.words(), "", form, runner));
+    private Response command(Request request, Account account) throws IOException {
+        String from = request.from().getHostAddress();
+        CommandRoutes commands = new CommandRoutes(
+                console,
+                actions,
+                account,
+                (words, input) -> logins.withRole(new Console.Call(words, account.name(), "web", from, input)));
+        Optional<String> answer = commands.answer(request);
+        return answer.isPresent()
+                ? Response.json(OK, answer.get())
+                : view(request, account, request.form(CommandRoutes.LONGEST_FORM));
     }
 }

@@ -28,8 +28,8 @@ class AgentFormTest {
         assertThat(json.replace("\"", ""))
                 .contains(
                         "description:A server,",
-                        "name:password,help:For the login,required:true,fallback:,secret:true",
-                        "required:false,fallback:true,secret:false,choices:[true,false]")
+                        "name:password,description:For the login,required:true,default:,secret:true",
+                        "required:false,default:true,secret:false,choices:[true,false]")
                 .doesNotContain("obsolete");
     }
 

@@ -138,7 +138,9 @@ class ConsoleSiteTest {
                 .contains("<title>Systole</title>")
                 .doesNotContain("unsafe");
         assertThat(page.replaceAll("(?s)<svg.*?</svg>", "")).doesNotContain("//");
-        assertThat(get("/main.js", "")).contains("text/javascript");
+        for (String script : List.of("/main.js", "/ui/form.js", "/lit/lit-html.js", "/lit/directives/repeat.js")) {
+            assertThat(get(script, "")).contains("200 OK", "text/javascript");
+        }
         assertThat(get("/../../ConsoleSite.class", "")).contains("404");
     }
 
@@ -164,6 +166,7 @@ class ConsoleSiteTest {
         try (Socket stream = connect("GET /api/live HTTP/1.1", "")) {
             until(stream, "\"next\":[\"node2\"]");
             cluster.runOn("node2");
+            live.changed();
 
             String news = until(stream, "\"places\":{\"node2\"");
 
@@ -198,27 +201,61 @@ class ConsoleSiteTest {
     }
 
     @Test
-    void anOrderShowsItsPlanFirstAndThenGoesTheWayOfTheCommands() throws IOException {
+    void anActionRunsOnceAndOnlyItsUserFindsItsResult() throws IOException {
         String cookie = logIn();
         String login = "\r\nCookie: " + cookie + "\r\nX-Systole-Token: " + token(cookie);
         String order = "kind=NODE&object=node2&verb=standby";
 
-        assertThat(post("/api/order", login, order))
-                .contains("\"command\":\"systole standby node2\"")
-                .contains("\"text\":\"It would be done.\"", "\"preview\":\"0123456789abcdef\"");
-        assertThat(post("/api/order", login, order + "&run=yes&expect=0123456789abcdef"))
-                .contains("200 OK");
+        assertThat(post("/api/command", login, order + "&preview=yes"))
+                .contains("\"command\":\"systole standby node2\"", "\"result\":" + Example.DOCUMENT);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(post("/api/command", login, order + "&id=a1&title=Standby&expect=0123456789abcdef"))
+                    .contains("200 OK");
+        }
 
+        await().untilAsserted(() -> assertThat(get("/api/action?id=a1", cookie)).contains(Example.DOCUMENT));
         assertThat(cluster.calls())
                 .containsExactly(
-                        new Call(List.of("systole", "standby", "node2", "--dry-run"), "admin", "web", "127.0.0.1"),
-                        new Call(
-                                List.of("systole", "standby", "node2", "--expect=0123456789abcdef"),
-                                "admin",
-                                "web",
-                                "127.0.0.1"));
-        assertThat(post("/api/order", login, "kind=NODE&object=node2&verb=explode"))
+                        call("admin", "standby", "node2", "--dry-run"),
+                        call("admin", "standby", "node2", "--expect=0123456789abcdef"));
+        assertThat(get("/api/actions", cookie)).contains("\"title\":\"Standby\"", "\"code\":0");
+        String other = logIn("user=vic&password=correct+horse");
+        assertThat(get("/api/actions", other)).endsWith("[]");
+        assertThat(get("/api/action?id=a1", other)).endsWith("{}");
+        assertThat(post("/api/command", login, "kind=NODE&object=node2&verb=explode"))
                 .contains("valid actions: standby");
+    }
+
+    @Test
+    void theNodeTestsAChangedDevice() throws IOException {
+        String cookie = logIn();
+        String login = "\r\nCookie: " + cookie + "\r\nX-Systole-Token: " + token(cookie);
+
+        post("/api/command", login, "0.0=stonith&0.1=update&0.2=pdu&id=a1&test=pdu");
+
+        await().untilAsserted(() -> assertThat(get("/api/action?id=a1-test", cookie))
+                .contains("\"device\":\"pdu\"", "\"code\":0"));
+        assertThat(cluster.calls()).endsWith(call("admin", "fencing", "drill", "pdu"));
+    }
+
+    private static Call call(String user, String... arguments) {
+        List<String> words = Stream.of(List.of("systole"), List.of(arguments), List.of("--output-as=json"))
+                .flatMap(List::stream)
+                .toList();
+        return new Call(words, user, "web", "127.0.0.1");
+    }
+
+    @Test
+    void aNewRoleEndsTheStreamSoThatThePageAsksAgain() throws IOException {
+        String cookie = logIn("user=vic&password=correct+horse");
+        try (Socket stream = connect("GET /api/live HTTP/1.1\r\nCookie: " + cookie, "")) {
+            until(stream, "event: change");
+
+            accounts.with("vic", Role.OPERATOR, "correct horse");
+
+            until(stream, "\r\n0\r\n\r\n");
+        }
+        assertThat(get("/api/session", cookie)).contains("\"role\":\"operator\"");
     }
 
     @Test
@@ -228,19 +265,21 @@ class ConsoleSiteTest {
         assertThat(get("/api/session", cookie)).contains("\"user\":\"vic\",\"role\":\"viewer\"");
         assertThat(get("/api/events", cookie)).contains("200 OK");
         String login = "\r\nCookie: " + cookie + "\r\nX-Systole-Token: " + token(cookie);
-        post("/api/order", login, "kind=NODE&object=node2&verb=standby&run=yes");
+        post("/api/command", login, "kind=NODE&object=node2&verb=standby");
         assertThat(cluster.calls())
                 .as("the core says what a viewer may do")
-                .containsExactly(new Call(List.of("systole", "standby", "node2"), "vic", "web", "127.0.0.1"));
+                .containsExactly(call("vic", "standby", "node2"));
         assertThat(get("/api/events", logIn("user=ben&password=correct+horse")))
                 .as("who may see only a part")
                 .contains("403");
         assertThat(get("/api/configuration", cookie)).contains("403", "Only administrators");
-        assertThat(post("/api/review", login, "version=0.13&text=x")).contains("403", "Only administrators");
+        for (String path : List.of("/api/review", "/api/rebase", "/api/log")) {
+            assertThat(post(path, login, "version=0.13&text=x")).contains("403", "Only administrators");
+        }
 
         accounts.remove("vic");
         assertThat(get("/api/events", cookie)).contains("403");
-        assertThat(post("/api/order", login, "kind=NODE&object=node2&verb=fence&run=yes"))
+        assertThat(post("/api/command", login, "kind=NODE&object=node2&verb=fence"))
                 .contains("403");
     }
 
@@ -280,34 +319,18 @@ class ConsoleSiteTest {
     }
 
     @Test
-    void aTextIsReviewedAndThenAppliedToTheVersionItWasMadeOf() throws IOException {
+    void aTextIsReviewedAgainstTheVersionItWasMadeOf() throws IOException {
         String cookie = logIn();
         String login = "\r\nCookie: " + cookie + "\r\nX-Systole-Token: " + token(cookie);
         String form = "version=0.13&text=%3Cgr%C3%B6%C3%9Fer%2F%3E";
 
         assertThat(post("/api/review", login, form))
                 .contains("there is no \\u003cgrößer/>", "\"line\":3", "~ since 0.13");
+        assertThat(post("/api/rebase", login, form)).contains("\"version\":\"0.13\"", "rebased");
         assertThat(cluster.calls()).isEmpty();
-        assertThat(post("/api/apply", login, form + "&reason=it%27s+new"))
-                .contains("systole apply --file - --prune --since 0.13 --reason 'it'\\\\''s new'");
-        post("/api/apply", login, form + "&run=yes&yes=yes");
-        post("/api/rollback", login, "version=0.12&run=yes");
-
-        List<String> apply = List.of("systole", "apply", "--file", "-", "--prune", "--since", "0.13");
-        assertThat(cluster.calls())
-                .containsExactly(
-                        new Call(
-                                and(apply, "--reason", "it's new", "--dry-run"),
-                                "admin",
-                                "web",
-                                "127.0.0.1",
-                                "<größer/>"),
-                        new Call(and(apply, "--yes"), "admin", "web", "127.0.0.1", "<größer/>"),
-                        new Call(List.of("systole", "config", "rollback", "0.12"), "admin", "web", "127.0.0.1"));
-        assertThat(post("/api/apply", login, "version=--yes&text=x"))
+        assertThat(post("/api/review", login, "version=--yes&text=x"))
                 .contains("400", "is not a valid configuration version");
-        assertThat(post("/api/apply", login, "version=0.13&text=")).contains("The configuration must not be empty.");
-        assertThat(post("/api/apply", "\r\nCookie: " + cookie, form)).contains("403");
+        assertThat(post("/api/review", "\r\nCookie: " + cookie, form)).contains("403");
     }
 
     @Test
@@ -317,51 +340,22 @@ class ConsoleSiteTest {
 
         assertThat(post("/api/review", login, "version=0.13&text=" + "x".repeat(3_000_000)))
                 .contains("200 OK");
-        assertThat(post("/api/review", login, "version=0.13&text=" + "x".repeat(Screens.LONGEST_FORM)))
+        assertThat(post("/api/review", login, "version=0.13&text=" + "x".repeat(CommandRoutes.LONGEST_FORM)))
                 .contains("400 Bad Request", "exceeds");
-    }
-
-    @Test
-    void whatIfIsAskedOfTheSchedulerAndChangesNothing() throws IOException {
-        String cookie = logIn();
-        String login = "\r\nCookie: " + cookie + "\r\nX-Systole-Token: " + token(cookie);
-
-        post("/api/what-if", login, "lost=node1%0Anode2&standby=node3&fail=web_monitor_10000%40node4%3D1");
-
-        assertThat(cluster.calls())
-                .containsExactly(new Call(
-                        and(
-                                List.of("systole", "simulate"),
-                                "--node-fail",
-                                "node1",
-                                "--node-fail",
-                                "node2",
-                                "--node-standby",
-                                "node3",
-                                "--op-inject",
-                                "web_monitor_10000@node4=1",
-                                "--json"),
-                        "admin",
-                        "web",
-                        "127.0.0.1"));
-    }
-
-    private static List<String> and(List<String> words, String... more) {
-        return Stream.concat(words.stream(), Stream.of(more)).toList();
     }
 
     @Test
     void pagesOfOtherSitesChangeNothing() throws IOException {
         String cookie = logIn();
-        String order = "kind=NODE&object=node2&verb=fence&run=yes";
+        String order = "kind=NODE&object=node2&verb=fence";
         String token = "\r\nX-Systole-Token: " + token(cookie);
 
-        assertThat(ask("POST /api/order HTTP/1.1\r\nOrigin: http://evil.example\r\nCookie: " + cookie + token, order))
+        assertThat(ask("POST /api/command HTTP/1.1\r\nOrigin: http://evil.example\r\nCookie: " + cookie + token, order))
                 .contains("403");
-        assertThat(ask("POST /api/order HTTP/1.1\r\nCookie: " + cookie + token, order))
+        assertThat(ask("POST /api/command HTTP/1.1\r\nCookie: " + cookie + token, order))
                 .contains("403");
-        assertThat(post("/api/order", "\r\nCookie: " + cookie, order)).contains("403");
-        assertThat(post("/api/order", token, order)).contains("403");
+        assertThat(post("/api/command", "\r\nCookie: " + cookie, order)).contains("403");
+        assertThat(post("/api/command", token, order)).contains("403");
         assertThat(cluster.calls()).isEmpty();
     }
 

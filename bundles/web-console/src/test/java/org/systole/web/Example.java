@@ -24,6 +24,7 @@ import org.systole.core.state.DeviceReport;
 /** A cluster of two nodes with one service, whatever its name; remembers the commands it is given. */
 public final class Example implements Console, Insight {
     public static final String SECRET_WORDS = "the agent says hunter2";
+    public static final String DOCUMENT = "{\"status\":{\"code\":0}}";
 
     private final List<Call> calls = Collections.synchronizedList(new ArrayList<>());
     private final String service;
@@ -115,7 +116,7 @@ public final class Example implements Console, Insight {
     @Override
     public Reply run(Call call) {
         calls.add(call);
-        return new Reply(0, "It would be done.\nPreview token: 0123456789abcdef\n", "");
+        return new Reply(0, DOCUMENT + "\n", "");
     }
 
     @Override
@@ -157,6 +158,11 @@ public final class Example implements Console, Insight {
         return new Review(
                 List.of(new Finding(3, 7, true, "unknown-word", "there is no " + xml, "write it right")),
                 List.of("~ since " + since));
+    }
+
+    @Override
+    public String rebase(String since, String xml) {
+        return xml + " rebased";
     }
 
     @Override

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.systole.itests.browser.Browser;
 import org.systole.itests.browser.ConsoleUser;
 import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.Programs;
@@ -26,7 +25,7 @@ import org.systole.testbed.story.PowerUnit;
 
 /** Builds the quick start's service in a browser, through the ports that {@code ./run} forwards. */
 @Tag("cluster")
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Timeout(value = 20, unit = TimeUnit.MINUTES)
 class ConsoleFormsIT {
     private TestCluster cluster;
     private QuickstartSteps steps;
@@ -41,26 +40,14 @@ class ConsoleFormsIT {
             steps.createCluster();
             access = DemoAccess.open(cluster.bed());
             awaitInterfaces();
-            try (Browser browser = Browser.start(work, ConsoleFormsIT::withoutOtherHosts, Map.of())) {
-                user = new ConsoleUser(browser);
-                browser.open(access.console());
-                await().atMost(QuickstartSteps.LIMIT)
-                        .ignoreExceptions()
-                        .until(() -> user.text().contains("Nodes online"));
+            try (ConsoleUser opened = ConsoleUser.onLoopback(work)) {
+                user = opened.open(access.console());
                 user.logIn(DemoAccess.USER, access.password()).sees("demo (administrator)");
                 anEmptyClusterBeginsWithFencing();
-                build(390);
-                user.click("Overview").click("web").click("Stop").execute();
-                steps.run("node1", "crm_resource --wait");
-                user.click("web")
-                        .click("Delete")
-                        .execute()
-                        .click("power")
-                        .click("Delete")
-                        .execute();
-                build(1280);
+                build();
                 invalidInputChangesNothing();
-                theOtherGuidesGiveValidPlans();
+                theOtherGuidesLeadToRunningServices();
+                alertsReachTheirReceivers(work);
                 editsRestartsAndBans();
                 editsTheSettings();
                 editsConstraints();
@@ -75,11 +62,6 @@ class ConsoleFormsIT {
                 awaitInterfaces();
             }
         }
-    }
-
-    private static List<String> withoutOtherHosts(List<String> command) {
-        return Stream.concat(command.stream(), Stream.of("--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"))
-                .toList();
     }
 
     @SuppressWarnings("BanJNDI") // the server is this test's own
@@ -106,52 +88,42 @@ class ConsoleFormsIT {
     }
 
     private void anEmptyClusterBeginsWithFencing() throws IOException, InterruptedException {
-        user.browser().look(1280, 900, false);
-        user.sees("Not set up yet").sees("no nodes without fencing").inspect("empty", 1280);
+        user.sees("Not set up yet").sees("no nodes without fencing").inspect("empty");
         user.click("Add a fence device")
                 .sees("Begin with a fence device")
                 .sees("Emits audible beeps")
-                .inspect("first-step", 1280);
-        user.click("Overview");
+                .inspect("create");
     }
 
-    private void build(int width) throws IOException, InterruptedException {
-        user.browser().look(width, 900, width < 600);
-        user.click("Create").sees("Agent catalogue").inspect("create", width);
+    private void build() throws IOException, InterruptedException {
         user.click("Fence device")
-                .search("apc_snmp")
+                .fill("Find an agent", "apc_snmp")
                 .sees("APC")
                 .click("stonith:fence_apc_snmp")
                 .fill("Name", "power")
                 .fill("Nodes", "node1:1;node2:2")
                 .fill("ip", cluster.bed().addresses().strip())
                 .fill("community", PowerUnit.COMMUNITY)
-                .inspect("fence-form", width);
+                .inspect("fence-form");
         assertThat(user.click("Preview").sees("systole stonith create power").text())
                 .doesNotContain(PowerUnit.COMMUNITY);
-        user.click("Execute").sees("The test passed.").click("×").sees("Healthy");
-        webForm("web", cluster.example().address(0)).inspect("web-form", width);
-        user.click("Preview").sees("start web-server").inspect("web-preview", width);
+        user.click("Execute").sees("power has passed its test.").click("Close").sees("Healthy");
+        webForm("web", cluster.example().address(0)).inspect("web-form");
+        user.click("Preview").sees("start web-server").inspect("web-preview");
         assertThat(user.text()).contains("systole batch").doesNotContainIgnoringCase("warning");
-        user.execute();
+        user.execute().sees("Nodes online");
         steps.awaitWebServer("node1");
-        user.click("Fencing").sees("power").inspect("fencing", width);
-        assertThat(user.click("Logs")
-                        .sees("Create web")
+        assertThat(user.goTo("Logs")
+                        .sees("reason=Create web")
                         .sees("The console is at")
                         .text())
                 .doesNotContain(PowerUnit.COMMUNITY);
-        assertThat(user.browser().ask("return document.querySelector('.audit td[data-label=User]').innerText"))
-                .isEqualTo(DemoAccess.USER);
-        user.inspect("logs", width);
+        assertThat(user.texts(".audit td[data-label=User]").getFirst()).isEqualTo(DemoAccess.USER);
+        user.inspect("logs");
     }
 
     private ConsoleUser guide(String title, String name) {
-        return user.click("Overview")
-                .sees("Nodes online")
-                .click("Create")
-                .click(title)
-                .fill("Service name", name);
+        return user.goTo("Overview").goTo("Create").click(title).fill("Service name", name);
     }
 
     private ConsoleUser webForm(String name, String address) {
@@ -163,38 +135,71 @@ class ConsoleFormsIT {
 
     private void invalidInputChangesNothing() {
         String before = steps.run("node1", "cibadmin -Q -o configuration");
-        webForm("web", cluster.example().address(1))
-                .click("Preview")
-                .sees("already in use")
-                .cannotClick("Execute")
-                .click("Cancel");
+        webForm("power", cluster.example().address(1)).click("Preview").seesErrorBeside("Service name", "power");
         webForm("other", "<b>it's</b>")
                 .click("Preview")
-                .sees("<b>it's</b> of other-address is not a numeric IP address")
-                .cannotClick("Execute")
-                .click("Cancel");
+                .seesErrorBeside("IP address", "<b>it's</b> of other-address is not a numeric IP address")
+                .click("Clear");
         assertThat(steps.run("node1", "cibadmin -Q -o configuration")).isEqualTo(before);
     }
 
-    private void theOtherGuidesGiveValidPlans() {
+    private void awaitOnANode(String script) {
+        await().atMost(QuickstartSteps.LIMIT)
+                .until(() -> cluster.members().stream()
+                        .anyMatch(node -> cluster.run(node, script).exit() == 0));
+    }
+
+    /** The test bed's kernel has no NFS server, so Debian's two agents only declare their parameters. */
+    private void replaceTheNfsAgents() {
+        cluster.onEachNode(node -> cluster.require(node, """
+                for agent in nfsserver exportfs; do
+                    real=/usr/lib/ocf/resource.d/heartbeat/$agent
+                    OCF_ROOT=/usr/lib/ocf $real meta-data > /var/tmp/$agent.xml
+                    cat > /var/tmp/$agent <<END
+                #!/bin/sh
+                case \\$1 in
+                    meta-data) cat /var/tmp/$agent.xml;;
+                    start) mountpoint -q /san/3 && env | grep OCF_RESKEY > /run/$agent.started;;
+                    stop) rm -f /run/$agent.started;;
+                    monitor) test -e /run/$agent.started || exit 7;;
+                esac
+                END
+                    chmod 755 /var/tmp/$agent
+                    mount --bind /var/tmp/$agent $real
+                done"""));
+    }
+
+    private void theOtherGuidesLeadToRunningServices() {
+        replaceTheNfsAgents();
         guide("NFS export", "nfs")
-                .fill("IP address", cluster.example().address(2))
-                .fill("Shared disk", "LABEL=label2")
-                .fill("Mount point", "/san/2")
+                .fill("IP address", cluster.example().address(3))
+                .fill("Shared disk", "LABEL=label3")
+                .fill("Mount point", "/san/3")
                 .fill("Exported directory", "export")
                 .fill("Clients", "*")
                 .click("Preview")
-                .sees("start nfs-export")
-                .click("Cancel");
-        guide("IP address", "pair")
-                .fill("IP address", cluster.example().address(2))
-                .click("Preview")
                 .execute();
+        awaitOnANode("grep -q directory=/san/3/export /run/exportfs.started && ip -o address | grep -qF "
+                + cluster.example().address(3) + "/");
+        user.sees("Nodes online").click("nfs").click("Delete").execute("Execute and stop services");
+        await().atMost(QuickstartSteps.LIMIT)
+                .untilAsserted(() -> cluster.onEachNode(node -> cluster.require(node, "! mountpoint /san/3")));
+
+        for (int address : List.of(2, 3)) {
+            guide("IP address", "pair")
+                    .fill("IP address", cluster.example().address(address))
+                    .click("Preview")
+                    .execute()
+                    .sees("Nodes online");
+        }
         guide("File system", "pair")
                 .fill("Shared disk", "LABEL=label2")
                 .fill("Mount point", "/san/2")
                 .click("Preview")
-                .execute();
+                .execute()
+                .sees("Nodes online");
+        awaitOnANode("mountpoint /san/2 && ip -o address | grep -F "
+                + cluster.example().address(3) + "/");
         guide("PVFS2 server", "files")
                 .fill("IP address", cluster.example().address(1))
                 .fill("Shared disk", "LABEL=label1")
@@ -205,31 +210,64 @@ class ConsoleFormsIT {
                 .execute();
         await().atMost(QuickstartSteps.LIMIT)
                 .until(() -> cluster.example().serving(1).isPresent());
-        assertThat(steps.run("node1", "! systole status")).contains("storage-creation:files-server");
-        steps.run("node1", "systole resource update files-server create_storage=no");
+        user.click("Change the parameter").sees("create_storage").execute();
         steps.run("node1", "systole acknowledge pvfs2-server-missing"); // the file has four servers
         steps.awaitHealthy();
     }
 
+    private void alertsReachTheirReceivers(Path work) throws IOException, InterruptedException {
+        String client = cluster.bed().addresses().client();
+        Files.writeString(work.resolve("nginx.conf"), """
+                daemon off; master_process off; pid nginx.pid; events {}
+                http {
+                  log_format hook '$uri $http_authorization';
+                  server { listen 8080; access_log hooks hook; return 204; }
+                }
+                """);
+        try (Servers servers = new Servers(cluster.bed()::onClient, work)) {
+            servers.start("nginx", 8080, "/usr/sbin/nginx -p $PWD -e stderr -c nginx.conf");
+            servers.start("mails", 2525, "/usr/bin/python3 -u -m aiosmtpd -n -l 0.0.0.0:2525");
+            user.goTo("Settings").click("Add alert").fill("Name", "mail").fill("Notifier", "email");
+            user.fill("Recipient", "ops@example.org").fill("smtp_host", client).fill("smtp_port", "2525");
+            user.click("Preview").execute().sees("email to ops@example.org");
+            user.click("Add alert").fill("Name", "hook").fill("Notifier", "webhook");
+            user.fill("Recipient", "http://" + client + ":8080/first").fill("token", "XYZZY-1");
+            assertThat(user.click("Preview").sees("token=***").text()).doesNotContain("XYZZY");
+            user.execute().click("Send test alert").execute();
+            assertThat(servers.printed("hooks")).contains("/first Bearer XYZZY-1");
+            assertThat(servers.printed("mails")).contains("ops@example.org", "This is a test message");
+
+            user.click("Edit hook").fill("Recipient", "http://" + client + ":8080/second");
+            user.click("Replace token").fill("token", "XYZZY-2").click("Preview").execute();
+            user.click("Send test alert").execute().inspect("alerts");
+
+            assertThat(servers.printed("hooks")).contains("/second Bearer XYZZY-2").doesNotContain("/first Bearer XYZZY-2");
+            assertThat(user.text() + steps.run("node1", "cibadmin -Q; systole history audit")).doesNotContain("XYZZY");
+            user.click("Remove hook").execute().click("Remove mail").execute().goTo("Overview");
+        }
+    }
+
     private void editsRestartsAndBans() throws IOException, InterruptedException {
         assertThat(user.click("power").sees("in the secret store").text()).doesNotContain(PowerUnit.COMMUNITY);
-        user.inspect("details", 1280);
+        user.inspect("details");
         user.click("Edit parameters")
                 .fill("pcmk_host_map", "node2:2;node1:1")
                 .click("Preview")
-                .execute();
+                .click("Execute")
+                .sees("power has passed its test.")
+                .click("Close");
         assertThat(steps.run("node1", "cibadmin -Q"))
                 .contains("node2:2;node1:1")
                 .doesNotContain(PowerUnit.COMMUNITY);
         assertThat(steps.run("node1", "cibsecret get power community")).contains(PowerUnit.COMMUNITY);
         String process = steps.run("node1", "cat /run/nginx.pid");
-        user.click("web").click("Restart").execute();
+        user.closeDialog().click("web").click("Restart").sees("stop web-server").sees("start web-server on node1").execute();
         assertThat(steps.run("node1", "cat /run/nginx.pid")).isNotEqualTo(process);
-        user.click("web").click("Ban").execute();
+        user.click("Ban").execute();
         steps.awaitWebServer("node2");
-        user.click("web").click("Clear move or ban").execute();
+        user.click("Clear move or ban").execute();
         steps.awaitWebServer("node1");
-        user.click("node1").sees("web-address").click("×");
+        user.closeDialog().click("node1").sees("web-address").closeDialog();
     }
 
     private void editsTheSettings() throws IOException, InterruptedException {
@@ -255,27 +293,21 @@ class ConsoleFormsIT {
         user.click("Add order")
                 .fill("First", "helper-clone")
                 .fill("Then", "pair")
-                .inspect("order-form", 1280);
+                .inspect("order-form");
         user.click("Preview").execute();
-        user.click("Add alert agent")
+        user.click("Add alert")
                 .fill("Name", "log")
+                .fill("Notifier", "a Pacemaker alert agent")
                 .fill("Path", "/bin/true")
                 .click("Preview")
                 .execute();
-        user.click("Add e-mail alert")
-                .fill("Name", "mail")
-                .fill("E-mail address", "ops@example.org")
-                .fill("Mail server", "127.0.0.1")
-                .click("Preview")
-                .sees("added alert mail")
-                .click("Cancel");
         user.click("Set option")
                 .fill("Option", "batch-limit")
                 .fill("Value", "7")
                 .click("Preview")
                 .execute()
                 .sees("batch-limit")
-                .inspect("settings", 1280);
+                .inspect("settings");
         assertThat(steps.run("node1", "systole config export"))
                 .contains(
                         "clone: helper-clone",
@@ -284,18 +316,15 @@ class ConsoleFormsIT {
                         "first: helper-clone",
                         "path: /bin/true",
                         "batch-limit: '7'");
-        user.browser().look(390, 900, true);
-        user.inspect("settings", 390);
-        user.browser().look(1280, 900, false);
-        user.click("Remove").sees("constraint delete location-web-node1").execute();
+        user.click("Remove location-web-node1").sees("constraint delete location-web-node1").execute();
         assertThat(steps.run("node1", "systole constraint list")).doesNotContain("location-web-node1");
     }
 
     private void editsConstraints() throws IOException, InterruptedException {
         user.sees("pair should not run with web (score -5).").sees("pair starts after helper-clone starts.");
-        user.click("Edit location-pair-node2").fill("Relation", "avoids").fill("Score", "50");
-        user.inspect("edit-location", 1280);
-        user.click("Preview").execute().sees("pair avoids node2 (score -50).");
+        user.click("Edit location-pair-node2").fill("Score", "50");
+        user.inspect("edit-location");
+        user.click("Preview").execute().sees("pair prefers node2 (score 50).");
         user.click("Edit order-helper-clone-pair")
                 .fill("Kind", "Optional")
                 .click("Preview")
@@ -314,8 +343,8 @@ class ConsoleFormsIT {
                 .execute()
                 .sees("pair prefers nodes where site is a b or (rack is set and it is after 2020-01-01) (score 4).");
         assertThat(epoch()).isEqualTo(String.valueOf(before + 1));
-        user.inspect("constraints", 1280);
-        user.click("Overview").click("pair").sees("pair avoids node2").click("×");
+        user.inspect("constraints");
+        user.click("Overview").click("pair").sees("pair prefers node2").closeDialog();
     }
 
     private void offersToConfirmAnOutage() {
@@ -324,11 +353,7 @@ class ConsoleFormsIT {
         steps.run("node1", "systole resource enable helper-clone --wait");
         user.click("Configuration")
                 .click("Roll back to version 0." + stopped)
-                .click("Execute")
-                .sees("Not executed yet")
-                .click("Execute and stop services")
-                .sees("Done.")
-                .click("Close");
+                .execute("Execute and stop services");
         assertThat(steps.run("node1", "systole resource show helper-clone")).contains("target-role=Stopped");
     }
 
@@ -358,15 +383,13 @@ class ConsoleFormsIT {
                 .click("Preview")
                 .execute()
                 .sees("vera")
-                .inspect("users", 1280);
+                .inspect("users");
         user.click("Log out").logIn("vera", "correct horse").sees("requires the role administrator");
-        user.click("Logs")
-                .sees("Only administrators")
-                .click("Overview")
+        user.goTo("Overview")
                 .cannotClick("Fence")
                 .cannotClick("Create report");
         assertThat(user.browser().ask("""
-                const { post } = await import('./orders.js');
-                return (await post('api/batch', { text: 'resource disable web', run: 'yes' })).exit""")).isEqualTo("4");
+                const { commandFields, post } = await import('./model/requests.js');
+                return (await post('api/command', commandFields(['resource', 'disable', 'web']))).result.status.code""")).isEqualTo("4");
     }
 }

@@ -146,8 +146,8 @@ class DrillIT {
         assertThat(jolokia("ola", "exec/" + BEAN + "failoverDrill")).contains("The drill has passed.");
         drills.assertClean();
 
-        assertThat(order("failoverDrill&run=yes")).contains("add --yes");
-        assertThat(order("fenceDrill&run=yes&yes=yes")).contains("The drill has passed.");
+        assertThat(order("failoverDrill")).contains("add --yes");
+        assertThat(order("fenceDrill&yes=yes")).contains("The drill has passed.");
         assertThat(cluster.fencings()).containsExactly("node2");
         drills.assertClean();
         assertThat(cluster.require("node3", "cat /var/lib/systole/var/log/audit.log"))
@@ -169,7 +169,7 @@ class DrillIT {
                 ask() { curl -sS --noproxy '*' -H "Origin: $C" -b /run/cookies -c /run/cookies "$@"; }
                 ask -d 'user=ola&password=correct-horse' $C/api/login
                 token=$(ask $C/api/session | grep -oP '"token":"\\K[^"]+')
-                ask -H "X-Systole-Token: $token" -d 'kind=RESOURCE&object=service&verb=%s' $C/api/order
+                ask -H "X-Systole-Token: $token" -d 'kind=RESOURCE&object=service&verb=%s' $C/api/command
                 """.formatted(verb));
     }
 }

@@ -175,16 +175,16 @@ class PlantedSecretsIT {
             new Output("for v in $(seq $(version | cut -c3-)); do jmx vic systole config diff 0.$v; done", "config"),
             new Output("jolokia vic \"$J/read/org.systole:*\"", "talks"),
             new Output("curl -sN -m 2 -b vic.jar $C/api/live; curl -s $C/api/resource?id=talks", "talks"),
-            new Output(
-                    "curl -s -b vic.jar $C/api/{events,events.csv,changes,fencing,nodes,resource?id=talks}", "token="),
-            new Output("post vic definition -d type=resource -d id=batch; post vic objects -d type=alert", "noatime"),
-            new Output("post vic audit -d ''; post vic difference -d version=$(version)", "config diff"),
+            new Output("curl -s -b vic.jar $C/api/{events,events.csv,changes,fencing,resource?id=talks}", "talks"),
+            new Output("curl -s -b vic.jar $C/api/node?name=node{1,2}", "token="),
+            new Output("for type in resource alert; do post vic command -d 0.0=$type -d 0.1=show; done", "noatime"),
+            new Output("post vic command -d 0.0=config -d 0.1=diff -d 0.2=$(version)", "config diff"),
             new Output("curl -s -b vic.jar $C/api/{configuration,log}", "Only administrators"),
             new Output("curl -s 127.0.0.1:9664/metrics 127.0.0.1:9664/health/cluster", "talks"),
             // Administrators pass these on to others.
             new Output("systole notify test; systole notify test --output-as=json", "127.0.0.1:9/***"),
             new Output("systole resource update batch options=password=PLUGH_new --dry-run --output-as=xml", "batch"),
-            new Output("post admin masked -d 0=recipient -d 1=http://a/PLUGH_1 -d 2=o=pass=PLUGH_2", "o=pass=***"),
+            new Output("post admin command -d '0.0=x&0.1=recipient&0.2=http://a/PLUGH_1&0.3=o=pass=PLUGH_2'", "o=pass=***"),
             new Output("systole report --output report.tar.gz; unpacked report.tar.gz", "password=***,noatime"),
             new Output("crm_report -f 2000-1-1 history; unpacked history.tar.bz2", "password=***,noatime"));
 

@@ -1,22 +1,16 @@
 package org.systole.itests.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.systole.itests.browser.Browser;
 import org.systole.itests.browser.ConsoleUser;
 import org.systole.itests.fixture.ClusterSpec;
 import org.systole.itests.fixture.TestCluster;
@@ -40,22 +34,18 @@ class PluginConsoleIT {
             DemoAccess access = DemoAccess.open(cluster.bed());
             cluster.require("node1", "echo 'correct horse battery' | systole user add vera viewer");
             cluster.require("node2", "echo 'room = attic' > /var/lib/systole/deploy/demo.RolloutAgent.cfg");
-            try (Browser browser = Browser.start(work, PluginConsoleIT::withoutOtherHosts, Map.of())) {
-                user = new ConsoleUser(browser);
-                browser.look(1280, 900, false);
-                open(access.console());
+            try (ConsoleUser opened = ConsoleUser.onLoopback(work)) {
+                user = opened.open(access.console());
                 user.logIn(DemoAccess.USER, access.password()).click("Plug-ins").sees("(shipped) on all nodes");
 
                 choose(Files.writeString(work.resolve("notes.jar"), "no archive"));
-                user.sees("is not a jar file").cannotClick("Execute").click("Cancel");
+                user.sees("notes.jar is not a jar file").cannotClick("Execute").click("Cancel");
                 choose(RolloutBundles.build(work, "1.0.0", 0));
                 user.sees("would activate demo.rollout 1.0.0").execute().sees("cluster-wide: 1.0.0");
                 choose(RolloutBundles.build(work, "2.0.0", PADDING));
                 user.execute().sees("cluster-wide: 2.0.0");
 
-                inspectNode2().sees("attic").sees("agent ocf:demo:Rollout").inspect("plugins", 1280);
-                browser.look(390, 900, true);
-                user.inspect("plugins", 390);
+                inspectNode2().sees("attic").sees("agent ocf:demo:Rollout").inspect("plugins");
                 user.click("Roll back").execute().sees("cluster-wide: 1.0.0");
 
                 aViewerChangesNothing();
@@ -63,28 +53,8 @@ class PluginConsoleIT {
             assertThat(cluster.require("node1", "systole history audit"))
                     .containsPattern("demo .*plugin install demo.rollout-2.0.0.jar.*done")
                     .containsPattern("demo .*plugin rollback demo.rollout.*done")
-                    .containsPattern("vera .*plugin install -.*permission denied");
+                    .containsPattern("vera .*plugin install a.jar.*permission denied");
         }
-    }
-
-    private static List<String> withoutOtherHosts(List<String> command) {
-        return Stream.concat(command.stream(), Stream.of("--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"))
-                .toList();
-    }
-
-    /** The console's port opens some seconds after the node has joined. */
-    private void open(String url) {
-        await().atMost(TestCluster.LIMIT)
-                .pollInterval(Duration.ofSeconds(2))
-                .ignoreExceptions()
-                .until(() -> {
-                    boolean loaded = user.browser().ask("return document.title").contains("Systole");
-                    if (!loaded) {
-                        user.browser().open(url);
-                    }
-                    return loaded;
-                });
-        user.sees("Nodes online");
     }
 
     private void choose(Path jar) throws IOException, InterruptedException {
@@ -103,7 +73,6 @@ class PluginConsoleIT {
         return user.click("Inspect")
                 .sees("inspect demo.rollout --node node1")
                 .fill("Node", "node2")
-                .click("Refresh")
                 .sees("inspect demo.rollout --node node2");
     }
 
@@ -112,7 +81,8 @@ class PluginConsoleIT {
         user.cannotClick("Install a plug-in").cannotClick("Roll back");
         assertThat(inspectNode2().sees("***").text()).doesNotContain("attic");
         assertThat(user.browser().ask("""
-                const { post } = await import('./orders.js');
-                return (await post('api/plugin-install', { run: 'yes' }, 'UEs=')).text""")).contains("permission denied: vera may not change plug-ins");
+                const { commandFields, errorsOf, post } = await import('./model/requests.js');
+                const install = commandFields(['plugin', 'install', 'a.jar']);
+                return errorsOf((await post('api/upload', install, { upload: 'UEs=' })).result)""")).contains("permission denied: vera may not change plug-ins");
     }
 }

@@ -128,8 +128,8 @@ class PamLoginIT {
         String token = session.replaceFirst("(?s).*\"token\":\"([^\"]+)\".*", "$1");
         assertThat(console(
                         "ANA",
-                        "/api/order",
-                        "-H 'X-Systole-Token: " + token + "' -d 'kind=NODE&object=node2&verb=standby&run=yes'"))
+                        "/api/command",
+                        "-H 'X-Systole-Token: " + token + "' -d 'kind=NODE&object=node2&verb=standby'"))
                 .endsWith(" 200");
 
         assertThat(jmx("login", "ana", PASSWORD)).isEqualTo("ok");

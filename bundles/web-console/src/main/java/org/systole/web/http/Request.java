@@ -66,8 +66,13 @@ public final class Request {
 
     /** A value behind the question mark; empty if there is none. */
     public String query(String name) {
+        return query().getOrDefault(name, "");
+    }
+
+    /** All values behind the question mark. */
+    public Map<String, String> query() {
         String query = exchange.getRequestURI().getRawQuery();
-        return values(query == null ? "" : query).getOrDefault(name, "");
+        return values(query == null ? "" : query);
     }
 
     /**

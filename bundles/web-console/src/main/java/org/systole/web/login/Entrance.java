@@ -72,11 +72,6 @@ public final class Entrance {
         return login(request).flatMap(l -> logins.account(l.user()));
     }
 
-    /** Whether somebody asks who may see everything but secrets. */
-    public boolean sees(Request request) {
-        return account(request).filter(Account::readsAll).isPresent();
-    }
-
     /** What the page has to send with a change; empty for who is not logged in. */
     public String token(Request request) {
         return login(request)

@@ -6,7 +6,6 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,7 +15,6 @@ import org.systole.core.console.ClusterView.ResourceView;
 import org.systole.core.console.Insight.Cause;
 import org.systole.core.console.Insight.Overview;
 import org.systole.core.console.Insight.Presence;
-import org.systole.core.console.Order;
 import org.systole.core.model.NodeRanges;
 import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
@@ -112,6 +110,8 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
                 view.coordinator(),
                 "quorate",
                 view.quorate(),
+                "majority",
+                view.votes().hasMajority(),
                 "maintenance",
                 view.maintenance(),
                 "online",
@@ -160,36 +160,17 @@ record Board(Map<String, String> open, Map<String, String> closed, boolean forGu
                             "advice",
                             shown ? problem.remedy() : "Log in to see the reason.",
                             "remedies",
-                            remedy(problem, view).stream().map(Board::order).toList());
+                            shown ? remedies(problem, view) : List.of());
                 })
                 .toList());
     }
 
-    private static Optional<Order> remedy(Problem problem, ClusterView view) {
-        Optional<String> subject = Optional.of(problem.subject()).filter(name -> !name.isEmpty());
-        return switch (problem.code()) {
-            case MAINTENANCE ->
-                Optional.of(subject.map(node -> Order.node(node, "resume")).orElse(Order.cluster("resume")));
-            case NODE_UNCLEAN ->
-                subject.filter(node -> view.votes().hasMajority()).map(node -> Order.node(node, "confirmDown"));
-            case NODE_STANDBY ->
-                subject.filter(node -> view.nodes().stream()
-                                .anyMatch(shown -> shown.name().equals(node)
-                                        && shown.state().equals("standby")))
-                        .map(node -> Order.node(node, "online"));
-            case RESOURCE_FAILED, INSTANCE_FAILED -> subject.map(id -> Order.resource(id, "cleanup", ""));
-            case LEFTOVER_CONSTRAINT -> subject.map(id -> Order.resource(id, "clear", ""));
-            default -> Optional.empty();
-        };
-    }
-
-    static Map<String, Object> order(Order order) {
-        return Json.object(
-                "kind", order.kind().name(),
-                "object", order.object(),
-                "verb", order.verb(),
-                "node", order.node(),
-                "command", order.line());
+    /** The remedy of a service that is down only asks why; if it has failed, a cleanup is what follows. */
+    private static List<Map<String, Object>> remedies(Problem problem, ClusterView view) {
+        boolean failed = problem.code() == ProblemCode.RESOURCE_STOPPED
+                && view.resources().stream()
+                        .anyMatch(resource -> resource.id().equals(problem.subject()) && resource.failCount() > 0);
+        return RemedyButtons.in(problem.remedy() + (failed ? "; systole resource cleanup " + problem.subject() : ""));
     }
 
     private static Map<String, Object> resource(Overview overview, ResourceView r, Outlook.Known known) {

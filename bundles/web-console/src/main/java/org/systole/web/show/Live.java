@@ -3,9 +3,12 @@ package org.systole.web.show;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.systole.core.console.Accounts.Account;
 import org.systole.core.console.Insight;
 import org.systole.core.console.Insight.Overview;
 import org.systole.support.DaemonThreads;
@@ -18,8 +21,10 @@ import org.systole.support.Json;
 public final class Live implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Live.class);
 
-    /** Between two looks at the cluster. */
-    private static final long LOOK_MILLIS = 1000;
+    /** The shortest pause between two looks at the cluster. */
+    private static final long LOOK_MILLIS = 250;
+
+    private static final long OUTLOOK_MILLIS = 1000;
 
     /** A page that has heard nothing for some of these knows that something is wrong. */
     private static final Duration TICK = Duration.ofSeconds(3);
@@ -34,6 +39,7 @@ public final class Live implements AutoCloseable {
     private Thread looking;
     private Thread reckoning;
     private boolean closed;
+    private boolean signalled;
 
     /** @param guests whether people who are not logged in may look */
     public Live(Insight insight, boolean guests) {
@@ -48,19 +54,21 @@ public final class Live implements AutoCloseable {
     }
 
     /**
-     * Tells a page everything once, then what changes, and every few seconds that nothing does. Returns when who looks
-     * may see more or less than before, so that the page asks again.
+     * Tells a page everything once, then what changes, and every few seconds that nothing does. Returns when the
+     * user's account changes, so that the page asks again.
      *
      * @param brief for a page behind a proxy that hands on only whole answers: returns after a few seconds
      */
-    public void tell(BooleanSupplier administrator, boolean brief, Page page) throws IOException, InterruptedException {
-        boolean all = administrator.getAsBoolean();
+    public void tell(Supplier<Optional<Account>> account, boolean brief, Page page)
+            throws IOException, InterruptedException {
+        Optional<Account> viewer = account.get();
+        boolean all = viewer.filter(Account::readsAll).isPresent();
         Changes changes = new Changes();
         come();
         try {
             Board seen = null;
             long end = System.nanoTime() + TICK.toNanos() / 2;
-            while (administrator.getAsBoolean() == all && !closed()) {
+            while (account.get().equals(viewer) && !closed()) {
                 Board now = await(seen, TICK);
                 Map<String, Object> message = Json.object("now", System.currentTimeMillis(), "age", age());
                 if (now != seen) {
@@ -75,6 +83,18 @@ public final class Live implements AutoCloseable {
         } finally {
             go();
         }
+    }
+
+    /** Something that a page shows may have changed. Each page is told, and asks again for what it shows. */
+    public synchronized void changed() {
+        signalled = true;
+        notifyAll();
+    }
+
+    private synchronized boolean takeSignal() {
+        boolean was = signalled;
+        signalled = false;
+        return was;
     }
 
     private synchronized boolean closed() {
@@ -140,11 +160,12 @@ public final class Live implements AutoCloseable {
         while (!Thread.currentThread().isInterrupted()) {
             long start = System.nanoTime();
             try {
+                boolean news = takeSignal();
                 Overview now = insight.overview();
                 synchronized (this) {
                     if (looking == Thread.currentThread()) {
                         lookedAt = System.nanoTime();
-                        if (now != overview) {
+                        if (news || now != overview) {
                             overview = now;
                             post();
                         }
@@ -165,9 +186,16 @@ public final class Live implements AutoCloseable {
         }
     }
 
-    private static boolean rested(long millis) {
+    /** Even without a signal it looks once per tick, so that pages can tell a quiet node from a stuck one. */
+    private boolean rested(long millis) {
         try {
             Thread.sleep(millis);
+            long end = System.nanoTime() + TICK.toNanos();
+            synchronized (this) {
+                while (!signalled && end - System.nanoTime() > 0) {
+                    TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+                }
+            }
             return true;
         } catch (InterruptedException e) {
             return false; // nobody looks any more
@@ -186,7 +214,7 @@ public final class Live implements AutoCloseable {
                 } catch (RuntimeException e) {
                     log.warn("SY-1825 Cannot compute the failover forecast.", e);
                 }
-                Thread.sleep(LOOK_MILLIS);
+                Thread.sleep(OUTLOOK_MILLIS);
             }
         } catch (InterruptedException e) {
             log.debug("Stopped updating the console.");

@@ -14,8 +14,6 @@ import org.systole.support.Json;
 
 /** The recorded outages as JSON. Times are in milliseconds since the epoch. */
 public final class OutagesJson {
-    private static final int RECENT_FAILOVERS = 10;
-
     private OutagesJson() {}
 
     /** Each service with its availability, outages and disabled periods during so many hours; 0 for all time. */
@@ -48,21 +46,8 @@ public final class OutagesJson {
 
     /** The newest loss of a node that interrupted services; an empty object if there is none. */
     public static String lastFailover(Outages outages) {
-        return Json.HTML_SAFE.write(recent(outages).stream().findFirst().orElse(Map.of()));
-    }
-
-    /** The last ten, newest first. */
-    public static String failovers(Outages outages) {
-        return Json.HTML_SAFE.write(recent(outages));
-    }
-
-    private static List<Map<String, Object>> recent(Outages outages) {
         List<NodeFailover> all = NodeFailover.in(outages.history());
-        List<Map<String, Object>> recent = new ArrayList<>();
-        for (int i = all.size() - 1; i >= 0 && recent.size() < RECENT_FAILOVERS; i--) {
-            recent.add(failover(all.get(i)));
-        }
-        return recent;
+        return Json.HTML_SAFE.write(all.isEmpty() ? Map.of() : failover(all.getLast()));
     }
 
     private static Map<String, Object> failover(NodeFailover failover) {

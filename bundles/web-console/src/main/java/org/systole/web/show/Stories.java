@@ -18,14 +18,23 @@ public final class Stories {
 
     /** One resource in full. */
     public static String of(Story story) {
-        return Json.HTML_SAFE.write(Json.object(
+        Map<String, Object> json = Json.object(
                 "id", story.id(),
                 "operations",
                         story.operations().stream().map(Stories::operation).toList(),
                 "causes", story.causes().stream().map(Board::cause).toList(),
                 "evidence", story.evidence().stream().map(Stories::evidence).toList(),
                 "constraints",
-                        story.constraints().stream().map(Stories::constraint).toList()));
+                        story.constraints().stream().map(Stories::constraint).toList());
+        story.lastDrill()
+                .ifPresent(drill -> json.put(
+                        "drill",
+                        Json.object(
+                                "passed", drill.passed(),
+                                "at", drill.at(),
+                                "reason", drill.reason(),
+                                "fence", drill.fence())));
+        return Json.HTML_SAFE.write(json);
     }
 
     private static Map<String, Object> operation(Operation o) {
@@ -58,7 +67,7 @@ public final class Stories {
                 .toList());
     }
 
-    /** The events in which all these words occur, as the page finds them. */
+    /** The events in which all these words occur. */
     public static List<Event> matching(List<Event> events, String words) {
         List<String> wanted = List.of(words.toLowerCase(Locale.ROOT).strip().split("\\s+"));
         return events.stream()

@@ -43,7 +43,6 @@ class OutagesJsonTest {
                 + "{\"name\":\"started\",\"at\":8000}],\"services\":[{\"id\":\"web\",\"at\":8000}]}";
 
         assertThat(OutagesJson.lastFailover(outages)).isEqualTo(failover);
-        assertThat(OutagesJson.failovers(outages)).isEqualTo("[" + failover + "]");
     }
 
     @Test
