@@ -253,7 +253,7 @@ class ConsoleSiteTest {
 
             accounts.with("vic", Role.OPERATOR, "correct horse");
 
-            until(stream, "\r\n0\r\n\r\n");
+            assertThat(stream.getInputStream().readAllBytes()).asString().endsWith("0\r\n\r\n");
         }
         assertThat(get("/api/session", cookie)).contains("\"role\":\"operator\"");
     }

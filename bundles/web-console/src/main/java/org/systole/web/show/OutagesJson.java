@@ -23,7 +23,7 @@ public final class OutagesJson {
         }
         long hours = text.isEmpty() ? 0 : Long.parseLong(text);
         OutageHistory history = outages.history();
-        long now = outages.now();
+        long now = outages.knownUntil();
         long from = hours == 0 ? 0 : now - hours * 3_600_000;
         List<Map<String, Object>> services = new ArrayList<>();
         for (ServiceOutages service : history.services()) {
@@ -41,7 +41,7 @@ public final class OutagesJson {
             }
         }
         return Json.HTML_SAFE.write(
-                Json.object("recording", history.isRecording(), "now_ms", now, "services", services));
+                Json.object("recording", history.isRecording(), "now_ms", outages.now(), "known_until_ms", now, "services", services));
     }
 
     /** The newest loss of a node that interrupted services; an empty object if there is none. */
