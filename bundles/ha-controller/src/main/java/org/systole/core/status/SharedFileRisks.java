@@ -51,6 +51,31 @@ final class SharedFileRisks {
         return ifLost("", destinations);
     }
 
+    /** The same for a move that is not needed. It must not change the version of a file's only reader either. */
+    Optional<String> ifMovedByChoice(List<Primitive> primitives, NodeId target) {
+        return ifMoved(primitives, target).or(() -> files.keySet().stream()
+                .flatMap(file -> primitives.stream()
+                        .map(primitive -> primitive.id().value())
+                        .filter(resource -> changesVersion(files.get(file), resource, target.value()))
+                        .map(resource -> withAnotherVersion(resource, target.value(), file)))
+                .findFirst());
+    }
+
+    /** Whether the target has neither the version that the resource has read, nor the one that a restart would. */
+    private static boolean changesVersion(SortedMap<String, SharedFileReport> nodes, String resource, String target) {
+        SharedFileReport there = nodes.get(target);
+        return there != null
+                && there.needed()
+                && nodes.values().stream()
+                        .filter(here -> here.loaded().containsKey(resource) && here.isReadable())
+                        .anyMatch(here -> !there.installed().equals(here.installed())
+                                && !there.installed().equals(here.loaded().get(resource)));
+    }
+
+    private static String withAnotherVersion(String resource, String node, String file) {
+        return resource + " would start on " + node + " with another version of " + file;
+    }
+
     private Optional<String> risk(String file, String lost, Map<String, List<String>> destinations) {
         SortedMap<String, SharedFileReport> nodes = files.get(file);
         Set<String> remaining = new TreeSet<>();
@@ -77,8 +102,7 @@ final class SharedFileRisks {
             if (remaining.isEmpty()) {
                 remaining.add(start.report().installed());
             } else if (!remaining.contains(start.report().installed())) {
-                return Optional.of(
-                        start.resource() + " would start on " + start.node() + " with another version of " + file);
+                return Optional.of(withAnotherVersion(start.resource(), start.node(), file));
             }
         }
         return Optional.empty();

@@ -23,6 +23,7 @@ import org.systole.cib.report.ClusterReport.NodeLine;
 import org.systole.cib.verify.AlertFault;
 import org.systole.cib.view.Alert;
 import org.systole.cib.view.WorkerDeclarations;
+import org.systole.cib.view.resource.Resource;
 import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.cib.view.rule.RuleContext;
 import org.systole.core.controller.FailoverReadiness;
@@ -410,6 +411,16 @@ public final class StatusModel {
         return live.filter(_ -> report.nodes().size() > 1)
                 .map(readiness -> new EvidenceChain(readiness, health.all().toList()).of(new ResourceId(resource)))
                 .orElse(List.of());
+    }
+
+    /** Why a shared file on the node is a reason not to move the resource's service there. Costs no forecast. */
+    public Optional<String> fileRiskOfMove(String resource, String node) {
+        return live.flatMap(readiness -> new SharedFileRisks(readiness.state())
+                .ifMovedByChoice(
+                        readiness.state().view().resource(new ResourceId(resource)).stream()
+                                .flatMap(Resource::primitives)
+                                .toList(),
+                        new NodeId(node)));
     }
 
     /** A planned move needs no fencing, so it can work where a failover would not. */

@@ -82,6 +82,14 @@ public final class PlannedMove {
         return ResourceMoves.constraint(ResourceMoves.preferenceId(id), id, node, "INFINITY");
     }
 
+    /** The scheduler does not know the shared files, so its plan does not show this obstacle. */
+    public static Optional<String> fileRisk(Session session, String service, String node) {
+        return session.snapshot()
+                .status()
+                .fileRiskOfMove(service, node)
+                .map(risk -> risk + "; first put the version in use there");
+    }
+
     /** The same, but a move that does not arrive in time is cancelled. */
     public void runOrCancel() throws Refusal, UsageError {
         cancelsWhenLate = true;
@@ -100,6 +108,10 @@ public final class PlannedMove {
                     id + " has instances on " + String.join(" and ", places)
                             + ", so it cannot move to one node. To take an instance off its node, or to move the promoted role"
                             + " with --promoted, run: systole resource ban " + top.id() + " NODE");
+        }
+        Optional<String> risk = fileRisk(session, top.id(), node);
+        if (risk.isPresent()) {
+            throw new Refusal(ExitCode.UNSAFE, "Nothing was changed: " + risk.get() + ".");
         }
         requirePlanned();
         warnOfFailedChecks();

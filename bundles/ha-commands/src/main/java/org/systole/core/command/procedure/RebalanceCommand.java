@@ -75,6 +75,10 @@ public record RebalanceCommand(Session session) {
         if (!ResourceMoves.leftBy(cib, id, Optional.empty()).isEmpty()) {
             return Optional.of("a move or ban applies; end it with systole resource clear " + id);
         }
+        Optional<String> risk = PlannedMove.fileRisk(session, id, preferred.get(id));
+        if (risk.isPresent()) {
+            return risk;
+        }
         Element configuration = cib.childOrEmpty("configuration");
         Plan before = session.planFor(cib);
         Plan after = session.planFor(cib.replacing(configuration.replacing(
