@@ -360,6 +360,15 @@ class ReplayTest {
     }
 
     @Test
+    void pacemakerDoesNotExecuteItsPlans() throws IOException {
+        save("pe-input-1", unbalanced());
+        Path plans = other.resolve("plans");
+
+        assertThat(replay(program(PACEMAKER + " \"$@\" | tee -a " + plans))).isZero();
+        assertThat(plans).content().contains("Transition Summary").doesNotContain("Executing Cluster Transition");
+    }
+
+    @Test
     void aMissingPlanIsNotAnEmptyOne() throws IOException {
         save("pe-input-1", new SavedCluster(2));
         assertThat(replay(program("true"))).isEqualTo(65);

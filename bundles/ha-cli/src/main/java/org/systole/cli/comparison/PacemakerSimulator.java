@@ -37,9 +37,19 @@ public record PacemakerSimulator(List<String> command, Duration timeout) {
         return version.lookingAt() ? Optional.of(version.group(1)) : Optional.empty();
     }
 
+    /** Returns the transition summary, without a final state. Executing the plan would take 30 times as long. */
+    public SimulationOutput plan(Element cib) throws IOException, NoPlanException {
+        return SimulationOutput.parse(output(cib, "-R", SimulationOutput.SUMMARY));
+    }
+
     /** Returns what {@code crm_simulate -S} prints. */
     public String simulate(Element cib) throws IOException, NoPlanException {
-        Result result = run(Xml.print(cib), "-S", "-x", INPUT);
+        return output(cib, "-S", SimulationOutput.FINAL_STATE);
+    }
+
+    /** Requires the last section's heading, because a missing summary must not pass for an empty plan. */
+    private String output(Element cib, String mode, String lastSection) throws IOException, NoPlanException {
+        Result result = run(Xml.print(cib), mode, "-x", INPUT);
         if ((result.out() + result.err()).contains("An invalid transition was produced")) {
             throw new NoPlanException("Pacemaker cannot execute its own plan");
         }
@@ -47,7 +57,7 @@ public record PacemakerSimulator(List<String> command, Duration timeout) {
             throw new NoPlanException("Pacemaker rejects it with exit code " + result.exit()
                     + "; if a later version wrote it, select that version with --crm-simulate");
         }
-        if (!SimulationOutput.isComplete(result.out())) {
+        if (!result.out().contains(SimulationOutput.SUMMARY) || !result.out().contains(lastSection)) {
             throw new NoPlanException("Pacemaker printed no plan");
         }
         return result.out();

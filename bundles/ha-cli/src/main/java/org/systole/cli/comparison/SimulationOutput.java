@@ -7,22 +7,17 @@ import java.util.regex.Pattern;
  * The compared sections of what {@code crm_simulate -S} prints.
  *
  * @param summary the lines of the transition summary, with their reasons
- * @param finalState the lines of the revised status
+ * @param finalState the lines of the revised status; none if the plan was not executed
  */
 public record SimulationOutput(List<String> summary, List<String> finalState) {
     private static final Pattern REASON = Pattern.compile(" due to .*?(?= \\(blocked\\)$|$)| '.*'$");
     private static final Pattern BLANKS = Pattern.compile("\\s+");
-    private static final String SUMMARY = "Transition Summary:";
-    private static final String FINAL_STATE = "Revised Cluster Status:";
+    static final String SUMMARY = "Transition Summary:";
+    static final String FINAL_STATE = "Revised Cluster Status:";
     private static final String CRASH = "Crash ";
 
     public static SimulationOutput parse(String text) {
         return new SimulationOutput(section(text, SUMMARY), section(text, FINAL_STATE));
-    }
-
-    /** Whether the text has both sections. A missing summary must not pass for an empty plan. */
-    static boolean isComplete(String text) {
-        return text.contains(SUMMARY) && text.contains(FINAL_STATE);
     }
 
     /** The exception's message is omitted, because it may quote a secret. */

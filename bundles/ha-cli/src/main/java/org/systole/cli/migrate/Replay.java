@@ -50,7 +50,7 @@ final class Replay {
         }
         Portability.unsupported(input.cib()).forEach(feature -> report.unsupported(name, feature));
         try {
-            compare(input, SimulationOutput.parse(pacemaker.simulate(input.cib())));
+            compare(input, pacemaker.plan(input.cib()));
         } catch (NoPlanException e) {
             report.skipped(name, e.getMessage());
         } catch (UncheckedIOException e) {
@@ -94,7 +94,7 @@ final class Replay {
     /** For the variations of an input with which a difference is explained. */
     private Optional<SimulationOutput> planIfPossible(Element cib) {
         try {
-            return Optional.of(SimulationOutput.parse(pacemaker.simulate(cib)));
+            return Optional.of(pacemaker.plan(cib));
         } catch (NoPlanException e) {
             return Optional.empty();
         } catch (IOException e) {
