@@ -1,6 +1,7 @@
 """Called by benchmarks/changes, as the first process of its own namespaces."""
 
 import itertools
+import json
 import os
 import re
 import statistics
@@ -17,6 +18,7 @@ Figures = dict[str, float]
 # It does so little that 6000 probes take seconds.
 AGENT = """#!/bin/sh
 state=/run/resource-agents/$OCF_RESOURCE_INSTANCE.state
+case $OCF_RESOURCE_INSTANCE:$1 in r3:start | r3:stop) date +%s.%N >> /run/transitions ;; esac
 case $1 in
 start) : > "$state" ;;
 stop) rm -f "$state" ;;
@@ -36,6 +38,7 @@ RESOURCE = """  - primitive: r%d
 CHANGES = {
     "a cluster option": "crm_attribute -n counter -v %d",
     "a meta attribute": "crm_resource -r r7 --meta -p counter -v %d",
+    "a parameter, beside a clone": "systole resource update r7 note=%d",
     "a new resource": "systole resource create new%d ocf:benchmark:File",
     "a cluster option, with --wait": "systole property set batch-limit=%d --wait",
 }
@@ -78,11 +81,42 @@ def time_calls(node: Node, command: str, count: int) -> list[float]:
     return [end - start for start, end in itertools.pairwise(times)]
 
 
+def outages(nodes: list[Node], commands: list[str]) -> tuple[float, float]:
+    """The median outage of r3 in ms: from the agent's stop to its start, and as the cluster has recorded it."""
+    client = follower(nodes)
+    for node in nodes:
+        node.sh(": > /run/transitions")
+    for command in commands:
+        client.sh(Systole.tools + command + " --wait")
+    times = sorted(float(line) for node in nodes for line in node.sh("cat /run/transitions").split())
+    if len(times) != 2 * len(commands):
+        sys.exit("%d commands caused %d stops and starts" % (len(commands), len(times)))
+    report = json.loads(client.sh(Systole.tools + "systole availability r3 --output-as=json"))
+    recorded = sorted(report["data"]["outages"], key=lambda outage: outage["began_ms"])[-len(commands):]
+    return (1000 * statistics.median(start - stop for stop, start in zip(times[::2], times[1::2])),
+            statistics.median(outage["duration_ms"] for outage in recorded))
+
+
+def measure_restart(nodes: list[Node]) -> Figures:
+    home = nodes[0].sh(Systole.tools + "crm_resource -r r3 --locate -Q").strip()
+    other = next(node.name for node in nodes if node.name != home)
+    move, recorded_move = outages(nodes, ["systole move r3 " + other, "systole move r3 " + home] * 3)
+    restart, recorded_restart = outages(nodes, ["systole resource restart r3"] * 6)
+    return {
+        "outage of a move, ms": move,
+        "outage of a restart, ms": restart,
+        "outage of a restart, against a move": restart / move,
+        "recorded outage of a move, ms": recorded_move,
+        "recorded outage of a restart, ms": recorded_restart,
+    }
+
+
 def measure_changes(nodes: list[Node], count: int) -> Figures:
     client = follower(nodes)
     client.sh(Systole.tools + "systole apply --timeout 600 -f " + write_resources(client, count))
     until("%d resources" % count, lambda: sum(node.running() for node in nodes) == count, nodes)
-    client.sh(Systole.tools + "systole wait")
+    client.sh(Systole.tools + "systole resource create shared ocf:benchmark:File")
+    client.sh(Systole.tools + "systole clone create shared --wait")
     figures = {}
     for name, command in CHANGES.items():
         time_calls(client, command, WARMUP)
@@ -90,7 +124,7 @@ def measure_changes(nodes: list[Node], count: int) -> Figures:
         figures[name + ", ms"] = 1000 * statistics.median(time_calls(client, command, CALLS))
         client.sh(Systole.tools + "systole wait")
         figures[name + ", CPU ms"] = 1000 * (cpu_seconds(nodes) - before) / CALLS
-    return figures
+    return figures | measure_restart(nodes)
 
 
 def measure_dry_run(nodes: list[Node], count: int) -> Figures:

@@ -390,6 +390,17 @@ class OutageRecorderTest {
         }
 
         @Test
+        void aRequestedRestartBeginsWithItsStop() {
+            cluster.apply(RequestedRestarts.entry(cluster.state(), new ResourceId("srv"), Optional.empty(), 100)
+                    .orElseThrow());
+            cluster.after(500);
+            story.run("stop", "srv", "n1", 100).run("start", "srv", "n1", 200);
+
+            assertThat(story.outages("app"))
+                    .containsExactly("planned restart n1>n1 stopped=100 starting=100 recovered=300");
+        }
+
+        @Test
         void aRequestedRestartIsPlannedEvenIfItEndsElsewhere() {
             cluster.apply(RequestedRestarts.entry(cluster.state(), new ResourceId("app"), Optional.empty(), 100)
                     .orElseThrow());
