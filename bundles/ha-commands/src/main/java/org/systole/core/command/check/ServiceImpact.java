@@ -22,6 +22,8 @@ import org.systole.cib.settings.Scope;
 import org.systole.cib.settings.SettingsTable;
 import org.systole.cib.view.Configuration;
 import org.systole.cib.view.WorkerDeclarations;
+import org.systole.cib.view.resource.Primitive;
+import org.systole.cib.view.resource.Resource;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.controller.forecast.Forecast;
@@ -37,6 +39,8 @@ import org.systole.policy.Plan;
 public final class ServiceImpact {
     /** Each node whose loss is tried costs a forecast or two. */
     private static final int MAX_TRIED_NODES = 8;
+
+    private static final Set<String> CLONES_AND_TEMPLATES = Set.of("clone", "master", "template");
 
     private final Snapshot now;
     private final ProposedChange change;
@@ -95,14 +99,17 @@ public final class ServiceImpact {
         return !forecast(true).complete() && concernsRunningResources();
     }
 
-    /** Needs no plan. A resource that is not running matters to others only through constraints or capacities. */
     private boolean concernsRunningResources() {
-        Set<String> active = now.report().instances().stream()
+        return concerns(now.report().instances().stream()
                 .filter(ClusterReport.Instance::active)
                 .map(ClusterReport.Instance::primitive)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toSet()));
+    }
+
+    /** Needs no plan. One resource matters to others only through constraints or capacities. */
+    private boolean concerns(Set<String> primitives) {
         if (change.touches("crm_config", "nodes", "rsc_defaults", "op_defaults", "tags")) {
-            return !active.isEmpty();
+            return !primitives.isEmpty();
         }
         List<Element> changed = Stream.of(change.oldObjects(), change.newObjects())
                 .flatMap(objects -> Stream.of(objects.childOrEmpty("resources"), objects.childOrEmpty("constraints")))
@@ -122,8 +129,8 @@ public final class ServiceImpact {
                 || (!changed.isEmpty()
                         && configuration.anyMatch(part -> part.name().equals("utilization")));
         return indirect
-                ? !active.isEmpty()
-                : Stream.concat(names.stream(), constrained().stream()).anyMatch(active::contains);
+                ? !primitives.isEmpty()
+                : Stream.concat(names.stream(), constrained().stream()).anyMatch(primitives::contains);
     }
 
     /** The ids of these elements, and the resources that they name. */
@@ -216,10 +223,7 @@ public final class ServiceImpact {
     }
 
     private List<String> promotions() {
-        boolean promotable = change.touches("resources", "constraints", "rsc_defaults")
-                && change.after().childOrEmpty("configuration").childOrEmpty("resources").children().stream()
-                        .anyMatch(resource -> resource.name().matches("clone|master"));
-        return !promotable
+        return !mayPromote()
                 ? List.of()
                 : caused(Action.Operation.PROMOTE)
                         .map(step -> "This change promotes " + step.resource()
@@ -228,6 +232,28 @@ public final class ServiceImpact {
                                         : "; on which node is not known yet."))
                         .distinct()
                         .toList();
+    }
+
+    /** Reads the clones alone, because reading thousands of other resources would cost more than the change. */
+    private boolean mayPromote() {
+        if (!change.touches("resources", "constraints", "rsc_defaults")) {
+            return false;
+        }
+        Element configuration = change.after().childOrEmpty("configuration");
+        Element clones = configuration
+                .childOrEmpty("resources")
+                .mapChildren(resource -> CLONES_AND_TEMPLATES.contains(resource.name()) ? resource : null);
+        Set<String> promotable = Configuration.of(Element.of("cib")
+                        .and(configuration.replacing(clones).replacing(Element.of("constraints"))))
+                .resources()
+                .stream()
+                .flatMap(Resource::primitives)
+                .filter(Primitive::promotable)
+                .map(primitive -> primitive.id().value())
+                .collect(Collectors.toSet());
+        // The first fence device, or a worker, can let resources start that no constraint ties to it.
+        return !promotable.isEmpty()
+                && (concerns(promotable) || changesFenceDevices() || mentionsRemoteNode(change.newObjects()));
     }
 
     private Stream<Action.ResourceAction> caused(Action.Operation operation) {
