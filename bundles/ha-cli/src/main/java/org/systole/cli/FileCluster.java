@@ -5,8 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,7 +18,6 @@ import org.systole.cib.Xml;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.change.Outcome;
 import org.systole.cib.legacy.LegacyImport;
-import org.systole.cib.view.rule.RuleZone;
 import org.systole.core.command.ClusterAccess;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.FencingTools;
@@ -31,10 +28,6 @@ import org.systole.core.command.session.Texts;
 import org.systole.core.model.Leadership;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
-import org.systole.policy.ClusterSnapshot;
-import org.systole.policy.Plan;
-import org.systole.policy.Scheduler;
-import org.systole.policy.SnapshotInput;
 import org.systole.support.Booleans;
 import org.systole.support.CommandLines;
 
@@ -45,11 +38,13 @@ import org.systole.support.CommandLines;
 final class FileCluster implements ClusterAccess {
     private final String path;
     private volatile Element cib;
+    private volatile Snapshot snapshot;
     private ClusterAccess installation = new NoCluster();
 
     private FileCluster(String path, Element cib) {
         this.path = path;
         this.cib = cib;
+        this.snapshot = snapshotOf(cib);
     }
 
     /** Reads the file, status and all: an older dialect is imported, and written back as modern. */
@@ -94,6 +89,11 @@ final class FileCluster implements ClusterAccess {
 
     @Override
     public Snapshot snapshot() {
+        return snapshot;
+    }
+
+    /** Like a node that does not coordinate, it has no plan. A command that needs one makes it. */
+    private static Snapshot snapshotOf(Element cib) {
         TreeSet<NodeId> nodes = new TreeSet<>();
         cib.childOrEmpty("configuration")
                 .childOrEmpty("nodes")
@@ -106,18 +106,10 @@ final class FileCluster implements ClusterAccess {
                 Leadership.NONE,
                 Booleans.isTrue(cib.attribute("have-quorum", "")),
                 nodes,
-                Optional.of(plan()),
+                Optional.empty(),
                 new TreeMap<>(),
                 List.of(),
                 List.of());
-    }
-
-    /** What a cluster with this document would do. */
-    private Plan plan() {
-        boolean quorum = Booleans.isTrue(cib.attribute("have-quorum", ""));
-        return new Scheduler()
-                .plan(ClusterSnapshot.of(
-                        new SnapshotInput(cib, quorum, Instant.now(), RuleZone.of(ZoneId.systemDefault()))));
     }
 
     @Override
@@ -154,6 +146,7 @@ final class FileCluster implements ClusterAccess {
         try {
             WholeFile.replace(Path.of(path), Xml.print(next).getBytes(StandardCharsets.UTF_8));
             cib = next;
+            snapshot = snapshotOf(next);
             return new Answer.Done(sentence);
         } catch (IOException e) {
             return new Answer.Refused(

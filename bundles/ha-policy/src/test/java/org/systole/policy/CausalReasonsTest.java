@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
+import org.systole.policy.reason.Explainer;
 import org.systole.policy.reason.Explanation;
 import org.systole.policy.reason.Fate;
 import org.systole.policy.reason.Removal;
@@ -40,21 +41,23 @@ class CausalReasonsTest {
         private final List<String> unexplained = new ArrayList<>();
 
         void add(String name, SnapshotInput input) {
-            Plan plan = plan(input);
+            Explainer explainer = new Explainer(input, CausalReasonsTest::plan);
+            Plan plan = explainer.plan();
             SortedSet<String> names = new TreeSet<>();
             plan.placement().keySet().forEach(id -> names.add(id.value().replaceFirst(":\\d+$", "")));
             for (String resource : names) {
                 Fate fate = Fate.of(plan, new ResourceId(resource));
                 if (fate.stopsOrMoves()) {
                     resources++;
-                    explained(name + " " + resource, input, plan, new ResourceId(resource));
+                    explained(name + " " + resource, input, explainer, new ResourceId(resource));
                 }
             }
         }
 
-        private void explained(String what, SnapshotInput input, Plan plan, ResourceId resource) {
+        private void explained(String what, SnapshotInput input, Explainer explainer, ResourceId resource) {
+            Plan plan = explainer.plan();
             Fate fate = Fate.of(plan, resource);
-            Explanation explanation = Explanation.of(input, plan, CausalReasonsTest::plan, resource);
+            Explanation explanation = explainer.of(resource);
             List<Plan.Reason> causes = explanation.causes();
             if (causes.isEmpty()) {
                 unexplained.add(what + ": " + fate);
@@ -146,7 +149,7 @@ class CausalReasonsTest {
 
     private static Explanation explain(String scenario, String resource) {
         SnapshotInput input = Scenario.read(scenario).cluster().input();
-        return Explanation.of(input, plan(input), CausalReasonsTest::plan, new ResourceId(resource));
+        return new Explainer(input, CausalReasonsTest::plan).of(new ResourceId(resource));
     }
 
     @Test
@@ -236,7 +239,7 @@ class CausalReasonsTest {
                 .cluster()
                 .input();
         Plan plan = plan(input);
-        assertThat(Explanation.of(input, plan, other -> plan, new ResourceId("web"))
+        assertThat(new Explainer(input, _ -> plan).of(new ResourceId("web"))
                         .causes())
                 .isEmpty();
     }

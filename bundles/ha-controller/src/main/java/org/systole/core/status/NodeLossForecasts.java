@@ -49,6 +49,10 @@ final class NodeLossForecasts {
 
     private Set<String> active;
     private Configuration configuration;
+
+    /** Without a running cluster, the plans for all nodes share what was read of the document. */
+    private ClusterSnapshot document;
+
     private FailoverDomains domains;
     private List<Set<String>> groups;
 
@@ -122,9 +126,16 @@ final class NodeLossForecasts {
 
     synchronized Configuration configuration() {
         if (configuration == null) {
-            configuration = ClusterSnapshot.of(input).configuration();
+            configuration = (live.isPresent() ? ClusterSnapshot.of(input) : document()).configuration();
         }
         return configuration;
+    }
+
+    private ClusterSnapshot document() {
+        if (document == null) {
+            document = ClusterSnapshot.of(input);
+        }
+        return document;
     }
 
     private FailoverDomains domains() {
@@ -147,7 +158,8 @@ final class NodeLossForecasts {
             for (String node : nodes) {
                 down = NodeStates.withNodeDown(down, node);
             }
-            forecast = Forecast.of(new Scheduler().plan(ClusterSnapshot.of(input.with(down))), true, List.of());
+            Plan plan = new Scheduler().plan(ClusterSnapshot.of(input.with(down), document()));
+            forecast = Forecast.of(plan, true, List.of());
             after = Places.of(report).after(forecast.plan());
         }
         Map<String, SortedMap<String, List<String>>> destinations = destinations(nodes, after.without(nodes));

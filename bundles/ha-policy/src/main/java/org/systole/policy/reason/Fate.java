@@ -2,7 +2,9 @@ package org.systole.policy.reason;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.systole.api.model.ResourceId;
@@ -21,6 +23,9 @@ import org.systole.policy.Plan;
  */
 public record Fate(
         SortedSet<String> leaves, SortedSet<String> comes, SortedSet<String> roles, SortedSet<String> stays) {
+    /** That of a resource which the plan does not mention. */
+    static final Fate NONE = new Fate(new TreeSet<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+
     public Fate {
         leaves = Collections.unmodifiableSortedSet(new TreeSet<>(leaves));
         comes = Collections.unmodifiableSortedSet(new TreeSet<>(comes));
@@ -35,16 +40,19 @@ public record Fate(
 
     /** What the plan does to the resource of that name and all its copies. */
     public static Fate of(Plan plan, ResourceId resource) {
-        Collector collector = new Collector(name(resource));
+        return byName(plan).getOrDefault(name(resource), NONE);
+    }
+
+    /** The fates of all resources, in one pass over the plan. */
+    static Map<String, Fate> byName(Plan plan) {
+        Collector collector = new Collector();
         plan.steps().stream()
                 .filter(s -> s.blocked().isEmpty())
                 .forEach(s -> s.action().accept(collector));
-        plan.placement().forEach((id, nodes) -> {
-            if (name(id).equals(collector.name)) {
-                nodes.forEach(n -> collector.stays.add(n.value()));
-            }
-        });
-        return new Fate(collector.leaves, collector.comes, collector.roles, collector.stays);
+        plan.placement().forEach((id, nodes) -> nodes.forEach(n -> collector.of(id).stays.add(n.value())));
+        Map<String, Fate> fates = new LinkedHashMap<>();
+        collector.all.forEach((name, n) -> fates.put(name, new Fate(n.leaves, n.comes, n.roles, n.stays)));
+        return fates;
     }
 
     /** The same in words, as after "it would". */
@@ -75,28 +83,29 @@ public record Fate(
         return !comes.containsAll(leaves);
     }
 
-    private static final class Collector implements Action.Visitor<Void> {
-        private final String name;
+    private static final class Nodes {
         private final SortedSet<String> leaves = new TreeSet<>();
         private final SortedSet<String> comes = new TreeSet<>();
         private final SortedSet<String> roles = new TreeSet<>();
         private final SortedSet<String> stays = new TreeSet<>();
+    }
 
-        Collector(String name) {
-            this.name = name;
+    private static final class Collector implements Action.Visitor<Void> {
+        private final Map<String, Nodes> all = new LinkedHashMap<>();
+
+        Nodes of(ResourceId id) {
+            return all.computeIfAbsent(name(id), _ -> new Nodes());
         }
 
         @Override
         public Void operate(Action.ResourceAction o) {
-            if (name(o.instance()).equals(name)) {
-                String node = o.node().value();
-                switch (o.operation()) {
-                    case STOP -> leaves.add(node);
-                    case START, MIGRATE_FROM -> comes.add(node);
-                    case PROMOTE, DEMOTE -> roles.add(o.operation().key() + " on " + node);
-                    case PROBE, MIGRATE_TO, RELOAD, DELETE, MONITOR, CANCEL -> {
-                        // where it is afterwards does not depend on these
-                    }
+            String node = o.node().value();
+            switch (o.operation()) {
+                case STOP -> of(o.instance()).leaves.add(node);
+                case START, MIGRATE_FROM -> of(o.instance()).comes.add(node);
+                case PROMOTE, DEMOTE -> of(o.instance()).roles.add(o.operation().key() + " on " + node);
+                case PROBE, MIGRATE_TO, RELOAD, DELETE, MONITOR, CANCEL -> {
+                    // where it is afterwards does not depend on these
                 }
             }
             return null;
@@ -119,10 +128,10 @@ public record Fate(
 
         @Override
         public Void pseudo(Action.Pseudo p) {
-            if (name(p.resource()).equals(name) && !p.node().isEmpty()) {
+            if (!p.node().isEmpty()) {
                 switch (p.task()) {
-                    case "stop" -> leaves.add(p.node());
-                    case "demote" -> roles.add("demote on " + p.node());
+                    case "stop" -> of(p.resource()).leaves.add(p.node());
+                    case "demote" -> of(p.resource()).roles.add("demote on " + p.node());
                     default -> {
                         // a bracket, or the fencing of a guest
                     }

@@ -1,5 +1,6 @@
 package org.systole.policy.reason;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +29,16 @@ final class Neighbours {
     /** The primitives that have to do with the resource of that name, or run what the node of that name is in. */
     Set<String> of(String name) {
         return near.getOrDefault(name, Set.of());
+    }
+
+    /** That primitive, its neighbours, theirs, and so on. */
+    Set<String> tiedTo(String name) {
+        Set<String> met = new LinkedHashSet<>(List.of(name));
+        List<String> open = new ArrayList<>(met);
+        while (!open.isEmpty()) {
+            of(open.removeLast()).stream().filter(met::add).forEach(open::add);
+        }
+        return met;
     }
 
     /** What is in a guest has to do with what contains it. */

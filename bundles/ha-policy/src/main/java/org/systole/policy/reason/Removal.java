@@ -57,6 +57,17 @@ public final class Removal {
         };
     }
 
+    /** Causes with the same subject remove the same. */
+    static String subject(Plan.Reason cause) {
+        String named = cause.rule() + " " + cause.object();
+        return switch (cause.rule()) {
+            case "LOCATION", "TICKET", "COLOCATION", "ORDER", "TIE-BREAK", "CONTAINER", "UTILIZATION" -> named;
+            case "NODE-HEALTH", "NO-QUORUM", "STANDBY", "MAINTENANCE", "NODE-OFFLINE", "FENCING-PENDING" -> named;
+            case "AGENT-MISSING", "TARGET-CHECK" -> named + " " + cause.node();
+            default -> named + " " + cause.node() + " " + cause.resource();
+        };
+    }
+
     private SnapshotInput document(Element cib) {
         return cib == input.cib() ? input : input.with(cib);
     }

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.change.CibChanges;
 import org.systole.cib.report.UnreachableAddresses;
@@ -33,15 +32,21 @@ import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
 import org.systole.policy.Scheduler;
 import org.systole.policy.SnapshotInput;
-import org.systole.policy.reason.Explanation;
+import org.systole.policy.reason.Explainer;
 
 /** Gives commands the forecasts of a running cluster, or the scheduler's plan for a document. */
 public final class PlanForecast implements Session.Forecast {
+    private static final int MAX_DOCUMENT_PLANS = 4;
+
     private final Function<SnapshotInput, Plan> planner;
     private final Clock clock;
 
     /** One command asks several times about the same state. */
     private SoftReference<Forecaster> latest = new SoftReference<>(null);
+
+    private final List<DocumentPlan> documentPlans = new ArrayList<>();
+
+    private record DocumentPlan(Snapshot snapshot, Element cib, Plan plan) {}
 
     public PlanForecast(Function<SnapshotInput, Plan> planner, Clock clock) {
         this.planner = planner;
@@ -66,7 +71,7 @@ public final class PlanForecast implements Session.Forecast {
                 .map(Incident.Request::verb)
                 .anyMatch(verb -> !(verb instanceof Verb.SetTransientAttribute || verb instanceof Verb.ChangeTicket));
         return Forecast.of(
-                planner.apply(input(now, StatusEdits.after(now.cib(), scenario))),
+                plan(now, StatusEdits.after(now.cib(), scenario)),
                 now.quorate(),
                 needsCluster ? List.of("only a running cluster can tell what this request causes") : List.of());
     }
@@ -186,13 +191,36 @@ public final class PlanForecast implements Session.Forecast {
 
     @Override
     public Plan plan(Snapshot now) {
-        return planner.apply(input(now, now.cib())).withAttainablePlacement();
+        return plan(now, now.cib()).withAttainablePlacement();
+    }
+
+    /** A snapshot of a file is one moment, so each variant of its document is planned once. */
+    @SuppressWarnings("ReferenceEquality") // an equal snapshot may be of a later moment
+    private Plan plan(Snapshot now, Element cib) {
+        if (now.live().isPresent()) {
+            return planner.apply(input(now, cib));
+        }
+        synchronized (documentPlans) {
+            documentPlans.removeIf(known -> known.snapshot() != now);
+            for (DocumentPlan known : documentPlans) {
+                if (known.cib().equals(cib)) {
+                    return known.plan();
+                }
+            }
+            documentPlans.add(new DocumentPlan(now, cib, planner.apply(input(now, cib))));
+            if (documentPlans.size() > MAX_DOCUMENT_PLANS) {
+                documentPlans.removeFirst();
+            }
+            return documentPlans.getLast().plan();
+        }
     }
 
     @Override
-    public Explanation why(Snapshot now, ResourceId resource) {
-        SnapshotInput input = input(now, now.cib());
-        return Explanation.of(input, planner.apply(input), planner, resource);
+    public Explainer why(Snapshot now, Runnable beforePlan) {
+        return new Explainer(input(now, now.cib()), input -> {
+            beforePlan.run();
+            return planner.apply(input);
+        });
     }
 
     private SnapshotInput input(Snapshot now, Element cib) {

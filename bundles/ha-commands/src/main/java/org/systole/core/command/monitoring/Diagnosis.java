@@ -18,8 +18,11 @@ public final class Diagnosis {
     private Diagnosis() {}
 
     public static ExitCode print(Session session) {
-        Snapshot snapshot = session.snapshot();
+        Snapshot snapshot = session.cluster().isFile() ? session.planned() : session.snapshot();
 
+        if (snapshot.live().isPresent()) {
+            var _ = Status.losses(session, snapshot.status());
+        }
         List<String> found = new ArrayList<>();
         snapshot.status()
                 .healthWithForecasts()

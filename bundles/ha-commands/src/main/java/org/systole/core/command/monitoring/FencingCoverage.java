@@ -36,6 +36,7 @@ public final class FencingCoverage {
         if (session.isDryRun()) {
             return ExitCode.OK;
         }
+        session.endWithCaller();
         long until = session.nanoTime() + patience.toNanos();
         while (session.nanoTime() < until && isOutstanding(session)) {
             session.pause(LOOK_EVERY_MILLIS);

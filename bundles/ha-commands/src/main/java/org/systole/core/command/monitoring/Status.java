@@ -35,6 +35,7 @@ import org.systole.core.model.Problem;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.state.Capabilities;
 import org.systole.core.state.report.DrillConstraint;
+import org.systole.core.status.StatusModel;
 import org.systole.core.status.StatusModel.Forecast;
 import org.systole.policy.Plan;
 
@@ -65,16 +66,24 @@ public final class Status {
         this.report = snapshot.report();
 
         boolean forecast = full || snapshot.status().areForecastsCheap();
+        if (forecast) {
+            forecasts.putAll(losses(session, snapshot.status()));
+        }
         this.health = forecast
                 ? snapshot.status().healthWithForecasts()
                 : snapshot.status().health();
-        if (forecast) {
-            snapshot.status()
-                    .onlineNodes()
-                    .forEach(node -> forecasts.put(node, snapshot.status().ifLost(node)));
-        }
         this.whereabouts =
                 new Whereabouts(report, snapshot.plan().map(Plan::reasons).orElse(List.of()));
+    }
+
+    /** The forecast for each online node, one at a time, for as long as the caller waits. The model keeps them. */
+    static Map<String, Forecast> losses(Session session, StatusModel status) {
+        Map<String, Forecast> losses = new LinkedHashMap<>();
+        for (String node : status.onlineNodes()) {
+            session.requireCaller();
+            losses.put(node, status.ifLost(node));
+        }
+        return losses;
     }
 
     public static ExitCode print(Session session) {

@@ -2,6 +2,7 @@ package org.systole.core.command.monitoring;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport;
 import org.systole.cib.report.ClusterReport.Failure;
@@ -27,37 +29,60 @@ import org.systole.core.command.words.UsageError;
 import org.systole.core.model.Problem;
 import org.systole.core.status.EvidenceChain.Link;
 import org.systole.policy.Plan;
+import org.systole.policy.reason.Explainer;
 
 /** Says why a resource is where it is, and why it is not elsewhere: the reasons of the plan, by node. */
 public final class Why {
+    /** A list of all resources gets fewer plans in a large configuration, where each costs more. */
+    private static final int MAX_PLANNED_INSTANCES = 1500;
+
     private final Snapshot snapshot;
     private final ClusterReport report;
     private final ResourceTree tree;
     private final Decisive decisive;
+    private final Whereabouts whereabouts;
+    private final Map<String, List<Instance>> instancesById = new HashMap<>();
     private final boolean showsScores;
 
-    private Why(Snapshot snapshot, Session.Forecast forecast, boolean showsScores) {
+    private Why(Snapshot now, Explainer explainer, int maxPlans, boolean showsScores) {
         this.showsScores = showsScores;
-        this.snapshot = snapshot;
-        this.decisive = new Decisive(snapshot, forecast);
+        this.snapshot = now.plan().isPresent() ? now : now.withPlan(explainer.plan().withAttainablePlacement());
+        this.decisive = new Decisive(explainer, maxPlans);
         this.report = snapshot.report();
         this.tree = new ResourceTree(snapshot.cib());
+        this.whereabouts = new Whereabouts(report, snapshot.plan().orElseThrow().reasons());
+    }
+
+    private static Why of(Session session, Snapshot now, int maxPlans, boolean showsScores) {
+        return new Why(now, session.forecast().why(now, session::requireCaller), maxPlans, showsScores);
     }
 
     /** The given resource, else every resource that is not running as it should. */
     public static ExitCode resources(Session session, Optional<String> given, Optional<String> node) throws Refusal {
-        Why why = new Why(session.planned(), session.forecast(), true);
+        Snapshot now = session.snapshot();
         if (given.isPresent()) {
-            session.print(why.text(given.get(), node));
+            session.print(of(session, now, Integer.MAX_VALUE, true).text(given.get(), node));
             return ExitCode.OK;
         }
-        List<String> unhappy =
-                why.tree.roots().stream().map(Element::id).filter(why::unhappy).toList();
+        List<Instance> instances = now.report().instances();
+        Set<String> down = instances.stream()
+                .filter(i -> !i.active() || i.failed())
+                .map(i -> ResourceTree.primitiveId(i.id()))
+                .collect(Collectors.toSet());
+        List<Element> unhappy = new ResourceTree(now.cib())
+                .roots().stream()
+                        .filter(root -> ResourceTree.primitivesIn(root).stream().anyMatch(down::contains))
+                        .toList();
         if (unhappy.isEmpty()) {
             session.println("All resources are running normally; use -r RESOURCE to explain one.");
+            return ExitCode.OK;
         }
-        for (String id : unhappy) {
-            session.print(why.text(id, node));
+        Why why = of(session, now, Math.max(1, MAX_PLANNED_INSTANCES / instances.size()), true);
+        for (Element root : unhappy) {
+            session.print(why.text(root.id(), node));
+        }
+        if (why.decisive.hasSkipped()) {
+            session.println("Some resources show only their factors; use -r RESOURCE to find the decisive one.");
         }
         return ExitCode.OK;
     }
@@ -66,7 +91,7 @@ public final class Why {
     public static ExitCode run(Session session) throws Refusal, UsageError {
         String id = session.words().operand(1, "the resource");
         Optional<String> node = session.words().operands().stream().skip(2).findFirst();
-        Why why = new Why(session.planned(), session.forecast(), session.words().has("scores"));
+        Why why = of(session, session.snapshot(), Integer.MAX_VALUE, session.words().has("scores"));
         session.print(why.text(id, node));
         List<Link> evidence = session.snapshot().status().evidence(id).stream()
                 .filter(link -> node.isEmpty() || !link.target() || link.node().equals(node.get()))
@@ -99,20 +124,18 @@ public final class Why {
 
     /** The text for one resource. */
     static String of(Snapshot snapshot, Session.Forecast forecast, String id, Optional<String> node) throws Refusal {
-        return new Why(snapshot, forecast, true).text(id, node);
-    }
-
-    private boolean unhappy(String id) {
-        return instances(id).stream().anyMatch(i -> !i.active() || i.failed());
+        return new Why(snapshot, forecast.why(snapshot, () -> {}), Integer.MAX_VALUE, true).text(id, node);
     }
 
     private List<Instance> instances(String id) {
-        List<String> members = tree.anyPath(id)
-                .map(p -> ResourceTree.primitivesIn(ResourceTree.last(p)))
-                .orElse(List.of());
-        return report.instances().stream()
-                .filter(i -> members.contains(ResourceTree.primitiveId(i.id())))
-                .toList();
+        return instancesById.computeIfAbsent(id, _ -> {
+            Set<String> members = Set.copyOf(tree.anyPath(id)
+                    .map(p -> ResourceTree.primitivesIn(ResourceTree.last(p)))
+                    .orElse(List.of()));
+            return report.instances().stream()
+                    .filter(i -> members.contains(ResourceTree.primitiveId(i.id())))
+                    .toList();
+        });
     }
 
     /** The primitives of the resource, each with whether it runs anywhere. */
@@ -165,11 +188,8 @@ public final class Why {
 
     /** Why a resource that runs on one node is there. */
     private List<String> placement(List<Element> path) {
-        Whereabouts whereabouts =
-                new Whereabouts(report, snapshot.plan().map(Plan::reasons).orElse(List.of()));
         return report.resources().stream()
-                .filter(item ->
-                        item.id().equals(path.get(0).id()) && snapshot.plan().isPresent())
+                .filter(item -> item.id().equals(path.get(0).id()))
                 .filter(item -> item.nodes().size() == 1 && !(item instanceof ClusterReport.Clone))
                 .map(item -> whereabouts.plainReason(item, item.nodes().get(0)))
                 .filter(reason -> !reason.equals("-"))
@@ -231,9 +251,6 @@ public final class Why {
         }
         if (report.summary().maintenance()) {
             out.add("The cluster is in maintenance mode; to end it, run: systole maintenance off");
-        }
-        if (snapshot.plan().isEmpty()) {
-            out.add("This node has not computed a plan yet; reasons are shown once it has.");
         }
         out.addAll(Problem.causes(snapshot.problems()));
         Status.waitLines(snapshot).forEach(out::add);

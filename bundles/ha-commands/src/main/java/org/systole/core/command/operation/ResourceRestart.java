@@ -46,6 +46,7 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
         if (session.isDryRun()) {
             return ExitCode.OK;
         }
+        session.endWithCaller();
         // A node that lags does not show the request yet, which looks like a completed restart.
         if (!awaitRequest(patience, end)) {
             throw new Refusal(

@@ -162,18 +162,20 @@ public final class CrmMon implements Command {
     }
 
     private static String text(Session session, ClusterReport report, Show show, String format) throws UsageError {
-        Element result =
-                MonSections.shown(XmlReport.of(report, show, String.join(" ", session.line())), session.line());
         return switch (format) {
             case "xml" ->
                 Xml.print(
                         session.words().has("as-xml")
-                                ? XmlReport.legacy(result, report.summary().version())
-                                : result);
-            case "json" -> JsonText.of(result);
+                                ? XmlReport.legacy(document(session, report, show), report.summary().version())
+                                : document(session, report, show));
+            case "json" -> JsonText.of(document(session, report, show));
             case "html" -> page(session.words(), TextReport.of(report, show));
             default -> TextReport.of(report, show) + remarks(session, report);
         };
+    }
+
+    private static Element document(Session session, ClusterReport report, Show show) throws UsageError {
+        return MonSections.shown(XmlReport.of(report, show, String.join(" ", session.line())), session.line());
     }
 
     /** Who chooses sections wants no more than these. */

@@ -36,6 +36,7 @@ public record CompletionWait(Session session) {
 
     /** {@code systole wait}. */
     public static ExitCode untilIdle(Session session) throws Refusal, UsageError {
+        session.endWithCaller();
         new CompletionWait(session).await(session.patience(DEFAULT_TIMEOUT));
         return ExitCode.OK;
     }
@@ -50,6 +51,7 @@ public record CompletionWait(Session session) {
                 || !(code == ExitCode.OK || arguments.has("exit-code"))) {
             return code;
         }
+        session.endWithCaller();
         await(timeout);
         List<Problem> outages = outages(session.snapshot()).toList();
         List<String> known =

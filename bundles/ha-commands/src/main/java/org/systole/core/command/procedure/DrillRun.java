@@ -1,6 +1,5 @@
 package org.systole.core.command.procedure;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -286,9 +285,7 @@ final class DrillRun {
 
     /** Returns the current snapshot, unless the drill must end at once. */
     private Snapshot requireRunning(String otherwise) throws Refusal {
-        if (!session.terminal().isConnected()) {
-            throw new UncheckedIOException(new IOException("the caller has disconnected"));
-        }
+        session.requireCaller();
         Snapshot now = session.snapshot();
         if (session.nanoTime() - end >= 0) {
             throw new Refusal(ExitCode.TIMEOUT, otherwise + " within --timeout; see systole status.");

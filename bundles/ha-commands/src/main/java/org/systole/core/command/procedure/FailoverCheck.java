@@ -61,6 +61,7 @@ public final class FailoverCheck {
         }
         List<ResourceId> resources = names.stream().map(ResourceId::new).toList();
         ExitCode code = session.submit(new Verb.CheckTargets(resources, session.origin()));
+        session.endWithCaller();
         return session.isDryRun() ? code : print(session, await(session, resources, patience));
     }
 

@@ -77,7 +77,8 @@ public record ChangeReview(Session session, Policy policy) {
     public Session approve(ProposedChange change, Set<String> forced) throws Refusal {
         List<Finding> mistakes = refuseMistakes(change, forced);
 
-        Optional<ServiceImpact> impact = impact(session.snapshot(), change);
+        Snapshot now = session.snapshot();
+        Optional<ServiceImpact> impact = impact(now, change);
         if (policy.needsYes()) {
             printDifference(change);
             warn(session, warnings(mistakes, impact, false));
@@ -92,7 +93,7 @@ public record ChangeReview(Session session, Policy policy) {
                         ExitCode.UNSAFE,
                         "Nothing was changed, because secrets would be missing. To set them afterwards, add --yes.");
             }
-            return session.reviewed(List::of);
+            return session.reviewed(new Session.Review(now, List::of));
         }
         if (impact.isPresent() && !session.words().has("force")) {
             refuseDeletion(impact.get().deletedWhileActive(), forced);
@@ -108,7 +109,7 @@ public record ChangeReview(Session session, Policy policy) {
             confirm(impact.get(), impact.get().lastingOutages());
         }
         // No plan is made for a configuration that the cluster has not found valid.
-        return session.reviewed(() -> warnings(mistakes, impact, true));
+        return session.reviewed(new Session.Review(now, () -> warnings(mistakes, impact, true)));
     }
 
     /** A caller without the right is told so when the change is submitted, and is not asked to confirm it. */

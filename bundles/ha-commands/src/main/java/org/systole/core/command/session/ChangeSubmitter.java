@@ -30,9 +30,9 @@ public record ChangeSubmitter(Session session) {
     ExitCode submit(Verb verb) throws Refusal {
         Supplier<List<String>> warnings = List::of;
         if (verb instanceof Verb.ChangeConfiguration change) {
-            warnings = session.reviewWarnings().isPresent()
-                    ? session.reviewWarnings().get()
-                    : ChangeReview.ofRequest(session, change.request());
+            warnings = session.review()
+                    .map(Session.Review::warnings)
+                    .orElseGet(() -> ChangeReview.ofRequest(session, change.request()));
         }
         boolean changes = changesSomething(verb);
         ExitCode code = execute(verb);
@@ -52,7 +52,7 @@ public record ChangeSubmitter(Session session) {
             refuseIfUnreachable(verb);
         }
         if (session.words().has("dry-run")) {
-            Session.Forecast.Preview preview = session.forecast().preview(session.snapshot(), verb);
+            Session.Forecast.Preview preview = session.forecast().preview(previewed(), verb);
             session.effect().announce(preview.effect());
             String forecast = preview.text();
             Answer verdict = session.cluster().dryRun(verb).join();
@@ -95,6 +95,10 @@ public record ChangeSubmitter(Session session) {
         throw refusal(answer);
     }
 
+    private Snapshot previewed() {
+        return session.review().map(Session.Review::snapshot).orElseGet(session::snapshot);
+    }
+
     /**
      * Compares the effect once more. A change of the configuration travels as a patch of the compared state, so the
      * coordinator refuses it if anyone has changed the same objects since.
@@ -129,7 +133,7 @@ public record ChangeSubmitter(Session session) {
                 || verb instanceof Verb.ChangeTicket
                 || verb instanceof Verb.SetTransientAttribute;
         return isChange && !session.cluster().isFile()
-                ? session.forecast().fenced(session.snapshot(), verb)
+                ? session.forecast().fenced(session.isDryRun() ? previewed() : session.snapshot(), verb)
                 : CausedFencings.NONE;
     }
 

@@ -3,7 +3,6 @@ package org.systole.core.command.session;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.verify.Secrets;
 import org.systole.core.command.ClusterAccess.Snapshot;
@@ -15,7 +14,7 @@ import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Answer;
 import org.systole.core.request.Verb;
 import org.systole.policy.Plan;
-import org.systole.policy.reason.Explanation;
+import org.systole.policy.reason.Explainer;
 
 /**
  * Forecasts for somebody who is not shown everything. They are made of the whole document, as a secret that is only
@@ -83,7 +82,7 @@ final class GuardedForecast implements Session.Forecast {
     }
 
     @Override
-    public Explanation why(Snapshot now, ResourceId resource) {
-        return forecast.why(cluster.whole(), resource);
+    public Explainer why(Snapshot now, Runnable beforePlan) {
+        return forecast.why(cluster.whole(), beforePlan);
     }
 }

@@ -1,5 +1,7 @@
 package org.systole.core.command.session;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +14,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.systole.api.model.NodeId;
-import org.systole.api.model.ResourceId;
 import org.systole.cib.CibRequest;
 import org.systole.cib.CibRequest.Operation;
 import org.systole.cib.Element;
@@ -32,7 +33,7 @@ import org.systole.core.request.Caller;
 import org.systole.core.request.NotAllowed;
 import org.systole.core.request.Verb;
 import org.systole.policy.Plan;
-import org.systole.policy.reason.Explanation;
+import org.systole.policy.reason.Explainer;
 import org.systole.support.Json;
 import org.systole.support.SecretRule;
 
@@ -50,9 +51,10 @@ public final class Session {
     private final Terminal terminal;
     private final List<String> line;
     private final Parsed words;
-    private final Optional<Supplier<List<String>>> reviewWarnings;
+    private final Optional<Review> review;
     private final PendingSecrets secrets;
     private final CommandEffect effect;
+    private boolean endsWithCaller;
 
     /**
      * What all sessions of a node share.
@@ -75,6 +77,14 @@ public final class Session {
             return new Surroundings(guarded, audit, new GuardedForecast(forecast, guarded), clock, host);
         }
     }
+
+    /**
+     * What a {@link ChangeReview} leaves to the submission.
+     *
+     * @param snapshot the one that it has judged; a preview of the same moment shares its forecasts
+     * @param warnings to be computed once the cluster has accepted the change
+     */
+    record Review(Snapshot snapshot, Supplier<List<String>> warnings) {}
 
     /** Says what a change would lead to, without making it. */
     public interface Forecast {
@@ -127,8 +137,12 @@ public final class Session {
         /** The scheduler's plan for the cluster as it is. */
         Plan plan(Snapshot now);
 
-        /** What decides about the resource, proved by plans without it; costs a plan for each cause tried. */
-        Explanation why(Snapshot now, ResourceId resource);
+        /**
+         * Explains what the scheduler does to resources, with a plan for each cause that it tries.
+         *
+         * @param beforePlan ends the search if it throws
+         */
+        Explainer why(Snapshot now, Runnable beforePlan);
     }
 
     /**
@@ -151,10 +165,10 @@ public final class Session {
             Terminal terminal,
             List<String> line,
             Parsed words,
-            Optional<Supplier<List<String>>> reviewWarnings,
+            Optional<Review> review,
             PendingSecrets secrets,
             CommandEffect effect) {
-        this.reviewWarnings = reviewWarnings;
+        this.review = review;
         this.surroundings = surroundings.seenBy(terminal.caller());
         this.terminal = terminal;
         this.line = List.copyOf(line);
@@ -190,13 +204,13 @@ public final class Session {
     }
 
     /** The same command, for submitting a change that has passed its {@link ChangeReview}. */
-    Session reviewed(Supplier<List<String>> warnings) {
-        return new Session(surroundings, terminal, line, words, Optional.of(warnings), secrets, effect);
+    Session reviewed(Review passed) {
+        return new Session(surroundings, terminal, line, words, Optional.of(passed), secrets, effect);
     }
 
-    /** Empty unless the change has passed its review. To be computed once the cluster has accepted the change. */
-    Optional<Supplier<List<String>>> reviewWarnings() {
-        return reviewWarnings;
+    /** Empty unless the change has passed its review. */
+    Optional<Review> review() {
+        return review;
     }
 
     /** Whether ACLs hide a part of the configuration, so that the caller gets no plan. */
@@ -267,8 +281,30 @@ public final class Session {
         return surroundings.host();
     }
 
+    /**
+     * Declares that the rest of the command only observes, so that it ends at its next pause or forecast once the
+     * caller has gone. A dry run does that too. Any other command finishes, because it may have something to undo.
+     */
+    public void endWithCaller() {
+        endsWithCaller = true;
+    }
+
+    private void endIfAbandoned() {
+        if (endsWithCaller || isDryRun()) {
+            requireCaller();
+        }
+    }
+
+    /** Throws what printing throws if the caller has gone. */
+    public void requireCaller() {
+        if (!terminal.isConnected()) {
+            throw new UncheckedIOException(new IOException("the caller has disconnected"));
+        }
+    }
+
     /** Waits before the next poll of the snapshot. */
     public void pause(long millis) throws Refusal {
+        endIfAbandoned();
         try {
             surroundings.host().sleep(Duration.ofMillis(millis));
         } catch (InterruptedException e) {
@@ -302,7 +338,7 @@ public final class Session {
         return surroundings.cluster().snapshot();
     }
 
-    /** The snapshot with a plan: the coordinator's own, elsewhere one made now from what this node knows. */
+    /** The snapshot with a plan: the coordinator's own, or else one made now from what this node knows. */
     public Snapshot planned() {
         return planned(snapshot());
     }
@@ -311,7 +347,7 @@ public final class Session {
     public Snapshot planned(Snapshot now) {
         return now.plan().isPresent()
                 ? now
-                : now.withPlan(surroundings.forecast().plan(now));
+                : now.withPlan(forecast().plan(now));
     }
 
     public Element cib() {
@@ -407,6 +443,7 @@ public final class Session {
     }
 
     public Forecast forecast() {
+        endIfAbandoned();
         return surroundings.forecast();
     }
 

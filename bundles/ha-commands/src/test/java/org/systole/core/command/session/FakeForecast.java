@@ -3,15 +3,14 @@ package org.systole.core.command.session;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import org.systole.api.model.ResourceId;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.check.CausedFencings;
 import org.systole.core.controller.forecast.Forecast;
 import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Verb;
 import org.systole.policy.Plan;
-import org.systole.policy.reason.Explanation;
-import org.systole.policy.reason.Fate;
+import org.systole.policy.SnapshotInput;
+import org.systole.policy.reason.Explainer;
 
 /** Says that it would, and plans nothing. */
 public final class FakeForecast implements Session.Forecast {
@@ -51,8 +50,7 @@ public final class FakeForecast implements Session.Forecast {
     }
 
     @Override
-    public Explanation why(Snapshot now, ResourceId resource) {
-        Fate fate = Fate.of(plan(now), resource);
-        return new Explanation(List.of(), fate, fate);
+    public Explainer why(Snapshot now, Runnable beforePlan) {
+        return new Explainer(new SnapshotInput(now.cib(), true, FakeCluster.NOW), _ -> plan(now));
     }
 }

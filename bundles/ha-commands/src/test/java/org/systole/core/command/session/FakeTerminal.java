@@ -13,6 +13,7 @@ public final class FakeTerminal implements Terminal {
     private final Map<String, byte[]> written = new TreeMap<>();
     private final Map<String, String> files = new TreeMap<>();
     private long again = -1;
+    private boolean connected = true;
     private String way = "test";
     private Caller caller = Caller.administrator("ana");
 
@@ -53,6 +54,15 @@ public final class FakeTerminal implements Terminal {
 
     public Map<String, String> files() {
         return files;
+    }
+
+    public void disconnect() {
+        connected = false;
+    }
+
+    @Override
+    public boolean isConnected() {
+        return connected;
     }
 
     public long askedAgain() {
