@@ -37,7 +37,7 @@ public record PacemakerSimulator(List<String> command, Duration timeout) {
         return version.lookingAt() ? Optional.of(version.group(1)) : Optional.empty();
     }
 
-    /** Returns the transition summary, without a final state. Executing the plan would take 30 times as long. */
+    /** Returns the summary, without a final state. Executing a plan takes far longer than making it. */
     public SimulationOutput plan(Element cib) throws IOException, NoPlanException {
         return SimulationOutput.parse(output(cib, "-R", SimulationOutput.SUMMARY));
     }
