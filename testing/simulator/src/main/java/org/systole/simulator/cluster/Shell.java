@@ -1,6 +1,7 @@
 package org.systole.simulator.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,7 +109,15 @@ public final class Shell {
                     throw bug;
                 });
         CapturingTerminal terminal = new CapturingTerminal(caller(user, access.users()), input, cluster.machine(node));
-        ExitCode code = access.runAs(user, () -> commands.run(arguments, terminal));
+        ExitCode code;
+        try {
+            code = access.runAs(user, () -> commands.run(arguments, terminal));
+        } catch (UncheckedIOException e) {
+            if (terminal.isConnected()) {
+                throw e;
+            }
+            code = ExitCode.NOT_CONNECTED; // the command has ended with its caller
+        }
         boolean interrupted = Thread.interrupted() || !terminal.isConnected();
         Result result = new Result(
                 interrupted ? ExitCode.NOT_CONNECTED : code, terminal.output.toString(), terminal.errors.toString());

@@ -168,9 +168,11 @@ public final class SimulatedAccess implements ClusterAccess {
     <T> T runAs(String caller, Supplier<T> command) {
         String outer = user;
         user = caller;
-        T result = command.get();
-        user = outer;
-        return result;
+        try {
+            return command.get();
+        } finally {
+            user = outer;
+        }
     }
 
     /** Blocks the command while virtual time advances. */

@@ -62,6 +62,17 @@ class WaitingCommandsTest {
     }
 
     @Test
+    void aWaitEndsWithItsCaller() {
+        assertThat(result(
+                        WAIT,
+                        "idle: slow node2 web stop 15000",
+                        idle("systole resource disable web"),
+                        "operation: root@node1$ " + WAIT,
+                        "then +1000ms: hang-up node1"))
+                .contains("exit 102 of");
+    }
+
+    @Test
     void aWaitWarnsOfAStepThatThePlanBlocks() {
         assertThat(result(WAIT, "idle: undeploy node2", idle("systole resource disable web"), idle(WAIT)))
                 .contains("exit 0 of", "Warning: agent missing on node2");
