@@ -37,7 +37,8 @@ class HelpTextsTest {
         Files.writeString(
                 lib.resolve("help.txt"),
                 HelpTexts.of(Stream.concat(
-                                Commands.all().stream().map(command -> command.syntax().withOutput()),
+                                Commands.all().stream()
+                                        .map(command -> command.syntax().withOutput()),
                                 Stream.of(CrmShadow.SYNTAX))
                         .toList()));
     }

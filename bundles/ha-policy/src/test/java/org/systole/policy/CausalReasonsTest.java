@@ -239,8 +239,7 @@ class CausalReasonsTest {
                 .cluster()
                 .input();
         Plan plan = plan(input);
-        assertThat(new Explainer(input, _ -> plan).of(new ResourceId("web"))
-                        .causes())
+        assertThat(new Explainer(input, _ -> plan).of(new ResourceId("web")).causes())
                 .isEmpty();
     }
 }

@@ -36,8 +36,8 @@ public final class FileWatch implements AutoCloseable {
     private static final Duration SETTLE = Duration.ofMillis(100);
 
     /** The file systems that only this kernel writes. */
-    private static final String LOCAL_TYPES = "ext[234]|xfs|btrfs|zfs|bcachefs|f2fs|tmpfs|ramfs|rootfs|overlay"
-            + "|squashfs|erofs";
+    private static final String LOCAL_TYPES =
+            "ext[234]|xfs|btrfs|zfs|bcachefs|f2fs|tmpfs|ramfs|rootfs|overlay" + "|squashfs|erofs";
 
     private final Supplier<List<Path>> paths;
     private final Duration interval;

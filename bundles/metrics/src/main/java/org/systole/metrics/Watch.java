@@ -58,7 +58,9 @@ final class Watch implements AutoCloseable {
         long asked = System.nanoTime();
         return reader.runAndWait(readLimit) && looked - asked >= 0
                 ? new Health(200, "alive")
-                : new Health(503, "this node's state could not be read for " + sinceLook().toSeconds() + " s");
+                : new Health(
+                        503,
+                        "this node's state could not be read for " + sinceLook().toSeconds() + " s");
     }
 
     private void look() {

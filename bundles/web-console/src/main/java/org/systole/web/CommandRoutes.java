@@ -33,22 +33,24 @@ record CommandRoutes(
 
     /** Empty if the path is not one of these routes. */
     Optional<String> answer(Request request) throws IOException {
-        return Optional.ofNullable(switch (request.path()) {
-            case "/api/command" -> submit(request.form(LONGEST_FORM), this::run, () -> {});
-            case "/api/upload" -> upload(request);
-            case "/api/agents" ->
-                Json.HTML_SAFE.write(output("crm_resource", "--list-agents")
-                        .lines()
-                        .map(line -> line.split("\t", 2)[0])
-                        .toList());
-            case "/api/agent" ->
-                AgentForm.json(output(
-                        "crm_resource", "--show-metadata=" + request.form().getOrDefault("agent", "")));
-            case "/api/options" ->
-                AgentForm.json(output("crm_attribute", "--list-options=cluster", "--output-as=xml")
-                        .replaceFirst("(?s).*(<resource-agent.*</resource-agent>).*", "$1"));
-            default -> null;
-        });
+        return Optional.ofNullable(
+                switch (request.path()) {
+                    case "/api/command" -> submit(request.form(LONGEST_FORM), this::run, () -> {});
+                    case "/api/upload" -> upload(request);
+                    case "/api/agents" ->
+                        Json.HTML_SAFE.write(output("crm_resource", "--list-agents")
+                                .lines()
+                                .map(line -> line.split("\t", 2)[0])
+                                .toList());
+                    case "/api/agent" ->
+                        AgentForm.json(output(
+                                "crm_resource",
+                                "--show-metadata=" + request.form().getOrDefault("agent", "")));
+                    case "/api/options" ->
+                        AgentForm.json(output("crm_attribute", "--list-options=cluster", "--output-as=xml")
+                                .replaceFirst("(?s).*(<resource-agent.*</resource-agent>).*", "$1"));
+                    default -> null;
+                });
     }
 
     private String submit(Map<String, String> form, CommandForm.Runner runner, Runnable cleanUp) {
@@ -58,7 +60,8 @@ record CommandRoutes(
             if (!form.containsKey("id")) {
                 return Json.HTML_SAFE.write(command.run(runner).json());
             }
-            Actions.Label label = new Actions.Label(form.get("id"), form.getOrDefault("title", ""), command.shown(), "");
+            Actions.Label label =
+                    new Actions.Label(form.get("id"), form.getOrDefault("title", ""), command.shown(), "");
             started = actions.start(account.name(), label, () -> {
                 try {
                     CommandResult result = command.run(runner);
@@ -82,7 +85,9 @@ record CommandRoutes(
     private void test(String id, String device) {
         CommandForm drill = CommandForm.of("fencing", "drill", device);
         actions.start(
-                account.name(), new Actions.Label(id, "Test " + device, drill.shown(), device), () -> drill.run(this::run));
+                account.name(),
+                new Actions.Label(id, "Test " + device, drill.shown(), device),
+                () -> drill.run(this::run));
     }
 
     /**

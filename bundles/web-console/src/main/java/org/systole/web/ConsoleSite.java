@@ -144,7 +144,8 @@ final class ConsoleSite implements WebServer.Site {
             return Response.json(OK, Json.HTML_SAFE.write(actions.summaries(account.name())));
         }
         if (path.equals("/api/action")) {
-            return Response.json(OK, Json.HTML_SAFE.write(actions.details(account.name(), form.getOrDefault("id", ""))));
+            return Response.json(
+                    OK, Json.HTML_SAFE.write(actions.details(account.name(), form.getOrDefault("id", ""))));
         }
         if (!account.readsAll()) {
             return says(FORBIDDEN, "The ACLs do not permit " + account.name() + " to read the whole cluster.");

@@ -21,22 +21,26 @@ record ViewRoutes(Insight insight, EventLog events, Path logFile) {
 
     /** Empty if the path is not one of these routes. */
     Optional<String> answer(String path, Map<String, String> form) throws IOException {
-        return Optional.ofNullable(switch (path) {
-            case "/api/resource" -> Stories.of(insight.story(form.getOrDefault("id", "")));
-            case "/api/node" -> node(form.getOrDefault("name", ""));
-            case "/api/events" -> events(form.getOrDefault("find", ""));
-            case "/api/outages" -> OutagesJson.timeline(insight.outages(), form.getOrDefault("hours", ""));
-            case "/api/failover" -> OutagesJson.lastFailover(insight.outages());
-            case "/api/fencing" ->
-                Configurations.of(insight.fencing(), insight.overview().view().fencing());
-            case "/api/plugins" -> PluginsJson.of(insight.plugins());
-            case "/api/log" -> Json.HTML_SAFE.write(LogTail.of(logFile));
-            case "/api/configuration" -> Configurations.of(insight.configuration());
-            case "/api/changes" -> Configurations.of(insight.changes());
-            case "/api/review" -> Configurations.of(insight.review(version(form), form.getOrDefault("text", "")));
-            case "/api/rebase" -> rebase(version(form), form.getOrDefault("text", ""));
-            default -> null;
-        });
+        return Optional.ofNullable(
+                switch (path) {
+                    case "/api/resource" -> Stories.of(insight.story(form.getOrDefault("id", "")));
+                    case "/api/node" -> node(form.getOrDefault("name", ""));
+                    case "/api/events" -> events(form.getOrDefault("find", ""));
+                    case "/api/outages" -> OutagesJson.timeline(insight.outages(), form.getOrDefault("hours", ""));
+                    case "/api/failover" -> OutagesJson.lastFailover(insight.outages());
+                    case "/api/fencing" ->
+                        Configurations.of(
+                                insight.fencing(), insight.overview().view().fencing());
+                    case "/api/plugins" -> PluginsJson.of(insight.plugins());
+                    case "/api/log" -> Json.HTML_SAFE.write(LogTail.of(logFile));
+                    case "/api/configuration" -> Configurations.of(insight.configuration());
+                    case "/api/changes" -> Configurations.of(insight.changes());
+                    case "/api/review" ->
+                        Configurations.of(insight.review(version(form), form.getOrDefault("text", "")));
+                    case "/api/rebase" ->
+                        Configurations.of(insight.rebase(version(form), form.getOrDefault("text", "")));
+                    default -> null;
+                });
     }
 
     private String node(String name) {
@@ -50,12 +54,6 @@ record ViewRoutes(Insight insight, EventLog events, Path logFile) {
     private String events(String words) {
         List<Event> found = Stories.matching(events.since(0), words);
         return Stories.of(found.subList(Math.max(0, found.size() - SHOWN_EVENTS), found.size()));
-    }
-
-    /** The version is read first: a draft that is based on too old a version loses nothing. */
-    private String rebase(String since, String text) {
-        String current = insight.configuration().version();
-        return Configurations.of(new Insight.Text(current, insight.rebase(since, text)));
     }
 
     private static String version(Map<String, String> form) {

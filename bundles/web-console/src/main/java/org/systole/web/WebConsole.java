@@ -36,6 +36,7 @@ public final class WebConsole {
     private static final Logger log = LoggerFactory.getLogger(WebConsole.class);
 
     private final Live live;
+    private final AutoCloseable listening;
     private final Optional<WebServer> server;
 
     @Activate
@@ -48,6 +49,7 @@ public final class WebConsole {
         ConsoleSettings settings = ConsoleSettings.of(process.base().resolve("management.conf"));
         settings.problems().forEach(p -> log.warn("SY-1820 {}", p));
         this.live = new Live(insight, settings.guests());
+        this.listening = insight.onChange(live::changed);
         this.server = settings.port() == 0
                 ? Optional.empty()
                 : open(
@@ -89,7 +91,8 @@ public final class WebConsole {
     }
 
     @Deactivate
-    void end() {
+    void end() throws Exception {
+        listening.close();
         live.close();
         server.ifPresent(WebServer::close);
     }

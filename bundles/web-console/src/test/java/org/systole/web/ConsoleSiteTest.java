@@ -233,8 +233,8 @@ class ConsoleSiteTest {
 
         post("/api/command", login, "0.0=stonith&0.1=update&0.2=pdu&id=a1&test=pdu");
 
-        await().untilAsserted(() -> assertThat(get("/api/action?id=a1-test", cookie))
-                .contains("\"device\":\"pdu\"", "\"code\":0"));
+        await().untilAsserted(() ->
+                assertThat(get("/api/action?id=a1-test", cookie)).contains("\"device\":\"pdu\"", "\"code\":0"));
         assertThat(cluster.calls()).endsWith(call("admin", "fencing", "drill", "pdu"));
     }
 

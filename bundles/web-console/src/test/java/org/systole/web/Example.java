@@ -120,6 +120,11 @@ public final class Example implements Console, Insight {
     }
 
     @Override
+    public AutoCloseable onChange(Runnable listener) {
+        return () -> {};
+    }
+
+    @Override
     public Overview overview() {
         return overview;
     }
@@ -161,8 +166,8 @@ public final class Example implements Console, Insight {
     }
 
     @Override
-    public String rebase(String since, String xml) {
-        return xml + " rebased";
+    public Text rebase(String since, String xml) {
+        return new Text("0.13", xml + " rebased");
     }
 
     @Override

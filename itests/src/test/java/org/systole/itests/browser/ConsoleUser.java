@@ -61,14 +61,17 @@ public record ConsoleUser(Browser browser) implements AutoCloseable {
 
     /** The console's port opens some seconds after the node has joined. */
     public ConsoleUser open(String url) {
-        await().atMost(LIMIT).pollInterval(Duration.ofSeconds(2)).ignoreExceptions().until(() -> {
-            boolean loaded = browser.ask("return location.href.startsWith('" + url + "')")
-                    .equals("true");
-            if (!loaded) {
-                browser.open(url);
-            }
-            return loaded;
-        });
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofSeconds(2))
+                .ignoreExceptions()
+                .until(() -> {
+                    boolean loaded = browser.ask("return location.href.startsWith('" + url + "')")
+                            .equals("true");
+                    if (!loaded) {
+                        browser.open(url);
+                    }
+                    return loaded;
+                });
         return sees("Connected to");
     }
 
@@ -184,7 +187,9 @@ public record ConsoleUser(Browser browser) implements AutoCloseable {
             assertThat(browser.ask(SCOPE + """
                     return [document.documentElement, ...scope.querySelectorAll('button, .button')]
                         .filter((e) => e.getBoundingClientRect().left + e.scrollWidth > innerWidth + 1)
-                        .map((e) => e.tagName + ' ' + e.textContent.slice(0, 30))""")).as("beyond the edge of %s at %d", name, width).isEmpty();
+                        .map((e) => e.tagName + ' ' + e.textContent.slice(0, 30))"""))
+                    .as("beyond the edge of %s at %d", name, width)
+                    .isEmpty();
         }
         return this;
     }

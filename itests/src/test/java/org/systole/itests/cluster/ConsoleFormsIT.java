@@ -238,11 +238,17 @@ class ConsoleFormsIT {
             assertThat(servers.printed("mails")).contains("ops@example.org", "This is a test message");
 
             user.click("Edit hook").fill("Recipient", "http://" + client + ":8080/second");
-            user.click("Replace token").fill("token", "XYZZY-2").click("Preview").execute();
+            user.click("Replace token")
+                    .fill("token", "XYZZY-2")
+                    .click("Preview")
+                    .execute();
             user.click("Send test alert").execute().inspect("alerts");
 
-            assertThat(servers.printed("hooks")).contains("/second Bearer XYZZY-2").doesNotContain("/first Bearer XYZZY-2");
-            assertThat(user.text() + steps.run("node1", "cibadmin -Q; systole history audit")).doesNotContain("XYZZY");
+            assertThat(servers.printed("hooks"))
+                    .contains("/second Bearer XYZZY-2")
+                    .doesNotContain("/first Bearer XYZZY-2");
+            assertThat(user.text() + steps.run("node1", "cibadmin -Q; systole history audit"))
+                    .doesNotContain("XYZZY");
             user.click("Remove hook").execute().click("Remove mail").execute().goTo("Overview");
         }
     }
@@ -261,7 +267,12 @@ class ConsoleFormsIT {
                 .doesNotContain(PowerUnit.COMMUNITY);
         assertThat(steps.run("node1", "cibsecret get power community")).contains(PowerUnit.COMMUNITY);
         String process = steps.run("node1", "cat /run/nginx.pid");
-        user.closeDialog().click("web").click("Restart").sees("stop web-server").sees("start web-server on node1").execute();
+        user.closeDialog()
+                .click("web")
+                .click("Restart")
+                .sees("stop web-server")
+                .sees("start web-server on node1")
+                .execute();
         assertThat(steps.run("node1", "cat /run/nginx.pid")).isNotEqualTo(process);
         user.click("Ban").execute();
         steps.awaitWebServer("node2");
@@ -316,7 +327,9 @@ class ConsoleFormsIT {
                         "first: helper-clone",
                         "path: /bin/true",
                         "batch-limit: '7'");
-        user.click("Remove location-web-node1").sees("constraint delete location-web-node1").execute();
+        user.click("Remove location-web-node1")
+                .sees("constraint delete location-web-node1")
+                .execute();
         assertThat(steps.run("node1", "systole constraint list")).doesNotContain("location-web-node1");
     }
 
@@ -351,9 +364,7 @@ class ConsoleFormsIT {
         steps.run("node1", "systole resource disable helper-clone --wait");
         String stopped = epoch();
         steps.run("node1", "systole resource enable helper-clone --wait");
-        user.click("Configuration")
-                .click("Roll back to version 0." + stopped)
-                .execute("Execute and stop services");
+        user.click("Configuration").click("Roll back to version 0." + stopped).execute("Execute and stop services");
         assertThat(steps.run("node1", "systole resource show helper-clone")).contains("target-role=Stopped");
     }
 
@@ -385,9 +396,7 @@ class ConsoleFormsIT {
                 .sees("vera")
                 .inspect("users");
         user.click("Log out").logIn("vera", "correct horse").sees("requires the role administrator");
-        user.goTo("Overview")
-                .cannotClick("Fence")
-                .cannotClick("Create report");
+        user.goTo("Overview").cannotClick("Fence").cannotClick("Create report");
         assertThat(user.browser().ask("""
                 const { commandFields, post } = await import('./model/requests.js');
                 return (await post('api/command', commandFields(['resource', 'disable', 'web']))).result.status.code""")).isEqualTo("4");

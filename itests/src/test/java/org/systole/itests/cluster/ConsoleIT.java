@@ -41,7 +41,8 @@ class ConsoleIT {
 
     @Test
     void anOperatorSeesActsAndContinuesWhenTheServingNodeDies() throws Exception {
-        try (TestCluster started = TestCluster.start("console", ClusterSpec.empty(3).withFile("management.conf", OVER_TLS));
+        try (TestCluster started =
+                        TestCluster.start("console", ClusterSpec.empty(3).withFile("management.conf", OVER_TLS));
                 ConsoleUser opened = ConsoleUser.onClient(work, started.bed())) {
             cluster = started;
             user = opened;
@@ -153,7 +154,10 @@ class ConsoleIT {
         assertThat(findings).hasSize(3);
         assertThat(user.goTo("Fencing").sees("Fencing is disabled").text()).contains(findings);
 
-        user.goTo("Plug-ins").sees("(shipped) on all nodes").sees("notifier webhook").sees("resource files_address");
+        user.goTo("Plug-ins")
+                .sees("(shipped) on all nodes")
+                .sees("notifier webhook")
+                .sees("resource files_address");
         user.goTo("Overview").click("Check failover targets").sees("would validate the resources");
         user.click("Execute").sees("No check has failed").click("Close");
     }
@@ -177,7 +181,8 @@ class ConsoleIT {
 
         assertThat(user.browser().ask("return location.href")).matches("https://node[23]:7630/#outages");
         user.sees("node1 is no longer in view").sees("running on").sees("longest");
-        user.until("return document.querySelectorAll('.track .unplanned').length > 0").inspect("outages");
+        user.until("return document.querySelectorAll('.track .unplanned').length > 0")
+                .inspect("outages");
     }
 
     private void order(String button, String proof) {
@@ -190,7 +195,10 @@ class ConsoleIT {
         String records = "crm_mon -1 -r | grep records_server | grep ";
         user.goTo("Overview");
         order("Bring online", "crm_resource --wait && crm_mon -1 | grep 'Online:.*node3'");
-        user.click("records").hasValue("Move to", "node2").sees("of records_disk").inspect("service");
+        user.click("records")
+                .hasValue("Move to", "node2")
+                .sees("of records_disk")
+                .inspect("service");
         order("Move", "crm_resource --wait && " + records + "node2");
         order("Stop", records + "Stopped");
         order("Unmanage", records + "unmanaged");
@@ -220,7 +228,8 @@ class ConsoleIT {
                   proxy_pass https://%s:7630;
                   proxy_ignore_headers X-Accel-Buffering; proxy_buffer_size 1m; proxy_buffers 4 1m;
                 } } }
-                """.formatted(cluster.bed().addresses().node(2)));
+                """.formatted(
+                        cluster.bed().addresses().node(2)));
         try (Servers servers = new Servers(cluster.bed()::onClient, work)) {
             servers.start("nginx", 8080, "/usr/sbin/nginx -p $PWD -e stderr -c nginx.conf");
             user.open("http://127.0.0.1:8080/").sees("records");

@@ -66,7 +66,8 @@ class ConsoleModelIT {
     @BeforeEach
     void showTheOverview() {
         for (ConsoleUser user : List.of(ana, bob)) {
-            user.until("find('button', 'Close the dialog')?.click(); return scope === document.body").goTo("Overview");
+            user.until("find('button', 'Close the dialog')?.click(); return scope === document.body")
+                    .goTo("Overview");
         }
     }
 
@@ -80,16 +81,30 @@ class ConsoleModelIT {
         ana.goTo("Settings").click("Add location").fill("Resource", "app").fill("Node", "node1");
         bob.goTo("Settings");
         ana.click("Preview").execute();
-        bob.sees("app prefers node1 (score 100)").click("Edit location-app-node1").fill("Score", "70");
+        bob.sees("app prefers node1 (score 100)")
+                .click("Edit location-app-node1")
+                .fill("Score", "70");
 
-        ana.click("Edit location-app-node1").fill("Node", "node3").fill("Score", "90").click("Preview").execute();
+        ana.click("Edit location-app-node1")
+                .fill("Node", "node3")
+                .fill("Score", "90")
+                .click("Preview")
+                .execute();
 
         bob.hasValue("Node", "node3").hasValue("Score", "70").sees("Current value: 90");
-        bob.reload().click("Edit location-app-node1").hasValue("Score", "70").click("Preview").execute();
+        bob.reload()
+                .click("Edit location-app-node1")
+                .hasValue("Score", "70")
+                .click("Preview")
+                .execute();
         ana.sees("app prefers node3 (score 70)");
 
         bob.goTo("Create").click("IP address").fill("Service name", "half-typed");
-        ana.goTo("Users").fill("Name", "carl").fill("Password", ConsoleIT.PASSWORD).click("Preview").execute();
+        ana.goTo("Users")
+                .fill("Name", "carl")
+                .fill("Password", ConsoleIT.PASSWORD)
+                .click("Preview")
+                .execute();
         bob.goTo("Users").sees("carl");
         ana.click("Remove: carl").execute();
         bob.noLongerSees("carl").goTo("Logs").sees("user remove carl");
@@ -106,7 +121,11 @@ class ConsoleModelIT {
         ana.goTo("Configuration").hasPart(XML, "score=\"11\"").replace(XML, "score=\"11\"", "score=\"12\"");
         ana.sees("11 -> 12");
 
-        bob.goTo("Settings").click("Edit location-app-node2").fill("Score", "13").click("Preview").execute();
+        bob.goTo("Settings")
+                .click("Edit location-app-node2")
+                .fill("Score", "13")
+                .click("Preview")
+                .execute();
         run("systole property set batch-limit=9");
 
         ana.sees("1 error").click("Keep my changes").sees("13 -> 12").hasPart(XML, "batch-limit");
@@ -119,14 +138,29 @@ class ConsoleModelIT {
     void aDraftBelongsToItsUserAndANewRoleShowsAtOnce() throws InterruptedException {
         bob.goTo("Configuration").replace(XML, "<resources>", "<resources><!-- private -->");
         bob.goTo("Users").fill("Name", "private");
-        ana.goTo("Users").click("Change role: bob").fill("Role", "viewer").click("Preview").execute();
-        bob.sees("bob (viewer)").sees("requires the role administrator").goTo("Logs").sees("user role bob viewer");
+        ana.goTo("Users")
+                .click("Change role: bob")
+                .fill("Role", "viewer")
+                .click("Preview")
+                .execute();
+        bob.sees("bob (viewer)")
+                .sees("requires the role administrator")
+                .goTo("Logs")
+                .sees("user role bob viewer");
         assertThat(bob.text()).doesNotContain("Only administrators", "Log of");
         bob.goTo("Overview").cannotClick("Standby: node3");
-        ana.click("Change role: bob").hasValue("Role", "viewer").fill("Role", "administrator").click("Preview").execute();
+        ana.click("Change role: bob")
+                .hasValue("Role", "viewer")
+                .fill("Role", "administrator")
+                .click("Preview")
+                .execute();
         bob.sees("bob (administrator)").goTo("Configuration").hasPart(XML, "private");
 
-        bob.click("Log out").logIn("ana", ConsoleIT.PASSWORD).sees("No changes.").goTo("Users").hasValue("Name", "");
+        bob.click("Log out")
+                .logIn("ana", ConsoleIT.PASSWORD)
+                .sees("No changes.")
+                .goTo("Users")
+                .hasValue("Name", "");
 
         assertThat(bob.browser().ask("return JSON.stringify(sessionStorage)")).doesNotContain("private");
         bob.click("Log out").logIn("bob", ConsoleIT.PASSWORD);
@@ -143,7 +177,9 @@ class ConsoleModelIT {
 
         run("systole resource update app state=/no/such/directory/state --force; true");
 
-        ana.sees("/no/such/directory/state").sees("failed too often to be retried").hasValue("Move to", "node3");
+        ana.sees("/no/such/directory/state")
+                .sees("failed too often to be retried")
+                .hasValue("Move to", "node3");
         ana.until("return document.querySelectorAll('.story tr.failed').length > 0");
         bob.sees("app has been down");
         ana.browser().ask("history.back(); return 0");
@@ -158,14 +194,22 @@ class ConsoleModelIT {
     @Order(5)
     void theTestOfADeviceIsItsOwnAndFollowsEveryChange() throws IOException, InterruptedException {
         bob.goTo("Fencing");
-        ana.goTo("Create").click("Fence device").fill("Find an agent", "apc_snmp").click("stonith:fence_apc_snmp");
-        ana.fill("Name", "second").fill("Nodes", "node1:1").fill("ip", cluster.bed().addresses().strip());
+        ana.goTo("Create")
+                .click("Fence device")
+                .fill("Find an agent", "apc_snmp")
+                .click("stonith:fence_apc_snmp");
+        ana.fill("Name", "second")
+                .fill("Nodes", "node1:1")
+                .fill("ip", cluster.bed().addresses().strip());
         ana.fill("community", "wrong-community").click("Preview").click("Execute");
         ana.sees("second has failed its test").inspect("device-test").click("Close");
         bob.sees("the last check failed");
 
         ana.click("second").sees("in the secret store").click("Edit parameters").click("Replace community");
-        ana.fill("community", PowerUnit.COMMUNITY).inspect("device-form").click("Preview").click("Execute");
+        ana.fill("community", PowerUnit.COMMUNITY)
+                .inspect("device-form")
+                .click("Preview")
+                .click("Execute");
 
         assertThat(ana.sees("second has passed its test").text()).doesNotContain(PowerUnit.COMMUNITY);
         assertThat(run("cibsecret get second community").strip()).isEqualTo(PowerUnit.COMMUNITY);
@@ -179,9 +223,17 @@ class ConsoleModelIT {
         bob.goTo("Fencing").sees("Every node can be fenced");
         cluster.powerStrip().order("dead");
         try {
-            ana.goTo("Fencing").click("Check all devices").click("Execute").sees("Running.").click("Close");
-            ana.reload().until("return /failed\\s+Check all devices/.test(document.getElementById('actions')?.innerText)");
-            ana.sees("the last check failed").inspect("fencing").click("Show: Check all devices").sees("It has failed.");
+            ana.goTo("Fencing")
+                    .click("Check all devices")
+                    .click("Execute")
+                    .sees("Running.")
+                    .click("Close");
+            ana.reload()
+                    .until("return /failed\\s+Check all devices/.test(document.getElementById('actions')?.innerText)");
+            ana.sees("the last check failed")
+                    .inspect("fencing")
+                    .click("Show: Check all devices")
+                    .sees("It has failed.");
             bob.sees("the last check failed").noLongerSees("Every node can be fenced");
             assertThat(bob.texts("#actions li")).isEmpty();
         } finally {
@@ -207,8 +259,10 @@ class ConsoleModelIT {
         ana.sees("Healthy").click("app").click("Drill: app").execute("Execute and interrupt");
         bob.click("app").until("return /Last drill: passed/.test(scope.innerText)");
 
-        cluster.run("node1", "systole drill app --yes --check 'test ! -e /run/checked && touch /run/checked'"
-                + " --check-timeout 2");
+        cluster.run(
+                "node1",
+                "systole drill app --yes --check 'test ! -e /run/checked && touch /run/checked'"
+                        + " --check-timeout 2");
 
         bob.until("return /Last drill: failed/.test(scope.innerText)");
     }
@@ -217,16 +271,28 @@ class ConsoleModelIT {
     @Order(8)
     void mistakesAppearBesideTheirFieldsAndKeepTheInput() throws IOException, InterruptedException {
         ana.goTo("Users").fill("Name", "dora").fill("Password", "short").click("Preview");
-        ana.seesErrorBeside("Password", "8").hasValue("Name", "dora").hasValue("Password", "short").click("Clear");
+        ana.seesErrorBeside("Password", "8")
+                .hasValue("Name", "dora")
+                .hasValue("Password", "short")
+                .click("Clear");
 
         ana.goTo("Settings").click("Add alert").fill("Name", "mail").fill("Notifier", "email");
-        ana.fill("Recipient", "ops@example.org").fill("smtp_host", "127.0.0.1").fill("smtp_port", "abc").click("Preview");
+        ana.fill("Recipient", "ops@example.org")
+                .fill("smtp_host", "127.0.0.1")
+                .fill("smtp_port", "abc")
+                .click("Preview");
         ana.seesErrorBeside("smtp_port", "abc").inspect("alert-form");
         ana.fill("Notifier", "webhook").fill("Recipient", "127.0.0.1:9/hook").click("Preview");
         ana.seesErrorBeside("Recipient", "http").fill("Recipient", "http://127.0.0.1:9/hook");
-        ana.fill("format", "slak").click("Preview").seesErrorBeside("format", "slak").click("Cancel");
+        ana.fill("format", "slak")
+                .click("Preview")
+                .seesErrorBeside("format", "slak")
+                .click("Cancel");
 
-        ana.click("Set option").fill("Option", "batch-limit").hasValue("Value", "9").fill("Value", "many");
+        ana.click("Set option")
+                .fill("Option", "batch-limit")
+                .hasValue("Value", "9")
+                .fill("Value", "many");
         ana.click("Preview").seesErrorBeside("Value", "many").click("Cancel");
 
         ana.goTo("Create").click("IP address").fill("Service name", "server0").fill("IP address", "<b>it's</b>");
@@ -236,10 +302,15 @@ class ConsoleModelIT {
     @Test
     @Order(9)
     void whatIfFollowsItsInputsAndPredictsALossOfQuorum() throws IOException, InterruptedException {
-        ana.goTo("What if").fill("Failing service", "server1").sees("start server1_daemon").reload();
+        ana.goTo("What if")
+                .fill("Failing service", "server1")
+                .sees("start server1_daemon")
+                .reload();
         ana.hasValue("Failing service", "server1").sees("start server1_daemon");
         run("systole resource disable app --wait");
-        ana.fill("Failing service", "app").noLongerSees("server1_daemon on").until("return scope.querySelector('#answer .problem') !== null");
+        ana.fill("Failing service", "app")
+                .noLongerSees("server1_daemon on")
+                .until("return scope.querySelector('#answer .problem') !== null");
         assertThat(ana.text()).doesNotContain("No actions");
         ana.fill("Failing service", "none").fill("Simulated event for node2", "is lost");
         ana.fill("Simulated event for node3", "is lost").sees("would have no quorum");
@@ -253,9 +324,14 @@ class ConsoleModelIT {
         await().atMost(TestCluster.LIMIT)
                 .untilAsserted(() -> assertThat(run("ip -o address; cat /proc/mounts"))
                         .doesNotContain("/san/")
-                        .doesNotContain(cluster.example().address(0) + "/", cluster.example().address(1) + "/")
-                        .doesNotContain(cluster.example().address(2) + "/", cluster.example().address(3) + "/"));
-        ana.until("return document.querySelectorAll('#matrix .chip.good').length === 0").inspect("no-quorum");
+                        .doesNotContain(
+                                cluster.example().address(0) + "/",
+                                cluster.example().address(1) + "/")
+                        .doesNotContain(
+                                cluster.example().address(2) + "/",
+                                cluster.example().address(3) + "/"));
+        ana.until("return document.querySelectorAll('#matrix .chip.good').length === 0")
+                .inspect("no-quorum");
         for (String screen : SCREENS) {
             ana.goTo(screen).sees("node1 has no quorum").noLongerSees("Every node can be fenced");
         }

@@ -184,7 +184,9 @@ class PlantedSecretsIT {
             // Administrators pass these on to others.
             new Output("systole notify test; systole notify test --output-as=json", "127.0.0.1:9/***"),
             new Output("systole resource update batch options=password=PLUGH_new --dry-run --output-as=xml", "batch"),
-            new Output("post admin command -d '0.0=x&0.1=recipient&0.2=http://a/PLUGH_1&0.3=o=pass=PLUGH_2'", "o=pass=***"),
+            new Output(
+                    "post admin command -d '0.0=x&0.1=recipient&0.2=http://a/PLUGH_1&0.3=o=pass=PLUGH_2'",
+                    "o=pass=***"),
             new Output("systole report --output report.tar.gz; unpacked report.tar.gz", "password=***,noatime"),
             new Output("crm_report -f 2000-1-1 history; unpacked history.tar.bz2", "password=***,noatime"));
 

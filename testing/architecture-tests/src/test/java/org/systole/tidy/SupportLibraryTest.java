@@ -81,11 +81,7 @@ class SupportLibraryTest {
                 .as("use PeriodicExecutor; the JDK's executors silently end a periodic task that throws")
                 .containsExactlyInAnyOrder(
                         // JGroups' timer repeats a task that has failed.
-                        "ProtocolTimer.java",
-                        "Relay.java",
-                        "SilenceWatch.java",
-                        "StallMonitor.java",
-                        "Ticks.java");
+                        "ProtocolTimer.java", "Relay.java", "SilenceWatch.java", "StallMonitor.java", "Ticks.java");
     }
 
     @Test

@@ -63,7 +63,8 @@ public final class Authorship {
         if (resources == null) {
             resources = new TreeSet<>();
             configurations.stream()
-                    .flatMap(configuration -> configuration.childOrEmpty("resources").descendants())
+                    .flatMap(configuration ->
+                            configuration.childOrEmpty("resources").descendants())
                     .filter(element -> element.name().equals("primitive"))
                     .forEach(primitive -> resources.add(primitive.id()));
         }

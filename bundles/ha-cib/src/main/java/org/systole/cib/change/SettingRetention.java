@@ -201,7 +201,8 @@ public final class SettingRetention {
         if (targets == null) {
             targets = new TreeSet<>();
             Stream.of("resources", "tags")
-                    .flatMap(section -> wantedConfiguration.childOrEmpty(section).descendants())
+                    .flatMap(
+                            section -> wantedConfiguration.childOrEmpty(section).descendants())
                     .forEach(element -> targets.add(element.id()));
         }
         return constraint.attribute("rsc").map(targets::contains).orElse(true);

@@ -99,8 +99,11 @@ class ClusterChannelTest {
         await().atMost(LONG).until(() -> first.members() == 2 && second.members() == 2);
         List<String> hearing = new CopyOnWriteArrayList<>();
         CompletableFuture<String> delivering = new CompletableFuture<>();
-        second.channel().onHeard((member, nanos) -> hearing.add(Thread.currentThread().getName()));
-        second.channel().onMessage((from, bytes) -> delivering.complete(Thread.currentThread().getName()));
+        second.channel()
+                .onHeard((member, nanos) -> hearing.add(Thread.currentThread().getName()));
+        second.channel()
+                .onMessage((from, bytes) ->
+                        delivering.complete(Thread.currentThread().getName()));
 
         await().atMost(LONG).until(() -> hearing.contains("systole-receive"));
         exchange(first, second, "hello");

@@ -53,12 +53,13 @@ final class SharedFileRisks {
 
     /** The same for a move that is not needed. It must not change the version of a file's only reader either. */
     Optional<String> ifMovedByChoice(List<Primitive> primitives, NodeId target) {
-        return ifMoved(primitives, target).or(() -> files.keySet().stream()
-                .flatMap(file -> primitives.stream()
-                        .map(primitive -> primitive.id().value())
-                        .filter(resource -> changesVersion(files.get(file), resource, target.value()))
-                        .map(resource -> withAnotherVersion(resource, target.value(), file)))
-                .findFirst());
+        return ifMoved(primitives, target)
+                .or(() -> files.keySet().stream()
+                        .flatMap(file -> primitives.stream()
+                                .map(primitive -> primitive.id().value())
+                                .filter(resource -> changesVersion(files.get(file), resource, target.value()))
+                                .map(resource -> withAnotherVersion(resource, target.value(), file)))
+                        .findFirst());
     }
 
     /** Whether the target has neither the version that the resource has read, nor the one that a restart would. */

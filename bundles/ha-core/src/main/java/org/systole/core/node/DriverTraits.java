@@ -118,7 +118,8 @@ final class DriverTraits implements NodeServices.Service {
 
     @Override
     public void register(NodeServices services) {
-        BackgroundTask task = services.task("systole-driver-traits", RETRY, () -> look(services.timer().nanoTime()));
+        BackgroundTask task = services.task(
+                "systole-driver-traits", RETRY, () -> look(services.timer().nanoTime()));
         services.onReplaced(configuration, () -> task.requestWithin(CHANGE_DELAY));
     }
 }

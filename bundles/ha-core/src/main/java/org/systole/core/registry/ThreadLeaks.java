@@ -17,7 +17,8 @@ public final class ThreadLeaks {
 
     /** Whether there is a site plug-in. */
     public static boolean arePossible(List<Offers<?>> registries) {
-        return registries.stream().anyMatch(registry -> !registry.siteProviders().isEmpty());
+        return registries.stream()
+                .anyMatch(registry -> !registry.siteProviders().isEmpty());
     }
 
     /** One fault for each such plug-in. Does not stop the threads of the JVM. */

@@ -100,8 +100,7 @@ class ClusterWatchTest {
 
             console.showNode2("OFFLINE");
 
-            await().dontCatchUncaughtExceptions()
-                    .until(() -> seen.get().nodes().equals(lost().nodes()));
+            await().dontCatchUncaughtExceptions().until(() -> seen.get().nodes().equals(lost().nodes()));
         }
     }
 

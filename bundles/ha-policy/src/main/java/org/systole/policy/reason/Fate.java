@@ -49,7 +49,9 @@ public record Fate(
         plan.steps().stream()
                 .filter(s -> s.blocked().isEmpty())
                 .forEach(s -> s.action().accept(collector));
-        plan.placement().forEach((id, nodes) -> nodes.forEach(n -> collector.of(id).stays.add(n.value())));
+        plan.placement()
+                .forEach(
+                        (id, nodes) -> nodes.forEach(n -> collector.of(id).stays.add(n.value())));
         Map<String, Fate> fates = new LinkedHashMap<>();
         collector.all.forEach((name, n) -> fates.put(name, new Fate(n.leaves, n.comes, n.roles, n.stays)));
         return fates;

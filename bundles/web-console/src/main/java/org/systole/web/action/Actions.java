@@ -102,8 +102,9 @@ public final class Actions {
     private void end(String user, Label label, CommandResult result) {
         synchronized (this) {
             actions.get(user)
-                    .replaceAll(action ->
-                            action.label().equals(label) ? new Action(label, action.started(), Optional.of(result)) : action);
+                    .replaceAll(action -> action.label().equals(label)
+                            ? new Action(label, action.started(), Optional.of(result))
+                            : action);
         }
         onChange.run();
     }

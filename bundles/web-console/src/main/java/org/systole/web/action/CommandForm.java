@@ -69,7 +69,8 @@ public record CommandForm(List<String> arguments, String input, String shown) {
 
     /** A command without input or secrets. */
     public static CommandForm of(String... arguments) {
-        List<String> all = Stream.concat(Stream.of("systole"), Stream.of(arguments)).toList();
+        List<String> all =
+                Stream.concat(Stream.of("systole"), Stream.of(arguments)).toList();
         return new CommandForm(all, "", CommandLines.join(all));
     }
 
@@ -82,7 +83,11 @@ public record CommandForm(List<String> arguments, String input, String shown) {
                 ? reply.output().strip()
                 : Json.HTML_SAFE.write(Json.object(
                         "status",
-                        Json.object("code", reply.exitCode(), "errors", List.of(reply.errors().strip())),
+                        Json.object(
+                                "code",
+                                reply.exitCode(),
+                                "errors",
+                                List.of(reply.errors().strip())),
                         "output",
                         reply.output()));
         return new CommandResult(shown, reply.exitCode(), document);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -31,6 +32,7 @@ public final class Live implements AutoCloseable {
 
     private final Insight insight;
     private final boolean guests;
+    private final Semaphore signal = new Semaphore(0);
     private Board board;
     private Outlook.Known known = Outlook.Known.NOTHING;
     private Overview overview;
@@ -39,7 +41,6 @@ public final class Live implements AutoCloseable {
     private Thread looking;
     private Thread reckoning;
     private boolean closed;
-    private boolean signalled;
 
     /** @param guests whether people who are not logged in may look */
     public Live(Insight insight, boolean guests) {
@@ -86,15 +87,11 @@ public final class Live implements AutoCloseable {
     }
 
     /** Something that a page shows may have changed. Each page is told, and asks again for what it shows. */
-    public synchronized void changed() {
-        signalled = true;
-        notifyAll();
-    }
-
-    private synchronized boolean takeSignal() {
-        boolean was = signalled;
-        signalled = false;
-        return was;
+    public void changed() {
+        // The controller's thread calls this, so it takes no lock.
+        if (signal.availablePermits() == 0) {
+            signal.release();
+        }
     }
 
     private synchronized boolean closed() {
@@ -160,7 +157,7 @@ public final class Live implements AutoCloseable {
         while (!Thread.currentThread().isInterrupted()) {
             long start = System.nanoTime();
             try {
-                boolean news = takeSignal();
+                boolean news = signal.drainPermits() > 0;
                 Overview now = insight.overview();
                 synchronized (this) {
                     if (looking == Thread.currentThread()) {
@@ -190,11 +187,8 @@ public final class Live implements AutoCloseable {
     private boolean rested(long millis) {
         try {
             Thread.sleep(millis);
-            long end = System.nanoTime() + TICK.toNanos();
-            synchronized (this) {
-                while (!signalled && end - System.nanoTime() > 0) {
-                    TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
-                }
+            if (signal.tryAcquire(TICK.toMillis(), TimeUnit.MILLISECONDS)) {
+                signal.release(); // the next look takes it
             }
             return true;
         } catch (InterruptedException e) {

@@ -40,8 +40,15 @@ public final class OutagesJson {
                 services.add(data);
             }
         }
-        return Json.HTML_SAFE.write(
-                Json.object("recording", history.isRecording(), "now_ms", outages.now(), "known_until_ms", now, "services", services));
+        return Json.HTML_SAFE.write(Json.object(
+                "recording",
+                history.isRecording(),
+                "now_ms",
+                outages.now(),
+                "known_until_ms",
+                now,
+                "services",
+                services));
     }
 
     /** The newest loss of a node that interrupted services; an empty object if there is none. */

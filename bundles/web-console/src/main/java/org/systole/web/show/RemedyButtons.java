@@ -74,16 +74,24 @@ final class RemedyButtons {
                 .map(known -> {
                     // In a shell, the command asks instead.
                     boolean confirms = known.subcommand().equals("fence confirm");
-                    List<String> arguments = Stream.concat(words.stream(), confirms ? Stream.of("--is-off") : Stream.of())
+                    List<String> arguments = Stream.concat(
+                                    words.stream(), confirms ? Stream.of("--is-off") : Stream.of())
                             .toList();
                     return Json.object(
-                            "label", known.label(),
-                            "words", arguments,
-                            "command", "systole " + CommandLines.join(words),
-                            "role", known.role().word(),
-                            "changes", known.changes(),
-                            "grave", confirms,
-                            "needsReason", !line.equals(command));
+                            "label",
+                            known.label(),
+                            "words",
+                            arguments,
+                            "command",
+                            "systole " + CommandLines.join(words),
+                            "role",
+                            known.role().word(),
+                            "changes",
+                            known.changes(),
+                            "grave",
+                            confirms,
+                            "needsReason",
+                            !line.equals(command));
                 });
     }
 }

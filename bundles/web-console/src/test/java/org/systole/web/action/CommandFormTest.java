@@ -34,7 +34,8 @@ class CommandFormTest {
 
     @Test
     void theInputOfACommandIsNotShown() {
-        CommandForm command = CommandForm.of(Map.of("0.0", "user", "0.1", "password", "0.2", "ola", "input", "secret\n"));
+        CommandForm command =
+                CommandForm.of(Map.of("0.0", "user", "0.1", "password", "0.2", "ola", "input", "secret\n"));
 
         assertThat(command)
                 .isEqualTo(new CommandForm(

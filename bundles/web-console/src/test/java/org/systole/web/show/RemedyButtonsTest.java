@@ -23,13 +23,17 @@ class RemedyButtonsTest {
             To list the changes, run on n1: systole set-aside show    | []
             """)
     void onlyACompleteCommandBecomesAButton(String remedy, String commands) {
-        assertThat(RemedyButtons.in(remedy).stream().map(button -> button.get("words")).toList())
+        assertThat(RemedyButtons.in(remedy).stream()
+                        .map(button -> button.get("words"))
+                        .toList())
                 .hasToString(commands);
     }
 
     @Test
     void aReasonIsAskedFor() {
-        Map<String, Object> button = RemedyButtons.in(ProblemCode.CIRCUIT_BREAKER.of("", "").remedy()).getFirst();
+        Map<String, Object> button = RemedyButtons.in(
+                        ProblemCode.CIRCUIT_BREAKER.of("", "").remedy())
+                .getFirst();
 
         assertThat(button).containsEntry("needsReason", true);
     }
@@ -39,7 +43,8 @@ class RemedyButtonsTest {
     void everyGeneralRemedyWithACommandHasAButton() {
         assertThat(Stream.of(ProblemCode.values()).filter(code -> {
                     String remedy = code.of("a", "").remedy();
-                    return remedy.contains("systole ") && RemedyButtons.in(remedy).isEmpty();
+                    return remedy.contains("systole ")
+                            && RemedyButtons.in(remedy).isEmpty();
                 }))
                 .containsExactlyInAnyOrderElementsOf(Set.of(
                         ProblemCode.DIVERGED_LOGS,

@@ -91,11 +91,15 @@ class SupportReportTest {
             @Override
             public SortedMap<NodeId, CompletableFuture<Part>> ask(Set<NodeId> nodes, Wanted wanted) {
                 SortedMap<NodeId, CompletableFuture<Part>> all = new TreeMap<>();
-                nodes.forEach(node -> all.put(node, CompletableFuture.completedFuture(switch (node.value()) {
-                    case "node1" -> new Part(folder.files(wanted), "");
-                    case "node3" -> new Part(folder.files(wanted).subList(0, 2), "it is slow");
-                    default -> new Part(List.of(), "it did not answer within 30 s");
-                })));
+                nodes.forEach(node -> all.put(
+                        node,
+                        CompletableFuture.completedFuture(
+                                switch (node.value()) {
+                                    case "node1" -> new Part(folder.files(wanted), "");
+                                    case "node3" ->
+                                        new Part(folder.files(wanted).subList(0, 2), "it is slow");
+                                    default -> new Part(List.of(), "it did not answer within 30 s");
+                                })));
                 return all;
             }
 

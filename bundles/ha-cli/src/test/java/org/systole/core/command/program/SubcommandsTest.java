@@ -470,7 +470,10 @@ class SubcommandsTest {
     }
 
     private Object statusCode() {
-        return new Yaml().<Map<String, Map<?, ?>>>load(terminal.out()).get("status").get("code");
+        return new Yaml()
+                .<Map<String, Map<?, ?>>>load(terminal.out())
+                .get("status")
+                .get("code");
     }
 
     @Test

@@ -14,9 +14,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.PluginJars;
-import org.systole.core.command.session.Progress;
-
 import org.systole.core.command.session.Confirmation;
+import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.session.Terminal;

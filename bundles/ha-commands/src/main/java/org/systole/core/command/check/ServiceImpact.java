@@ -243,8 +243,8 @@ public final class ServiceImpact {
         Element clones = configuration
                 .childOrEmpty("resources")
                 .mapChildren(resource -> CLONES_AND_TEMPLATES.contains(resource.name()) ? resource : null);
-        Set<String> promotable = Configuration.of(Element.of("cib")
-                        .and(configuration.replacing(clones).replacing(Element.of("constraints"))))
+        Set<String> promotable = Configuration.of(
+                        Element.of("cib").and(configuration.replacing(clones).replacing(Element.of("constraints"))))
                 .resources()
                 .stream()
                 .flatMap(Resource::primitives)

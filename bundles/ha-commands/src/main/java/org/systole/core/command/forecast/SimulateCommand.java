@@ -45,8 +45,8 @@ public final class SimulateCommand {
                 : session.snapshot().report();
         Parsed words = new SimulatedEvents(cib, report).resolve(session.words(), time);
         if (file.isPresent() || session.cluster().isFile()) {
-            session.print(SimulateInput.report(cib, words, session.clock())
-                    .text(Set.of(Part.TRANSITION, Part.REVISED)));
+            session.print(
+                    SimulateInput.report(cib, words, session.clock()).text(Set.of(Part.TRANSITION, Part.REVISED)));
             return ExitCode.OK;
         }
         Scenario scenario = Scenario.NOTHING;

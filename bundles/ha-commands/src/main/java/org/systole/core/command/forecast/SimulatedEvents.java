@@ -106,6 +106,7 @@ record SimulatedEvents(Element cib, ClusterReport report) {
         return report.instances().stream()
                 .filter(instance -> instance.primitive().equals(primitive))
                 .flatMap(instance -> instance.places().stream()
-                        .map(place -> new Location(instance.id(), place.node(), place.role().equals("Promoted"))));
+                        .map(place -> new Location(
+                                instance.id(), place.node(), place.role().equals("Promoted"))));
     }
 }

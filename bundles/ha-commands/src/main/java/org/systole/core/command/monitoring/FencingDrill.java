@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import org.systole.api.model.NodeId;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.UsageError;
@@ -61,8 +62,12 @@ public final class FencingDrill {
             return ExitCode.OK;
         }
         long asked = session.cluster().fencing().reports().asked();
-        session.await(session.nanoTime() + patience.toNanos(), () -> checks(asked).stream()
-                .allMatch(check -> check.result().isPresent()));
+        session.endWithCaller();
+        Progress progress = new Progress(session);
+        session.await(session.nanoTime() + patience.toNanos(), () -> {
+            progress.waitingFor("the nodes to check their fence devices");
+            return checks(asked).stream().allMatch(check -> check.result().isPresent());
+        });
         List<Check> checks = checks(asked);
         session.data(
                 "checks",

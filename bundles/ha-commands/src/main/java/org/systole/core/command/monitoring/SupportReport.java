@@ -105,8 +105,9 @@ public final class SupportReport {
         List<Map.Entry<NodeId, Part>> incomplete = parts.entrySet().stream()
                 .filter(part -> !part.getValue().trouble().isEmpty())
                 .toList();
-        incomplete.forEach(part -> session.warn((part.getValue().files().isEmpty() ? "No" : "Incomplete")
-                + " data from " + part.getKey() + ": " + readable(part.getValue().trouble())));
+        incomplete.forEach(
+                part -> session.warn((part.getValue().files().isEmpty() ? "No" : "Incomplete") + " data from "
+                        + part.getKey() + ": " + readable(part.getValue().trouble())));
         session.data(
                 "missing",
                 incomplete,

@@ -30,9 +30,8 @@ import org.systole.core.model.Problem;
 import org.systole.core.state.DrillVerdict;
 import org.systole.core.status.EvidenceChain.Link;
 import org.systole.policy.Plan;
-import org.systole.support.Json;
-
 import org.systole.policy.reason.Explainer;
+import org.systole.support.Json;
 
 /** Says why a resource is where it is, and why it is not elsewhere: the reasons of the plan, by node. */
 public final class Why {
@@ -49,7 +48,8 @@ public final class Why {
 
     private Why(Snapshot now, Explainer explainer, int maxPlans, boolean showsScores) {
         this.showsScores = showsScores;
-        this.snapshot = now.plan().isPresent() ? now : now.withPlan(explainer.plan().withAttainablePlacement());
+        this.snapshot =
+                now.plan().isPresent() ? now : now.withPlan(explainer.plan().withAttainablePlacement());
         this.decisive = new Decisive(explainer, maxPlans);
         this.report = snapshot.report();
         this.tree = new ResourceTree(snapshot.cib());
@@ -94,7 +94,8 @@ public final class Why {
     public static ExitCode run(Session session) throws Refusal, UsageError {
         String id = session.words().operand(1, "the resource");
         Optional<String> node = session.words().operands().stream().skip(2).findFirst();
-        Why why = of(session, session.snapshot(), Integer.MAX_VALUE, session.words().has("scores"));
+        Why why = of(
+                session, session.snapshot(), Integer.MAX_VALUE, session.words().has("scores"));
         session.print(why.text(id, node));
         List<Link> evidence = session.snapshot().status().evidence(id).stream()
                 .filter(link -> node.isEmpty() || !link.target() || link.node().equals(node.get()))

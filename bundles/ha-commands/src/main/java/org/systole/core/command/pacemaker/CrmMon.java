@@ -166,7 +166,9 @@ public final class CrmMon implements Command {
             case "xml" ->
                 Xml.print(
                         session.words().has("as-xml")
-                                ? XmlReport.legacy(document(session, report, show), report.summary().version())
+                                ? XmlReport.legacy(
+                                        document(session, report, show),
+                                        report.summary().version())
                                 : document(session, report, show));
             case "json" -> JsonText.of(document(session, report, show));
             case "html" -> page(session.words(), TextReport.of(report, show));

@@ -67,11 +67,7 @@ public final class NodeInstruments implements Instruments {
         // The node retries until the attribute is written.
         Future<?> unused = cluster.submit(
                 new Verb.TakeAttribute(
-                        cluster.snapshot().self(),
-                        JMX_SUBSCRIBERS,
-                        Optional.of(connections),
-                        "jmx",
-                        Optional.empty()),
+                        cluster.snapshot().self(), JMX_SUBSCRIBERS, Optional.of(connections), "jmx", Optional.empty()),
                 PUBLISH_TIMEOUT);
     }
 

@@ -366,9 +366,7 @@ public final class Session {
 
     /** That snapshot with a plan. */
     public Snapshot planned(Snapshot now) {
-        return now.plan().isPresent()
-                ? now
-                : now.withPlan(forecast().plan(now));
+        return now.plan().isPresent() ? now : now.withPlan(forecast().plan(now));
     }
 
     public Element cib() {

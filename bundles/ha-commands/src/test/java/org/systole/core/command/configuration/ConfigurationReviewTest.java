@@ -78,7 +78,8 @@ class ConfigurationReviewTest {
                 text.replace("</constraints>", "<rsc_order id='o' first='server2' then='server1'/></constraints>");
 
         assertThat(review.review("0.12", draft).findings())
-                .anyMatch(f -> f.error() && f.code().equals("conflict") && f.sentence().contains("server2"));
+                .anyMatch(f ->
+                        f.error() && f.code().equals("conflict") && f.sentence().contains("server2"));
     }
 
     @Test

@@ -40,8 +40,7 @@ class AlertTypeTest {
     void oneBatchReplacesAMaskedRecipientAndRemovesAParameter() {
         cluster.run("alert create chat webhook format=slack user=ana recipient https://a/secret-path");
 
-        FakeTerminal lines = new FakeTerminal()
-                .file("-", """
+        FakeTerminal lines = new FakeTerminal().file("-", """
                         alert remove-recipient chat chat-recipient
                         alert update chat user= recipient https://a/new
                         """);

@@ -57,8 +57,7 @@ class ConstraintTypeTest {
     void aFiniteNegativeScoreIsSaidToBan(String words, boolean warns) {
         FakeTerminal terminal = new FakeTerminal();
 
-        assertThat(cluster.execute("constraint location a " + words, terminal))
-                .isEqualTo(ExitCode.OK);
+        assertThat(cluster.execute("constraint location a " + words, terminal)).isEqualTo(ExitCode.OK);
 
         assertThat(terminal.err().contains("total score is negative")).isEqualTo(warns);
     }

@@ -84,7 +84,8 @@ class ResourceTypeTest {
         assertThat(running.refusal("resource delete server1")).contains("is active on node2", "add --yes");
         assertThat(running.run("resource delete server1 --dry-run --output-as=json"))
                 .contains("\"confirm\":[\"stops\"]");
-        assertThat(running.run("resource delete server2 --yes", "resource list")).doesNotContain("server2");
+        assertThat(running.run("resource delete server2 --yes", "resource list"))
+                .doesNotContain("server2");
         assertThat(running.run("resource delete server1 --force", "resource list"))
                 .doesNotContain("server1");
     }

@@ -59,10 +59,8 @@ public final class Takeover {
         this.view = known.view.number();
         this.checksFirst = !known.serviceNetworkUp;
         this.began = known.nowMillis;
-        this.turn = began
-                + delay().toMillis()
-                + (expectsQuorum() ? GRACE_MILLIS : 0)
-                - (checksFirst ? MERGE_MILLIS : 0);
+        this.turn =
+                began + delay().toMillis() + (expectsQuorum() ? GRACE_MILLIS : 0) - (checksFirst ? MERGE_MILLIS : 0);
         this.notBefore = turn;
     }
 

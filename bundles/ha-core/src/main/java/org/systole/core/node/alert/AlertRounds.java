@@ -125,7 +125,8 @@ public final class AlertRounds implements NodeServices.Service, AutoCloseable {
         ClusterState state = snapshot.state();
         news.look(snapshot);
         Optional<Duration> nextCheck = worker.check(
-                SecretReferences.withAlertSecrets(state), RuleZone.of(ClusterZone.of(state).orElse(ZoneOffset.UTC)));
+                SecretReferences.withAlertSecrets(state),
+                RuleZone.of(ClusterZone.of(state).orElse(ZoneOffset.UTC)));
         nextCheck.ifPresent(delay -> round.runWithin(delay.compareTo(INTERVAL) > 0 ? delay : INTERVAL));
         if (hasAlerts(state)) {
             takeOver();

@@ -87,7 +87,9 @@ public final class ChangeSignal implements NodeServices.Service {
     private void stepped() {
         NodeSnapshot previous = stepped;
         stepped = now.get();
-        if (previous == null || !previous.showsApartFromTime(stepped) || !previous.waits().equals(stepped.waits())) {
+        if (previous == null
+                || !previous.showsApartFromTime(stepped)
+                || !previous.waits().equals(stepped.waits())) {
             listeners.forEach(Runnable::run);
         }
     }

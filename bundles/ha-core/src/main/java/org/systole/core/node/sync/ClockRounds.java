@@ -163,20 +163,21 @@ public final class ClockRounds implements NodeServices.Service, AutoCloseable {
     private void ask(NodeId node) {
         long asked = monotonicMillis();
         boolean wasSet = uninformed.remove(node);
-        dispatch.ask(node, Dispatch.CLOCK, wasSet ? WAS_SET : new byte[0], TIMEOUT).whenComplete((answer, failure) -> {
-            if (failure != null || answer.length != Long.BYTES) {
-                roundsToSkip.set(0);
-                if (wasSet) {
-                    uninformed.add(node);
-                }
-                log.debug("{} did not report its clock: {}", node, String.valueOf(failure));
-                return;
-            }
-            Event.ClockRead read =
-                    new Event.ClockRead(node, ByteBuffer.wrap(answer).getLong(), middle(asked));
-            readings.put(node, read);
-            tell.accept(read);
-        });
+        dispatch.ask(node, Dispatch.CLOCK, wasSet ? WAS_SET : new byte[0], TIMEOUT)
+                .whenComplete((answer, failure) -> {
+                    if (failure != null || answer.length != Long.BYTES) {
+                        roundsToSkip.set(0);
+                        if (wasSet) {
+                            uninformed.add(node);
+                        }
+                        log.debug("{} did not report its clock: {}", node, String.valueOf(failure));
+                        return;
+                    }
+                    Event.ClockRead read =
+                            new Event.ClockRead(node, ByteBuffer.wrap(answer).getLong(), middle(asked));
+                    readings.put(node, read);
+                    tell.accept(read);
+                });
     }
 
     private void askForAll(NodeId node) {

@@ -126,10 +126,11 @@ record AlertChange(List<Alert> before, List<Alert> after, boolean refusesFaults)
         return alerts.stream()
                 .flatMap(alert -> declared.stream()
                         .filter(p -> p.required()
-                                && alert.recipients().stream().anyMatch(recipient -> recipient
-                                        .parameters()
-                                        .getOrDefault(p.name(), p.defaultValue())
-                                        .isBlank()))
+                                && alert.recipients().stream()
+                                        .anyMatch(recipient -> recipient
+                                                .parameters()
+                                                .getOrDefault(p.name(), p.defaultValue())
+                                                .isBlank()))
                         .map(p -> new InvalidValue(
                                 alert.id(),
                                 p.name(),

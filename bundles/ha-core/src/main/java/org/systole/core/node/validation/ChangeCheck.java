@@ -415,7 +415,8 @@ public final class ChangeCheck implements NodeServices.Service {
                         .map(e -> new InvalidValue(
                                 e.getKey().object(),
                                 e.getKey().parameter(),
-                                String.join(", ", e.getValue()) + ": " + e.getKey().message()))
+                                String.join(", ", e.getValue()) + ": "
+                                        + e.getKey().message()))
                         .toList(),
                 sentences(warnings),
                 answers.values().stream()

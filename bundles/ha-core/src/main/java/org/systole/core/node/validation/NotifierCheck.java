@@ -52,10 +52,14 @@ final class NotifierCheck {
         }
         byte[] question =
                 ParameterCheck.bytes(Element.of("validate", "type", type).withChildren(recipients));
-        return ask(type, question, others, answer -> ParameterCheck.parse(answer)
-                .children("fault")
-                .map(f -> new InvalidValue(f.id(), f.attribute("parameter", ""), f.attribute("text", "")))
-                .toList());
+        return ask(
+                type,
+                question,
+                others,
+                answer -> ParameterCheck.parse(answer)
+                        .children("fault")
+                        .map(f -> new InvalidValue(f.id(), f.attribute("parameter", ""), f.attribute("text", "")))
+                        .toList());
     }
 
     private static Element encode(Alert alert, Alert.Recipient recipient) {

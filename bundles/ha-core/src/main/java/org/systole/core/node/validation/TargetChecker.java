@@ -235,9 +235,10 @@ public final class TargetChecker implements NodeServices.Service {
         if (!inputs.equals(followed)) {
             followed = inputs;
             schedule.update(state, allowedNodes(snapshot), time());
-            long millis = DELAY_MILLIS_PER_RESOURCE * state.view().resources().stream()
-                    .flatMap(Resource::primitives)
-                    .count();
+            long millis = DELAY_MILLIS_PER_RESOURCE
+                    * state.view().resources().stream()
+                            .flatMap(Resource::primitives)
+                            .count();
             delayAfterEntry = Duration.ofMillis(Math.clamp(millis, TICK.toMillis(), MAX_DELAY_MILLIS));
         }
     }
@@ -369,8 +370,7 @@ public final class TargetChecker implements NodeServices.Service {
             return;
         }
         tickWithin(delayAfterEntry);
-        if (publishing.isDone()
-                && (!paused || answers || completes || (!checksDue && !report.equals(submitted)))) {
+        if (publishing.isDone() && (!paused || answers || completes || (!checksDue && !report.equals(submitted)))) {
             submitted = report;
             publishedAt = time();
             publishing = cluster.submit(

@@ -48,7 +48,9 @@ class StandstillNewsTest {
     /** As the node does it: once for the change, and again only on request. */
     private void forLong(Runnable look) {
         look.run();
-        IntStream.range(0, StandstillNews.LASTING).filter(_ -> news.isCounting()).forEach(_ -> look.run());
+        IntStream.range(0, StandstillNews.LASTING)
+                .filter(_ -> news.isCounting())
+                .forEach(_ -> look.run());
         assertThat(news.isCounting()).isFalse();
     }
 

@@ -30,7 +30,10 @@ class SharedThreadsTest {
         int before = wanted.get();
         CompletableFuture<String> name = new CompletableFuture<>();
 
-        threads.schedule("late", Duration.ZERO, () -> name.complete(Thread.currentThread().getName()));
+        threads.schedule(
+                "late",
+                Duration.ZERO,
+                () -> name.complete(Thread.currentThread().getName()));
         await().atMost(LIMIT).until(() -> wanted.get() > before);
         disk.release(SharedThreads.RESERVED);
 

@@ -53,8 +53,8 @@ class AlertChangeTest {
     void onlySystolesOwnEditsAreRefusedForAFault(String client, String reason, int refusals) {
         CibRequest request = new CibRequest(CibRequest.Operation.BUMP, "", Optional.empty(), "ana", client, reason);
 
-        Verdict verdict =
-                AlertChange.between(List.of(), alertWith("server", "?"), request).verdict(DECLARED, List.of(), FAULT);
+        Verdict verdict = AlertChange.between(List.of(), alertWith("server", "?"), request)
+                .verdict(DECLARED, List.of(), FAULT);
 
         assertThat(verdict.refusals()).hasSize(refusals);
         assertThat(verdict.warnings()).hasSize(1 - refusals);

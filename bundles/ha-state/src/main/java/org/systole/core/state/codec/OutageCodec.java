@@ -64,7 +64,9 @@ final class OutageCodec {
                     return base.with(changes, root.child("context").map(OutageCodec::context))
                             .withFailures(failures(root, base.failures()))
                             .withEvents(EventCodec.read(root, base.events()))
-                            .withDrills(root.child("drills").map(OutageCodec::drills).orElse(base.drills()));
+                            .withDrills(root.child("drills")
+                                    .map(OutageCodec::drills)
+                                    .orElse(base.drills()));
                 })
                 .orElse(base);
     }

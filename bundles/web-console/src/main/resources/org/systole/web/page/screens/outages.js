@@ -14,7 +14,7 @@ const MAX_OUTAGES = 50;
 const PHASES = { detected: "detected", fencing: "fencing started", fenced: "node confirmed down", stopped: "stopped", starting: "starting" };
 const OUTCOMES = { continued: "continued as an unplanned outage", disabled: "disabled", deleted: "deleted" };
 const CAUSES = {
-  "no-quorum": "no quorum on", indirect: "stopped after a failure or a changed node attribute on", move: "move from",
+  "no-quorum": "no quorum on", indirect: "stopped after a failure or a changed node attribute on", move: "move from", stop: "planned stop on",
   restart: "restart on", standby: "standby of", shutdown: "shutdown of", reboot: "reboot of",
 };
 

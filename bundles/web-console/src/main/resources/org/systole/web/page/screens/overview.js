@@ -31,7 +31,7 @@ function headline() {
   const cluster = part("cluster");
   if (!cluster && !stream.current) return ["Loading…", "waiting"];
   if (!cluster) return [session.token ? "The ACLs do not permit you to see the whole cluster." : "Log in to see this cluster.", "waiting"];
-  if (!cluster.quorate) return cluster.majority ? ["Electing a coordinator", "warn"] : ["No quorum", "bad"];
+  if (!cluster.quorate) return cluster.electing ? ["Electing a coordinator", "warn"] : ["No quorum", "bad"];
   const critical = problems().filter((each) => each.critical).length;
   if (cluster.needsFenceDevice && services().length === 0 && cluster.online === nodes().length && !critical) return ["Not set up yet", "warn"];
   if (problems().length === 0) return ["Healthy", "good"];
@@ -42,7 +42,7 @@ export const windowTitle = () =>
   (part("cluster") ? `${problems().length ? `(${problems().length}) ` : ""}${part("cluster").name || "Systole"}: ${headline()[0]}` : "Systole");
 
 function tolerance(cluster) {
-  if (!cluster.majority) return "no nodes";
+  if (!cluster.quorate && !cluster.electing) return "no nodes";
   if (cluster.needsFenceDevice) return "no nodes without fencing";
   return plural(cluster.tolerated, cluster.voters < nodes().length ? "more voter" : "more node");
 }
@@ -52,7 +52,7 @@ function facts(cluster) {
   const [, user, client] = part("change")?.by.match(/^(\S+) ?(.*)$/) ?? [];
   return html`<dl id="facts">
     ${fact("Nodes online", `${cluster.online} of ${nodes().length}`)}
-    ${fact("Quorum", `${cluster.quorate || cluster.majority ? "yes" : "no"}, needs ${cluster.needed}`)}
+    ${fact("Quorum", `${cluster.quorate || cluster.electing ? "yes" : "no"}, needs ${cluster.needed}`)}
     ${fact("Can lose", tolerance(cluster))}
     ${fact("Coordinator", cluster.coordinator || "none")}
     ${user ? fact("Last change by", author(user, client)) : nothing}</dl>`;

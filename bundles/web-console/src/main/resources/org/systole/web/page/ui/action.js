@@ -49,7 +49,7 @@ function deviceTest(device, { data }) {
 function resultView(id) {
   showsAction(id);
   const { outcome, result, device, command: line } = action(id);
-  const file = outcome === "done" && result.data?.file?.match(/systole-report-[^/]*$/)?.[0];
+  const file = result?.data?.file?.match(/systole-report-[^/]*$/)?.[0];
   const status = outcome === "running" && isSilent() ? `The outcome is unknown while ${session.node} does not respond.` : OUTCOMES[outcome][2];
   return html`${line ? command(line) : nothing}
     ${device && result ? html`${result.data?.checks?.length ? nothing : printed("Result", result)}${deviceTest(device, result)}`

@@ -6,7 +6,7 @@ import { nodes, part, session, stream } from "../model/live.js";
 import { html, nothing } from "./html.js";
 import { span } from "./words.js";
 
-const lacksQuorum = () => part("cluster")?.quorate === false && !part("cluster").majority;
+const lacksQuorum = () => part("cluster")?.quorate === false && !part("cluster").electing;
 
 export const isOutdated = () => isSilent() || isStuck() || lacksQuorum();
 
