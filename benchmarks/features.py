@@ -38,7 +38,7 @@ class Benchmark:
         self.begun = time.monotonic()
 
     def progress(self, text: str) -> None:
-        print(f"{time.monotonic() - self.begun:4.0f} s, CPU {cpu_seconds():3.0f} s: {text}", file=sys.stderr, flush=True)
+        print(f"{time.monotonic() - self.begun:4.0f} s, CPU {cpu_seconds():3.0f} s: {text}", file=sys.stderr)
 
     def selects(self, name: str, column: str) -> bool:
         has_side = column not in (PACEMAKER_SMALL, PACEMAKER_LARGE) or not re.search(rows.WITHOUT_PACEMAKER, name)

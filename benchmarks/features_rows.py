@@ -189,7 +189,7 @@ systole resource clear web --wait
 
 systole resource restart web
 
-systole resource move front node1 --wait
+systole resource move shop node1 --wait
 systole resource fail back node1 --wait
 systole resource cleanup back --wait
 systole resource refresh back --wait

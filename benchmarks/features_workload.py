@@ -43,6 +43,7 @@ systole ticket grant site --force
 systole attribute set node1 fans=2 --until-reboot
 """.splitlines()
 FIXED_PRIMITIVES = 3
+LONGEST_BATCH = 1000
 RULE = """<rsc_location id="past" rsc="web"><rule id="expired" score="1">
 <date_expression id="expired-date" operation="lt" end="2020-01-01"/></rule></rsc_location>"""
 FILES = {
@@ -97,8 +98,9 @@ class Workload:
         batch = [line for line in lines if not line.startswith(("systole ", "crm_resource "))]
         for command in commands:
             self.sh(command)
-        (self.directory / "batch").write_text("\n".join(batch) + "\n")
-        self.sh("systole batch --force --yes --timeout 600 -f batch")
+        for first in range(0, len(batch), LONGEST_BATCH):
+            (self.directory / "batch").write_text("\n".join(batch[first:first + LONGEST_BATCH]) + "\n")
+            self.sh("systole batch --force --yes --timeout 600 -f batch")
         if loads:
             self._add_utilization({words[2]: words[-1] for words in loads})
         self.sh("systole wait --timeout 600")
@@ -122,8 +124,8 @@ class Workload:
             (self.directory / file).write_text(text)
         shutil.copy(Path(Systole.home, "examples/pvfs2-fs.conf"), self.directory)
         self.sh("cibadmin -Q > cib.xml; systole config export > cluster.yaml; bzip2 < cib.xml > inputs/pe-input-1.bz2")
-        root = ElementTree.parse(self.directory / "cib.xml").getroot().attrib
-        version = f"{root['admin_epoch']}.{int(root['epoch']) - 1}"
+        # A node skips the versions that it had no time to store.
+        version = re.findall(r"^ *(\d+\.\d+) ", self.sh("systole config history"), re.MULTILINE)[-2]
         plan = re.findall(r"\S+/pe-\S+", self.sh("systole history plans"))[-1]
         return f"cd {self.directory}; export CIB_shadow_dir=$PWD; SERVICE={self.service} VERSION={version} PLAN={plan}"
 
