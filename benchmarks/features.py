@@ -99,7 +99,7 @@ class Benchmark:
             for column in (SMALL, LARGE):
                 if column == LARGE:
                     self.progress(f"starting {large} resources")
-                    workload.configure(large_lines)
+                    workload.grow(large_lines)
                 self.progress(f"Systole, {column}")
                 preludes[column] = workload.export(column)
                 if column == SMALL:
@@ -128,7 +128,8 @@ class Benchmark:
         self.progress("Pacemaker")
         with running(Pacemaker, cib) as nodes:
             node = nodes[-1]
-            node.sh("crm_ticket --ticket site --grant --force; crm_resource --wait --timeout 120")
+            node.sh("crm_ticket --ticket site --grant --force && attrd_updater -N node1 -n fans -U 2"
+                    " && crm_resource --wait --timeout 120")
             await_quiet()
             self.live(PACEMAKER_SMALL, node, preludes[SMALL])
             self.local(PACEMAKER_SMALL, node, preludes[SMALL])

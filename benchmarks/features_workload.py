@@ -105,6 +105,12 @@ class Workload:
             self._add_utilization({words[2]: words[-1] for words in loads})
         self.sh("systole wait --timeout 600")
 
+    def grow(self, lines: list[str]) -> None:
+        """Nothing runs meanwhile, so that the review of each batch does not forecast the loss of each node."""
+        self.configure(["property set stop-all-resources=true"])
+        self.configure(lines)
+        self.configure(["property unset stop-all-resources"])
+
     def _add_utilization(self, loads: dict[str, str]) -> None:
         resources = ElementTree.fromstring(self.sh("cibadmin -Q -o resources"))
         for primitive in resources.iter("primitive"):
@@ -149,9 +155,9 @@ class Workload:
             status = ElementTree.fromstring(self.sh("crm_mon --output-as=xml"))
             down = primitives - {active.attrib["id"] for active in status.iterfind(".//resource[@active='true']")}
             missing = len(primitives) // 5 - len(down)
-            if missing <= 0 or not heads:
+            if missing <= len(primitives) // 50 or not heads:
                 return f"{len(down)} of {len(primitives)}"
-            count = 1 + missing // 3
+            count = 1 + 2 * missing // 5  # each ban stops two or three, and each batch is expensive
             self.configure([f"constraint location {head} rule score=-INFINITY defined '#uname'"
                             for head in heads[:count]])
             del heads[:count]
