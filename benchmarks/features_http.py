@@ -42,7 +42,9 @@ class Endpoints:
         self.headers = {"Authorization": "Basic " + base64.b64encode(f"admin:{password}".encode()).decode()}
         form = {"Origin": f"http://127.0.0.1:{CONSOLE}", "Content-Type": "application/x-www-form-urlencoded"}
         with self._request(CONSOLE, "/api/login", form, urlencode({"user": "admin", "password": password})) as login:
-            self.session = {"Cookie": login.headers["Set-Cookie"].split(";")[0]}
+            self.session = {**form, "Cookie": login.headers["Set-Cookie"].split(";")[0]}
+        with self._request(CONSOLE, "/api/session", self.session) as session:
+            self.session["X-Systole-Token"] = json.load(session)["token"]
         mbeans = self._jolokia({"type": "list", "path": "org.systole"})
         readable = ",".join(name for name, description in mbeans.items() if description.get("attr"))
         self.types = sorted(set(re.findall(r"\btype=(\w+)", readable)))
@@ -58,7 +60,7 @@ class Endpoints:
             requests[f"Jolokia: read type={kind},*"] = {"type": "read", "mbean": f"org.systole:type={kind},*"}
         rows: dict[str, Call] = {name: functools.partial(self._mbeans, body) for name, body in requests.items()}
         rows["metrics page"] = self._metrics
-        rows.update({f"console: {name}": functools.partial(self._screen, topics) for name, topics in SCREENS.items()})
+        rows.update({f"console: {name}": functools.partial(self._screen, asked) for name, asked in SCREENS.items()})
         return rows
 
     @contextlib.contextmanager
@@ -96,13 +98,27 @@ class Endpoints:
             response.read()
         return True
 
-    def _screen(self, topics: str) -> bool:
+    def _screen(self, requests: list[str]) -> bool:
+        for request in requests:
+            if request == "/live":
+                self._first_state()
+                continue
+            path, _, form = request.partition("?")
+            if not path.startswith("/"):
+                path, form = "/command", urlencode({f"0.{i}": word for i, word in enumerate(request.split())})
+            with self._request(CONSOLE, "/api" + path, self.session, form) as response:
+                answer = json.load(response)
+            if path == "/command" and answer["result"]["status"]["code"] != 0:
+                raise RowFailure(f"{request}: {answer['result']['status']}")
+        return True
+
+    def _first_state(self) -> None:
         """Reads up to the end of the first event `change`."""
-        with self._request(CONSOLE, "/api/live?" + urlencode({"topics": topics}), self.session) as stream:
+        with self._request(CONSOLE, "/api/live", self.session) as stream:
             event = b""
             for line in stream:
                 if line.startswith(b"event:"):
                     event = line.removeprefix(b"event:").strip()
                 elif not line.strip() and event == b"change":
-                    return True
+                    return
         raise RowFailure("the stream has ended without an event 'change'")

@@ -4,13 +4,19 @@ The resources web, shop (front, back), power and the ticket site exist beside th
 resource, VERSION the previous version of the configuration, and PLAN the latest plan.
 """
 
-# The topics of GET /api/live that each screen of the console subscribes to.
+# What each screen of the console asks for: a path below /api/, or the arguments of a systole command.
 SCREENS = {
-    "overview": "",
-    "configuration": "configuration",
-    "fencing": "fencing",
-    "plug-ins": "plugins",
-    "outages": "outages",
+    "overview": ["/live", "/events", "/failover", "/actions"],
+    "service": ["/resource?id=web", "resource show web", "constraint show"],
+    "create": ["/agents"],
+    "settings": ["constraint show", "clone show", "alert show", "property show"],
+    "what if": ["simulate --node-fail node1"],
+    "configuration": ["/configuration", "/changes"],
+    "fencing": ["/fencing"],
+    "plug-ins": ["/plugins"],
+    "outages": ["/outages?hours=720"],
+    "logs": ["history audit", "/log"],
+    "users": ["user list"],
 }
 
 NOT_TIMED = {

@@ -188,13 +188,14 @@ public final class WorkerScaleRun {
         Path profile = Files.createDirectory(cluster.bed().directory().resolve("browser"));
         List<String> enter = List.of(
                 "nsenter", "--net", "--target=" + cluster.bed().pid1("node3").orElseThrow());
-        try (Browser browser = Browser.start(
+        try (ConsoleUser user = ConsoleUser.of(Browser.start(
                 profile,
                 command -> Stream.concat(enter.stream(), command.stream()).toList(),
-                Map.of())) {
-            browser.look(1280, 2100, false);
-            browser.open("http://127.0.0.1:7630/");
-            new ConsoleUser(browser).sees("Show all 259 nodes").sees("standby").inspect("workers", 1280);
+                Map.of()))) {
+            user.open("http://127.0.0.1:7630/")
+                    .sees("Show all 259 nodes")
+                    .sees("standby")
+                    .inspect("workers");
         }
     }
 

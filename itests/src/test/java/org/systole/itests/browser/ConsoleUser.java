@@ -52,7 +52,8 @@ public record ConsoleUser(Browser browser) implements AutoCloseable {
                 Map.of()));
     }
 
-    private static ConsoleUser of(Browser browser) throws InterruptedException {
+    /** Takes over a browser that has just been started. */
+    public static ConsoleUser of(Browser browser) throws InterruptedException {
         browser.call("Page.enable", "{}");
         browser.call("Page.addScriptToEvaluateOnNewDocument", "{\"source\":\"" + RECORD_ERRORS + "\"}");
         browser.look(1280, 900, false);
