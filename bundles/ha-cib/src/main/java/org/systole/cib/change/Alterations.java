@@ -3,6 +3,7 @@ package org.systole.cib.change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -12,6 +13,13 @@ import org.systole.cib.verify.Secrets;
 
 /** What differs between two configurations, object by object, for people. Secrets are never shown. */
 public final class Alterations {
+    /** Left empty, these mean nothing. */
+    private static final Set<String> SETS =
+            Set.of("instance_attributes", "meta_attributes", "utilization", "operations");
+
+    /** The value of an element that only names something, such as a member. */
+    private static final Element PRESENT = Element.of("present");
+
     private Alterations() {}
 
     /** The objects that differ, by kind and id, such as {@code primitive web}. */
@@ -22,6 +30,17 @@ public final class Alterations {
         differ.addAll(now.keySet());
         differ.removeIf(key -> old.containsKey(key) && old.get(key).equals(now.get(key)));
         return differ;
+    }
+
+    /** The name under which the node with this id is listed; the id itself if no node has it. */
+    public static String nameOfNode(Element cib, String id) {
+        return cib.childOrEmpty("configuration")
+                .childOrEmpty("nodes")
+                .children("node")
+                .filter(node -> node.id().equals(id))
+                .findFirst()
+                .flatMap(node -> node.attribute("uname"))
+                .orElse(id);
     }
 
     /** One line for each value that differs, below its object: {@code +} came, {@code -} went, {@code ~} changed. */
@@ -53,7 +72,9 @@ public final class Alterations {
             String was = text(before.get(name));
             String is = text(after.get(name));
             boolean same = before.containsKey(name) && before.get(name).equals(after.get(name));
-            if (!same) {
+            if (!same && (PRESENT.equals(before.get(name)) || PRESENT.equals(after.get(name)))) {
+                lines.add("    " + name + ": " + (after.containsKey(name) ? "added" : "removed"));
+            } else if (!same) {
                 lines.add("    " + name + ": " + (was.equals(is) ? "changed" : was + " -> " + is));
             }
         }
@@ -84,8 +105,8 @@ public final class Alterations {
         }
         boolean bare = element.children().isEmpty()
                 && element.attributes().keySet().stream().allMatch("id"::equals);
-        if (bare && !prefix.isEmpty()) {
-            out.put(prefix.strip(), value("listed", "listed"));
+        if (bare && !prefix.isEmpty() && !SETS.contains(element.name())) {
+            out.put(prefix.strip(), PRESENT);
         }
     }
 

@@ -36,7 +36,7 @@ final class Difference {
         parts.add(verb + " " + String.join(", ", objects.subList(0, Math.min(NAMED, objects.size()))) + more);
     }
 
-    /** The objects that may differ in the other CIB, by kind and id; members count for their own. */
+    /** The objects that may differ in the other CIB, by kind and id, or a node's name; members count for their own. */
     static Map<String, Element> objects(Element cib, Element other) {
         Map<String, Element> out = new TreeMap<>();
         ChangedRange.trimmed(cib.childOrEmpty("configuration"), other.childOrEmpty("configuration"))
@@ -51,6 +51,7 @@ final class Difference {
                 .toList();
         nested.forEach(n -> object(n, out));
         Element own = object.mapChildren(c -> nested.contains(c) ? Element.of(c.name(), "id", c.id()) : c);
-        out.put(object.name() + " " + object.id(), own);
+        String name = object.name().equals("node") ? object.attribute("uname", object.id()) : object.id();
+        out.put(object.name() + " " + name, own);
     }
 }

@@ -45,4 +45,14 @@ class AlterationsTest {
         assertThat(Alterations.lines(before, after)).containsExactly("~ primitive web", "    port: 80 -> 81");
         assertThat(Alterations.lines(before, before)).isEmpty();
     }
+
+    @Test
+    void aMemberIsAddedAndAnEmptySetIsNoValue() {
+        Element before = resources("<group id='g'><primitive id='a'/></group>");
+        Element after =
+                resources("<group id='g'><meta_attributes id='m'/><primitive id='a'/><primitive id='b'/></group>");
+
+        assertThat(Alterations.lines(before, after))
+                .startsWith("~ group g", "    primitive b: added", "+ primitive b");
+    }
 }

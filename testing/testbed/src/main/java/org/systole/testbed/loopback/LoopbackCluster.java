@@ -116,7 +116,7 @@ public final class LoopbackCluster implements AutoCloseable {
                 "udpport %s\n%snode %s\n".formatted(clusterPort, addresses, String.join(" ", nodes())),
                 "rw-------");
         write(node + "/authkeys", "auth 1\n1 sha1 " + key + "\n", "rw-------");
-        write(node + "/management.conf", management(node).settings(), "rw-------");
+        write(node + "/management.conf", management(node).settings(management.values()), "rw-------");
         write(node + "/agent-ocf.conf", "ocf_root = " + directory + "/ocf\nsystemctl =\n", "rw-------");
         String outlets = nodes().stream().map(name -> name + ":" + outlet(name)).collect(Collectors.joining(";"));
         String cib = resource("cib.xml")

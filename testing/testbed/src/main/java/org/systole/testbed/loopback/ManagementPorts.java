@@ -1,5 +1,8 @@
 package org.systole.testbed.loopback;
 
+import java.util.Collection;
+import java.util.stream.Collectors;
+
 /** The ports on 127.0.0.1 of one node's management interfaces. */
 public record ManagementPorts(int console, int jolokia, int jmx, int metrics) {
     /** The first node gets the product's default ports, if they are free. */
@@ -7,9 +10,12 @@ public record ManagementPorts(int console, int jolokia, int jmx, int metrics) {
         return new ManagementPorts(ports.take(7630), ports.take(8778), ports.take(8779), ports.take(9664));
     }
 
-    String settings() {
-        return "console.port=%s\njolokia.port=%s\njmx.port=%s\nmetrics.port=%s\n"
-                .formatted(console, jolokia, jmx, metrics);
+    /** @param all those of every node: a console on loopback cannot find the others by their names */
+    String settings(Collection<ManagementPorts> all) {
+        String consoles =
+                all.stream().map(node -> "http://127.0.0.1:" + node.console).collect(Collectors.joining(" "));
+        return "console.port=%s\nconsole.nodes=%s\njolokia.port=%s\njmx.port=%s\nmetrics.port=%s\n"
+                .formatted(console, consoles, jolokia, jmx, metrics);
     }
 
     public String consoleUrl() {

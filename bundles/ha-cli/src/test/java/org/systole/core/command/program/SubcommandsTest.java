@@ -460,6 +460,7 @@ class SubcommandsTest {
         assertThat(data.isEmpty()).isEqualTo(name.matches("help|config xml|secret show"));
 
         if (declaration.accepts("expect")) {
+            effects.clear();
             assertThat(run(line + " --expect 0123456789abcdef --output-as=json", role))
                     .isEqualTo(ExitCode.PREVIEW_DIFFERS);
             assertThat(data().get("preview_token")).isNotNull();

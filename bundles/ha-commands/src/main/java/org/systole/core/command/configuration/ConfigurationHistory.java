@@ -145,16 +145,19 @@ public final class ConfigurationHistory {
     /** Who changed an object last, then who did before, newest first. */
     public ExitCode blame() throws Refusal, UsageError {
         String id = session.words().operand(2, "the id of an object");
+        String node = "node " + Alterations.nameOfNode(session.cib(), id);
         List<Version> rows = new ArrayList<>();
         for (int i = versions.size() - 1; i >= 0; i--) {
             Version version = versions.get(i);
-            boolean named = List.of(version.what().split(", ")).stream().anyMatch(o -> o.endsWith(" " + id));
+            boolean named =
+                    List.of(version.what().split(", ")).stream().anyMatch(o -> o.endsWith(" " + id) || o.equals(node));
             if (named) {
                 rows.add(version);
             }
         }
         if (rows.isEmpty()) {
-            boolean there = session.cib().descendants().anyMatch(e -> e.id().equals(id));
+            boolean there = session.cib().descendants()
+                    .anyMatch(e -> e.id().equals(id) || e.attribute("uname", "").equals(id));
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,
                     there

@@ -352,7 +352,7 @@ final class DrillRun {
         Answer answer = session.cluster().submit(delete, Session.PATIENCE).join();
         if (!(answer instanceof Answer.Done) && isStored(session.snapshot())) {
             session.warn("Warning: The constraint " + DrillConstraint.ID + " could not be deleted now. The cluster"
-                    + " deletes it at " + drill.deadline() + " at the latest.");
+                    + " deletes it at " + session.show().time(drill.deadline().getEpochSecond()) + " at the latest.");
         }
     }
 

@@ -230,8 +230,7 @@ public record ChangeSubmitter(Session session) {
             return "";
         }
         try {
-            return Overtaken.by(
-                    session.cluster().versions().all(), request, session.clock().getZone());
+            return Overtaken.by(session.cluster().versions().all(), request, session.cib(), session.show());
         } catch (NotAllowed e) {
             return ""; // who else changes the configuration is not for everybody
         }

@@ -1,14 +1,15 @@
 package org.systole.core.command.session;
 
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.systole.cib.CibRequest;
 import org.systole.cib.Element;
+import org.systole.cib.change.Alterations;
+import org.systole.cib.report.Show;
 import org.systole.core.command.ConfigurationVersions.Version;
 
 /** Says to whoever comes second who has changed the same object meanwhile. */
@@ -18,19 +19,20 @@ final class Overtaken {
     private Overtaken() {}
 
     /** A sentence, with a blank before it; empty where the change was no patch, or nobody is known. */
-    static String by(List<Version> versions, CibRequest request, ZoneId zone) {
+    static String by(List<Version> versions, CibRequest request, Element cib, Show show) {
         Set<String> wanted = request.payload().stream()
                 .flatMap(Element::descendants)
                 .filter(e -> e.name().equals("change"))
                 .flatMap(e -> ID.matcher(e.attribute("path", "")).results())
                 .map(Overtaken::id)
+                .flatMap(id -> Stream.of(id, Alterations.nameOfNode(cib, id)))
                 .collect(Collectors.toSet());
         for (int i = versions.size() - 1; i >= 0; i--) {
             Version version = versions.get(i);
             List<String> objects = List.of(version.what().split(", "));
             if (objects.stream().anyMatch(o -> wanted.contains(o.substring(o.indexOf(' ') + 1)))) {
                 return " " + version.what() + " was changed by " + version.user() + " with " + version.client() + " at "
-                        + Instant.ofEpochSecond(version.at()).atZone(zone).toLocalDateTime()
+                        + show.time(version.at())
                         + (version.reason().isEmpty() ? "" : " (" + version.reasonInOneLine() + ")")
                         + "; this change is by "
                         + request.user() + ".";

@@ -65,7 +65,7 @@ class PlanForecastTest {
         assertThat(forecast(new Verb.ChangeConfiguration(request, "ana crm_standby")))
                 .isEqualTo("""
                         Dry run, nothing was changed.
-                        The configuration would change: changed node 5; configuration 0.12.34 -> 0.13.0.
+                        The configuration would change: changed node node5; configuration 0.12.34 -> 0.13.0.
                         The cluster would then:
                           stop mail on node5
                           start mail on node1

@@ -65,19 +65,20 @@ final class SetUpload implements PluginJars.Upload {
         if (fileName.matches(".*\\.(tar|tgz|tar\\.\\w+)")) {
             throw new IOException(fileName + " is a tar archive; pack the files with zip, or name them one by one");
         }
+        String label = fileName.equals("-") ? "the input" : fileName;
         if (size.orElse(0) > free) {
-            throw tooLarge(fileName);
+            throw tooLarge(label);
         }
-        Path file = receive(fileName, content);
+        Path file = receive(label, content);
         if (!SetArchive.isArchive(fileName, file)) {
-            addJar(fileName, file);
+            addJar(label, file);
             return List.of();
         }
-        List<String> ignored = SetArchive.read(fileName, file, (label, name, entry) -> {
+        List<String> ignored = SetArchive.read(label, file, (entryLabel, name, entry) -> {
             if (name.endsWith(".cfg")) {
-                addSettings(label, name, entry);
+                addSettings(entryLabel, name, entry);
             } else {
-                addJar(label, receive(label, entry));
+                addJar(entryLabel, receive(entryLabel, entry));
             }
         });
         Files.delete(file);

@@ -74,7 +74,7 @@ class SetUploadTest {
 
         for (String name : List.of("set.zip", "-")) {
             try (SetUpload upload = upload(false)) {
-                assertThat(add(upload, name, archive)).containsExactly("README in " + name);
+                assertThat(add(upload, name, archive)).containsExactly("README in " + name.replace("-", "the input"));
                 add(upload, "c.jar", "c");
                 upload.keep();
                 assertThat(upload.set().names()).containsExactly("a", "b", "c");
