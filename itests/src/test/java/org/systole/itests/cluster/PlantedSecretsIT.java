@@ -109,7 +109,11 @@ class PlantedSecretsIT {
             new Way("attribute", "%s", "crm_attribute -N node1 -n %s --update='%s'\n"),
             new Way("transient", "%s", "attrd_updater -N node2 -n %s --update='%s'\n"),
             new Way("alert", "systole alert create $ID /bin/true %s", " '%s=%s'"),
-            new Way("webhook", RECIPIENTS, "systole alert create $ID webhook format=slack %s", " recipient '%2$s'"),
+            new Way(
+                    "webhook",
+                    RECIPIENTS,
+                    "systole alert create $ID webhook format=slack %s --force",
+                    " recipient '%2$s'"),
             new Way(
                     "hookxml",
                     RECIPIENTS,
