@@ -33,7 +33,7 @@ final class Difference {
         parts.add(verb + " " + Abridged.list(objects));
     }
 
-    /** The objects that may differ in the other CIB, by kind and id; members count for their own. */
+    /** The objects that may differ in the other CIB, by kind and id, or a node's name; members count for their own. */
     static Map<String, Element> objects(Element cib, Element other) {
         Map<String, Element> out = new TreeMap<>();
         ChangedRange.trimmed(cib.childOrEmpty("configuration"), other.childOrEmpty("configuration"))
@@ -48,6 +48,7 @@ final class Difference {
                 .toList();
         nested.forEach(n -> object(n, out));
         Element own = object.mapChildren(c -> nested.contains(c) ? Element.of(c.name(), "id", c.id()) : c);
-        out.put(object.name() + " " + object.id(), own);
+        String name = object.name().equals("node") ? object.attribute("uname", object.id()) : object.id();
+        out.put(object.name() + " " + name, own);
     }
 }
