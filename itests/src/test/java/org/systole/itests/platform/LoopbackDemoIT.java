@@ -35,7 +35,8 @@ class LoopbackDemoIT {
             await().atMost(NodeUnderTest.SOON)
                     .ignoreExceptions()
                     .untilAsserted(() -> assertThat(nodeBeans(cluster)).hasSize(3));
-            assertThat(Programs.run(List.of("curl", "-si", cluster.management("node3").consoleUrl()))
+            assertThat(Programs.run(List.of(
+                                    "curl", "-si", cluster.management("node3").consoleUrl()))
                             .output())
                     .as("the page may switch to the other consoles")
                     .contains("http://127.0.0.1:" + cluster.management("node1").console());

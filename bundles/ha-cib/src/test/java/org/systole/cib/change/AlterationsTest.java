@@ -52,7 +52,6 @@ class AlterationsTest {
         Element after =
                 resources("<group id='g'><meta_attributes id='m'/><primitive id='a'/><primitive id='b'/></group>");
 
-        assertThat(Alterations.lines(before, after))
-                .startsWith("~ group g", "    primitive b: added", "+ primitive b");
+        assertThat(Alterations.lines(before, after)).startsWith("~ group g", "    primitive b: added", "+ primitive b");
     }
 }

@@ -155,7 +155,8 @@ public final class ConfigurationHistory {
             }
         }
         if (rows.isEmpty()) {
-            boolean there = session.cib().descendants()
+            boolean there = session.cib()
+                    .descendants()
                     .anyMatch(e -> e.id().equals(id) || e.attribute("uname", "").equals(id));
             throw new Refusal(
                     ExitCode.NO_SUCH_OBJECT,

@@ -62,7 +62,8 @@ public record FileCommand(Session session) {
                         row.getValue().origin()));
         rows.forEach(row ->
                 session.println(row.getKey() + "  version " + row.getValue().number() + "  "
-                        + session.show().time(row.getValue().at()) + "  from " + row.getValue().origin()));
+                        + session.show().time(row.getValue().at()) + "  from "
+                        + row.getValue().origin()));
         if (rows.isEmpty()) {
             session.remark("The cluster stores no shared file.");
         }

@@ -83,7 +83,8 @@ class NodeCommandsTest {
         assertThat(reply.output()).startsWith("changed node node2");
         Path audit = base.resolve("var/log/audit.log");
         assertThat(Files.readString(audit))
-                .contains(" user=admin way=jmx command=\"crm_standby -N node2 -v on\" outcome=\"done: changed node node2");
+                .contains(
+                        " user=admin way=jmx command=\"crm_standby -N node2 -v on\" outcome=\"done: changed node node2");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(audit)))
                 .isEqualTo("rw-------");
         assertThat(commands.view().nodes().get(1).standby()).isTrue();
