@@ -210,6 +210,7 @@ class ConsoleFormsIT {
                 .execute();
         await().atMost(QuickstartSteps.LIMIT)
                 .until(() -> cluster.example().serving(1).isPresent());
+        steps.run("node1", "systole wait");
         user.click("Change the parameter").sees("create_storage").execute();
         steps.run("node1", "systole acknowledge pvfs2-server-missing"); // the file has four servers
         steps.awaitHealthy();

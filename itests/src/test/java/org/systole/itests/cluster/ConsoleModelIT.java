@@ -289,6 +289,7 @@ class ConsoleModelIT {
                 .seesErrorBeside("format", "slak")
                 .click("Cancel");
 
+        run("systole property set batch-limit=9");
         ana.click("Set option")
                 .fill("Option", "batch-limit")
                 .hasValue("Value", "9")
@@ -317,8 +318,8 @@ class ConsoleModelIT {
         List<String> predicted = ana.texts("#answer tbody tr");
         assertThat(predicted).hasSizeGreaterThanOrEqualTo(4).allMatch(row -> row.endsWith(" stopped"));
 
-        cluster.cutPower("node2");
-        cluster.cutPower("node3");
+        cluster.bed().powerCut("node2");
+        cluster.bed().powerCut("node3");
 
         ana.goTo("Overview").sees("No quorum");
         await().atMost(TestCluster.LIMIT)
