@@ -167,6 +167,68 @@ class WaitingCommandsTest {
     }
 
     @Test
+    void aMoveOfAGroupNamesTheEarlierMoveOfAMember() {
+        String move = "systole move shop node3";
+
+        assertThat(result(
+                        move,
+                        "configure group create shop web",
+                        idle("systole resource move web node1"),
+                        idle(move)))
+                .contains("exit 107 of", "systole resource clear web");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"standby node3", "resource ban web node3", "maintenance on", "resource disable web"})
+    void aMoveEndsWhenThePlanGivesItUp(String obstacle) {
+        assertThat(result(
+                        MOVE,
+                        "idle: slow node2 web stop 8000",
+                        idle(MOVE),
+                        "operation +100ms: root@node2$ systole " + obstacle))
+                .contains("exit 1 of", "cannot move to node3 any more");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"maintenance on", "maintenance on node3", "maintenance on web", "resource unmanage web"})
+    void aHoldDuringAMoveDoesNotHideThatTheServiceWouldReturn(String hold) {
+        assertThat(result(
+                        MOVE,
+                        "idle: slow node3 web start 8000",
+                        idle(MOVE),
+                        "then +3000ms: root@node2$ systole " + hold))
+                .contains("exit 0 of", "it would move to node2, so the constraint is kept");
+    }
+
+    @Test
+    void aRestartEndsIfTheServiceHasNoNodeLeft() {
+        String restart = "systole resource restart web";
+
+        assertThat(result(
+                        restart,
+                        "configure constraint location web avoids node1 node3",
+                        "idle: slow node2 web stop 8000",
+                        idle("systole resource ban web node2"),
+                        "operation +100ms: root@node1$ " + restart))
+                .contains("exit 1 of", "web has stopped, but the cluster does not start it again");
+    }
+
+    @Test
+    void aChangeOutlastsItsFirstMonitorBesideABlockedStep() {
+        String enable = "systole resource enable db --wait";
+
+        assertThat(result(
+                        enable,
+                        "configure resource create db ocf:sim:Service op monitor interval=4s meta target-role=Stopped",
+                        "configure constraint location db prefers node1=50",
+                        "idle: undeploy node2",
+                        idle("systole resource disable web"),
+                        "idle: slow node1 db monitor 5000",
+                        idle(enable)))
+                .contains("exit 0 of", "Warning: agent missing on node2");
+    }
+
+    @Test
     void aMoveWithoutItsCallerIsCompleted() {
         assertThat(result(MOVE, "idle: slow node2 web stop 8000", idle(MOVE), "operation +100ms: hang-up node1"))
                 .contains("web is on node3");

@@ -213,17 +213,39 @@ public final class PlannedMove {
     /** Otherwise the command would wait without a word for a start that the scheduler does not plan. */
     private void requirePlanned() throws Refusal {
         String ban = ResourceMoves.banId(id, node);
-        Plan plan = planWith(constraints -> constraints
+        Plan plan = planWith(session.cib(), constraints -> constraints
                 .mapChildren(c -> c.id().equals(constraint) || c.id().equals(ban) ? null : c)
                 .and(preference(id, node)));
         SortedSet<String> places = places(plan);
         Optional<String> unfit = whyUnfit(plan);
         if (unfit.isPresent()) {
             throw new Refusal(ExitCode.UNSAFE, "Nothing was changed: " + unfit.get());
-        } else if (!places.isEmpty() && !places.contains(node)) {
-            session.warn("Warning: " + id + " cannot move to " + node + " now, so it moves when that becomes possible."
-                    + " For the reason, run: systole why " + id + " " + node);
+        } else if (!places.contains(node)) {
+            String obstacle = id + " cannot move to " + node + " now";
+            if (isFinal()) {
+                throw new Refusal(ExitCode.UNSAFE, "Nothing was changed: " + obstacle + ". " + remedy());
+            }
+            session.warn("Warning: " + obstacle + ", so it moves if that becomes possible. " + remedy());
         }
+    }
+
+    /** Whether the plan stays as it is until somebody acts. A target that is offline may be about to join. */
+    private boolean isFinal() {
+        return session.snapshot().report().node(node).filter(line -> line.online()).isPresent()
+                && PendingWork.isDone(session);
+    }
+
+    /** The preference of a member's earlier move is as strong as that of its group, and the reverse. */
+    private String remedy() throws Refusal {
+        return ResourceTree.relatives(new ResourceTree(session.cib()).need(id)).stream()
+                .filter(other -> !other.equals(id))
+                .filter(other -> location(ResourceMoves.preferenceId(other))
+                        .anyMatch(earlier -> !earlier.attribute("node", node).equals(node)))
+                .sorted()
+                .findFirst()
+                .map(other -> "An earlier move keeps " + other + " on another node. To end that, run: systole"
+                        + " resource clear " + other)
+                .orElse("For the reason, run: systole why " + id + " " + node);
     }
 
     /** What keeps the resource from the target until an operator repairs that node, with the remedy. */
@@ -288,7 +310,7 @@ public final class PlannedMove {
                         + " shows what blocks it, and systole resource clear " + id + " cancels it.");
     }
 
-    /** Only a caller who is still there may wait for a target that is merely unavailable. */
+    /** Only a caller who is still there may wait for a target that is offline. */
     private void cancelIfHopeless(List<Failure> earlier) throws Refusal {
         List<Failure> failures = failuresThere();
         failedThere = failures.stream().findFirst().or(() -> failedThere);
@@ -311,14 +333,15 @@ public final class PlannedMove {
             return;
         }
         Plan plan = currentPlan();
-        boolean blocked = !places(plan).equals(Set.of(node)) || pending.stall().isPresent();
+        boolean elsewhere = !places(plan).equals(Set.of(node));
+        boolean blocked = elsewhere || pending.stall().isPresent();
         Optional<String> unfit = whyUnfit(plan);
         if (hasFailed && blocked) {
             throw cancelled(ExitCode.ERROR, describe(failedThere.orElseThrow()));
         } else if (unfit.isPresent()) { // as when the probe before a live migration finds the agent not installed
             cancel();
             throw new Refusal(ExitCode.ERROR, "The move was cancelled: " + unfit.get());
-        } else if (abandoned && blocked) {
+        } else if (abandoned ? blocked : elsewhere && isFinal() && currentPlan().equals(plan)) {
             throw cancelled(ExitCode.ERROR, id + " cannot move to " + node + " any more");
         }
     }
@@ -364,15 +387,28 @@ public final class PlannedMove {
                 && !instance.failed();
     }
 
-    /** What the resource would do without the constraint; empty if it would stay. */
+    /** What the resource would do without the constraint, once it is managed; empty if it would stay. */
     private Optional<String> effectOfRemoval() throws Refusal {
-        Plan without = planWith(constraints -> constraints.mapChildren(c -> c.id().equals(constraint) ? null : c));
+        boolean held = ResourceMoves.instances(session, id).stream().anyMatch(instance -> !instance.managed());
+        Element cib = held ? managed(session.cib()) : session.cib();
+        Plan without =
+                planWith(cib, constraints -> constraints.mapChildren(c -> c.id().equals(constraint) ? null : c));
         SortedSet<String> places = places(without);
         places.remove(node);
         if (!places.isEmpty()) {
             return Optional.of("move to " + String.join(" ", places));
         }
-        return placement(without).size() >= placement(currentPlan()).size() ? Optional.empty() : Optional.of("stop");
+        Plan with = held ? session.planFor(cib) : currentPlan();
+        return placement(without).size() >= placement(with).size() ? Optional.empty() : Optional.of("stop");
+    }
+
+    /** The document after the end of all maintenance, with every resource managed. */
+    private static Element managed(Element element) {
+        return switch (element.name().equals("nvpair") ? element.attribute("name", "") : "") {
+            case "maintenance-mode", "maintenance" -> element.with("value", "false");
+            case "is-managed" -> element.with("value", "true");
+            default -> element.mapChildren(PlannedMove::managed);
+        };
     }
 
     /** The instances of the resource that have a node. Those of a clone are numbered. */
@@ -386,8 +422,7 @@ public final class PlannedMove {
         return own;
     }
 
-    private Plan planWith(UnaryOperator<Element> constraints) throws Refusal {
-        Element cib = session.cib();
+    private Plan planWith(Element cib, UnaryOperator<Element> constraints) throws Refusal {
         Element configuration = cib.childOrEmpty("configuration");
         return session.planFor(
                 cib.replacing(configuration.replacing(constraints.apply(configuration.childOrEmpty("constraints")))));

@@ -1,5 +1,6 @@
 package org.systole.core.command.operation;
 
+import org.systole.core.command.session.PendingWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,11 +56,11 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
                     "The restart of " + id + " is requested, but this node cannot reach the coordinator to follow it."
                             + " Run systole status on a node with quorum.");
         }
-        if (!await(end, "to stop", this::hasStopped)) {
-            throw timeout("has not stopped within the timeout. The restart is still requested");
+        if (!await(end, "to stop", this::hasStopped, "cannot stop now. The restart is still requested")) {
+            throw failure(ExitCode.TIMEOUT, "has not stopped within the timeout. The restart is still requested");
         }
-        if (!await(end, "to start", () -> up() >= up)) {
-            throw timeout("is not running again within the timeout");
+        if (!await(end, "to start", () -> up() >= up, "has stopped, but the cluster does not start it again")) {
+            throw failure(ExitCode.TIMEOUT, "is not running again within the timeout");
         }
         session.println(id + " was restarted"
                 + node.filter(_ -> !before.equals(node.get().value()))
@@ -69,12 +70,16 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
         return ExitCode.OK;
     }
 
-    private boolean await(long end, String goal, Session.Condition condition) throws Refusal {
+    /** @param otherwise what to report if the cluster has done all that it will, and the condition does not hold */
+    private boolean await(long end, String goal, Session.Condition condition, String otherwise) throws Refusal {
         Progress progress = new Progress(session);
         return session.await(end, () -> {
             boolean holds = condition.holds();
             if (!holds) {
                 progress.waitingFor(resource.id() + " " + goal);
+                if (PendingWork.isDone(session) && !condition.holds()) {
+                    throw failure(ExitCode.ERROR, otherwise);
+                }
             }
             return holds;
         });
@@ -144,8 +149,7 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
                 .count();
     }
 
-    private Refusal timeout(String state) {
-        return new Refusal(
-                ExitCode.TIMEOUT, resource.id() + " " + state + "; systole why " + resource.id() + " shows the cause.");
+    private Refusal failure(ExitCode code, String state) {
+        return new Refusal(code, resource.id() + " " + state + "; systole why " + resource.id() + " shows the cause.");
     }
 }

@@ -12,6 +12,11 @@ public final class PendingWork {
         return session.cluster().pendingActions(Session.PATIENCE).join().orElseGet(() -> withoutCoordinator(session));
     }
 
+    /** Whether the cluster has nothing left to do, so that a wait for more is in vain. Unknown without quorum. */
+    public static boolean isDone(Session session) {
+        return of(session).isEmpty() && session.snapshot().quorate();
+    }
+
     /** For a file, a node without quorum and a coordinator of 0.3.0: the same rule, with a plan that is made here. */
     public static PendingActions withoutCoordinator(Session session) {
         Snapshot now = session.snapshot();
