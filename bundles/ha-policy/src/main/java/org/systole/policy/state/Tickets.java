@@ -1,5 +1,9 @@
 package org.systole.policy.state;
 
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +32,11 @@ public final class Tickets {
     static final String LOST = "deadman ticket was lost";
 
     private final List<TicketConstraint> constraints;
+
+    /** By resource, the positions of its constraints. Each instance is asked about several times in a plan. */
+    private final Map<ResourceId, List<Integer>> positions = new LinkedHashMap<>();
+
+    private final SortedSet<String> needed = new TreeSet<>();
     private final SortedSet<String> granted = new TreeSet<>();
     private final SortedSet<String> standby = new TreeSet<>();
     private final SortedSet<String> expired = new TreeSet<>();
@@ -37,6 +46,12 @@ public final class Tickets {
     private Tickets(List<TicketConstraint> constraints, boolean fencing) {
         this.constraints = List.copyOf(constraints);
         this.fencing = fencing;
+        for (int i = 0; i < constraints.size(); i++) {
+            needed.add(constraints.get(i).ticket());
+            positions
+                    .computeIfAbsent(constraints.get(i).resource(), _ -> new ArrayList<>())
+                    .add(i);
+        }
     }
 
     public static Tickets of(Element cib, Configuration configuration, Instant now, boolean fencing) {
@@ -94,12 +109,16 @@ public final class Tickets {
 
     /** What is missing for the instance, in document order. */
     public List<Lack> lacks(Instance instance) {
-        return constraints.isEmpty()
-                ? List.of()
-                : constraints.stream()
-                        .filter(c -> concerns(c.resource(), instance))
-                        .flatMap(c -> lack(c, instance).stream())
-                        .toList();
+        if (standby.isEmpty() && expired.isEmpty() && granted.containsAll(needed)) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Stream.of(instance.primitive().id(), instance.top()), instance.primitive().parent().stream())
+                .flatMap(id -> positions.getOrDefault(id, List.of()).stream())
+                .sorted()
+                .distinct()
+                .flatMap(position -> lack(constraints.get(position), instance).stream())
+                .toList();
     }
 
     private Optional<Lack> lack(TicketConstraint constraint, Instance instance) {
@@ -128,12 +147,6 @@ public final class Tickets {
 
     private static boolean aboutPromotion(TicketConstraint constraint) {
         return !constraint.role().isEmpty() && TargetRole.of(constraint.role()) == TargetRole.PROMOTED;
-    }
-
-    private static boolean concerns(ResourceId id, Instance instance) {
-        return instance.primitive().id().equals(id)
-                || instance.top().equals(id)
-                || instance.primitive().parent().filter(id::equals).isPresent();
     }
 
     /** Why the instance is left alone; null unless it runs and a lost ticket freezes it. */
