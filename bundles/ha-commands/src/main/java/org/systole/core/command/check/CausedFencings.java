@@ -1,5 +1,8 @@
 package org.systole.core.command.check;
 
+import org.systole.cib.view.TicketLease;
+import org.systole.support.Booleans;
+import java.util.stream.Stream;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Function;
@@ -28,10 +31,12 @@ public record CausedFencings(List<NodeId> nodes, boolean unknown) {
     /** The forecasts are made only if there is any cause for a fencing. */
     public static CausedFencings of(Snapshot now, Scenario change, Function<Scenario, Forecast> forecasts) {
         Element changed = change.configuration().map(now.cib()::replacing).orElse(now.cib());
-        boolean terminates = change.incidents(Incident.Request.class)
-                .anyMatch(request -> request.verb() instanceof Verb.SetTransientAttribute attribute
-                        && attribute.name().matches("terminate|fail-count-.*"));
-        if (!terminates && !arePossible(now, changed)) {
+        boolean bringsCause = change.incidents(Incident.Request.class).anyMatch(request -> switch (request.verb()) {
+            case Verb.SetTransientAttribute attribute -> attribute.name().matches("terminate|fail-count-.*");
+            case Verb.ChangeTicket _ -> mayFence(now) && fencingTickets(changed).findAny().isPresent();
+            default -> false;
+        });
+        if (!bringsCause && !arePossible(now, changed)) {
             return NONE;
         }
         Forecast after = forecasts.apply(change);
@@ -44,12 +49,17 @@ public record CausedFencings(List<NodeId> nodes, boolean unknown) {
                 !after.complete() && Configuration.of(changed).options().fencingEnabled());
     }
 
-    /** Needs no plan. Only one of two nodes gains quorum by a fencing; any other refuses the change without quorum. */
+    /** Needs no plan. */
     public static boolean arePossible(Snapshot now, Element changed) {
-        return (now.quorate() || now.votes().twoNode().isPresent()) && hasCause(now, changed);
+        return mayFence(now) && hasCause(now, changed);
     }
 
-    /** A node that is not a member, a recorded failure, a request by an attribute, or a ticket. */
+    /** Only one of two nodes gains quorum by a fencing; any other refuses the change without quorum. */
+    private static boolean mayFence(Snapshot now) {
+        return now.quorate() || now.votes().twoNode().isPresent();
+    }
+
+    /** A node that is not a member, a recorded failure, a request by an attribute, or a ticket that may be lost. */
     private static boolean hasCause(Snapshot now, Element cib) {
         Element configuration = cib.childOrEmpty("configuration");
         Element status = cib.childOrEmpty("status");
@@ -67,9 +77,25 @@ public record CausedFencings(List<NodeId> nodes, boolean unknown) {
                 || configuration
                         .childOrEmpty("nodes")
                         .anyMatch(pair -> pair.attribute("name", "").equals("terminate"))
-                || configuration
-                        .childOrEmpty("constraints")
-                        .children("rsc_ticket")
-                        .anyMatch(ticket -> ticket.attribute("loss-policy", "").equals("fence"));
+                || fencingTickets(cib).anyMatch(ticket -> !isKept(status, ticket));
+    }
+
+    /** The tickets whose loss gets nodes fenced. */
+    private static Stream<String> fencingTickets(Element cib) {
+        return cib.childOrEmpty("configuration")
+                .childOrEmpty("constraints")
+                .children("rsc_ticket")
+                .filter(constraint -> constraint.attribute("loss-policy", "").equals("fence"))
+                .map(constraint -> constraint.attribute("ticket", ""))
+                .distinct();
+    }
+
+    /** Only a request takes away a granted ticket that has no lease. */
+    private static boolean isKept(Element status, String ticket) {
+        return status.childOrEmpty("tickets")
+                .children("ticket_state")
+                .anyMatch(state -> state.id().equals(ticket)
+                        && Booleans.isTrue(state.attribute("granted", "false"))
+                        && TicketLease.of(state).isEmpty());
     }
 }

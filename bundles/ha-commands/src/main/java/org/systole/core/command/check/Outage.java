@@ -1,5 +1,10 @@
 package org.systole.core.command.check;
 
+import java.util.regex.Pattern;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +23,7 @@ import org.systole.policy.Plan;
  */
 public record Outage(String resource, String where, String then) {
     private static final String STOPS = "stops";
+    private static final Pattern INSTANCE_NUMBER = Pattern.compile(":\\d+$");
 
     /** What stops by the second plan and would not by the first. */
     public static List<Outage> between(Plan before, Plan after) {
@@ -30,20 +36,21 @@ public record Outage(String resource, String where, String then) {
         Set<String> placed = new TreeSet<>();
         after.placement()
                 .forEach((id, places) -> places.forEach(node -> placed.add(primitive(id.value()) + " " + node)));
+        Map<String, Set<NodeId>> stopped = new HashMap<>();
+        out.forEach(o -> stopped.computeIfAbsent(o.resource, _ -> new HashSet<>()).add(new NodeId(o.where)));
         before.placement().forEach((id, places) -> {
             boolean lost = after.placement().getOrDefault(id, new TreeSet<>()).isEmpty() // with its node
                     && places.stream().noneMatch(node -> placed.contains(primitive(id.value()) + " " + node));
-            if (lost && !places.isEmpty() && out.stream().noneMatch(o -> o.isOf(id.value(), places))) {
-                out.add(new Outage(id.value(), places.iterator().next().value(), STOPS));
+            // The instance of a deleted clone is stopped under the id of its primitive.
+            if (lost
+                    && !places.isEmpty()
+                    && !stopped.containsKey(id.value())
+                    && Collections.disjoint(stopped.getOrDefault(primitive(id.value()), Set.of()), places)) {
+                out.add(new Outage(id.value(), places.first().value(), STOPS));
+                stopped.put(id.value(), Set.of(places.first()));
             }
         });
         return out;
-    }
-
-    /** The instance of a deleted clone is stopped under the id of its primitive. */
-    private boolean isOf(String instance, Set<NodeId> places) {
-        return resource.equals(instance)
-                || (resource.equals(primitive(instance)) && places.contains(new NodeId(where)));
     }
 
     /** The resource's id without the number of an instance. */
@@ -52,7 +59,7 @@ public record Outage(String resource, String where, String then) {
     }
 
     static String primitive(String instance) {
-        return instance.replaceFirst(":\\d+$", "");
+        return INSTANCE_NUMBER.matcher(instance).replaceFirst("");
     }
 
     /** Whether it goes on elsewhere. */

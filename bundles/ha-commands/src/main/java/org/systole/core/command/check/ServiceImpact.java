@@ -1,5 +1,10 @@
 package org.systole.core.command.check;
 
+import org.systole.policy.SnapshotInput;
+import org.systole.policy.Scheduler;
+import org.systole.policy.ClusterSnapshot;
+import org.systole.cib.view.rule.EvaluationTime;
+import org.systole.core.status.NodeStates;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -39,6 +44,9 @@ import org.systole.policy.Plan;
 public final class ServiceImpact {
     /** Each node whose loss is tried costs a forecast or two. */
     private static final int MAX_TRIED_NODES = 8;
+
+    /** With more instances, a forecast takes seconds, so it only confirms what a single plan suggests. */
+    private static final int MAX_UNSCREENED_INSTANCES = 200;
 
     private static final Set<String> CLONES_AND_TEMPLATES = Set.of("clone", "master", "template");
 
@@ -331,28 +339,55 @@ public final class ServiceImpact {
                 nodes.addAll(places);
             }
         });
-        Map<NodeId, Plan> earlier = new HashMap<>();
+        Losses planned = new Losses(
+                node -> planWithout(node, change.before()), node -> planWithout(node, change.after()));
+        Losses played = new Losses(
+                node -> forecasts.apply(Scenario.NOTHING.losing(node)).plan(),
+                node -> forecasts.apply(scenario.losing(node)).plan());
+        boolean screens = plan(true).placement().size() > MAX_UNSCREENED_INSTANCES;
         List<String> sentences = new ArrayList<>();
         for (NodeId node : nodes.stream().limit(MAX_TRIED_NODES).toList()) {
-            Plan without = forecasts.apply(scenario.losing(node)).plan();
-            List<String> stranded = services()
-                    .filter(id -> places(plan(true), id).contains(node)
-                            && places(without, id).isEmpty())
-                    .filter(id -> places(plan(false), id).stream()
-                            .map(old -> earlier.computeIfAbsent(
-                                    old,
-                                    key -> forecasts
-                                            .apply(Scenario.NOTHING.losing(old))
-                                            .plan()))
-                            .anyMatch(plan -> !places(plan, id).isEmpty()))
-                    .map(ResourceId::value)
-                    .toList();
+            List<String> stranded = screens && planned.stranded(node).isEmpty() ? List.of() : played.stranded(node);
             if (!stranded.isEmpty()) {
                 sentences.add("After this change, " + String.join(", ", stranded) + " would not be recovered if " + node
                         + " failed.");
             }
         }
         return sentences;
+    }
+
+    private Plan planWithout(NodeId node, Element cib) {
+        Element down = NodeStates.withNodeDown(now.cib().replacing(cib.childOrEmpty("configuration")), node.value());
+        EvaluationTime time = now.evaluationTime();
+        return new Scheduler().plan(ClusterSnapshot.of(new SnapshotInput(down, true, time.instant(), time.zone())));
+    }
+
+    /** The placements after the loss of a node, before and after the change. Each is made only if it is needed. */
+    private final class Losses {
+        private final Function<NodeId, Plan> before;
+        private final Function<NodeId, Plan> after;
+
+        Losses(Function<NodeId, Plan> before, Function<NodeId, Plan> after) {
+            this.before = remembering(before);
+            this.after = remembering(after);
+        }
+
+        private static Function<NodeId, Plan> remembering(Function<NodeId, Plan> plans) {
+            Map<NodeId, Plan> made = new HashMap<>();
+            return node -> made.computeIfAbsent(node, plans);
+        }
+
+        /** The services that survive the loss of their node only before the change. */
+        List<String> stranded(NodeId node) {
+            return services()
+                    .filter(id -> places(plan(true), id).contains(node)
+                            && !places(plan(false), id).isEmpty()
+                            && places(after.apply(node), id).isEmpty())
+                    .filter(id -> places(plan(false), id).stream()
+                            .anyMatch(old -> !places(before.apply(old), id).isEmpty()))
+                    .map(ResourceId::value)
+                    .toList();
+        }
     }
 
     /** The primitives of the resources that a changed constraint refers to. */

@@ -1,9 +1,9 @@
 package org.systole.core.command.edit;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.cib.Element;
@@ -15,7 +15,7 @@ import org.systole.core.command.session.ResourceTree;
 
 /** A configuration while one command edits it. */
 public final class Draft {
-    private final Set<String> usedIds = new TreeSet<>();
+    private final Set<String> usedIds = new HashSet<>();
     private Element configuration;
 
     public Draft(Element configuration) {
