@@ -59,7 +59,7 @@ public final class Apply {
         Optional<String> since = session.words().value("since");
         Element base = since.isPresent()
                 ? ConfigurationHistory.configuration(session.cluster().versions(), since.get())
-                : session.cib().childOrEmpty("configuration");
+                : session.cibToEdit().childOrEmpty("configuration");
         Element given = isXml
                 ? configuration(file, session.parse(source, Texts.xml(session.terminal(), file, content)))
                 : YamlImport.read(source, content, Authorship.withExportedPairs(base));

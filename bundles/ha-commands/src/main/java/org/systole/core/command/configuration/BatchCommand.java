@@ -50,7 +50,7 @@ public final class BatchCommand {
                     ExitCode.DATA, "A batch has at most " + MAX_LINES + " lines; split it, or use systole apply.");
         }
         Session session = forcesAll(lines) ? given.with(given.words().with("force", "")) : given;
-        Element before = session.cib();
+        Element before = session.cibToEdit();
         Set<String> forced = new TreeSet<>();
         Element after = edit(session, table, before, file.equals("-") ? "Line " : file + ":", lines, forced);
         // As on a command line, --safe permits the stop of what a line names.

@@ -92,7 +92,7 @@ public final class ObjectCommand {
     }
 
     public ExitCode run() throws Refusal, UsageError {
-        Element cib = session.cib();
+        Element cib = declaration.changes() ? session.cibToEdit() : session.cib();
         Draft draft = new Draft(cib.childOrEmpty("configuration"));
         return edit(draft, Optional.of(session.terminal()))
                 ? new DraftSubmitter(session).submit(cib, cib.replacing(draft.configuration()))

@@ -373,6 +373,26 @@ public final class Session {
         return snapshot().cib();
     }
 
+    /** The document from which a command derives a patch. A new cluster first applies its initial configuration. */
+    public Element cibToEdit() throws Refusal, UsageError {
+        Element cib = cib();
+        if (cluster().isFile() || !precedesConfiguration(cib)) {
+            return cib;
+        }
+        if (!await(nanoTime() + patience(PATIENCE).toNanos(), () -> !precedesConfiguration(cib()))) {
+            throw new Refusal(
+                    ExitCode.NO_QUORUM,
+                    "Nothing was changed: the cluster has not formed yet. Start a majority of its nodes, and check"
+                            + " systole status.");
+        }
+        return cib();
+    }
+
+    private static boolean precedesConfiguration(Element cib) {
+        return cib.attribute("epoch", "").equals("0")
+                && cib.childOrEmpty("configuration").child("crm_config").isEmpty();
+    }
+
     /** The node with this name or id. */
     public NodeId node(String name) throws Refusal {
         Element node = new ResourceTree(cib()).node(name);
