@@ -195,10 +195,30 @@ public final class ConfigurationHistory {
     }
 
     private static String unknown(List<Version> all, String given) {
-        return "This node has no version '" + given + "'"
-                + (all.isEmpty()
-                        ? "; it has no stored versions."
-                        : "; it has versions " + name(all.get(0).version()) + " to "
-                                + name(all.get(all.size() - 1).version()) + ", see systole config history.");
+        String lacking = "This node has no version '" + given + "'";
+        if (all.isEmpty()) {
+            return lacking + "; it has no stored versions.";
+        }
+        List<String> ranges = ranges(all.stream().map(Version::version).toList());
+        return lacking + "; it has versions " + String.join(", ", ranges) + ", see systole config history."
+                + (ranges.size() > 1
+                        ? " A change that alters nothing stores no version, and a node that was absent may lack some."
+                        : "");
+    }
+
+    /** Each run of consecutive versions, in words. */
+    private static List<String> ranges(List<CibVersion> ascending) {
+        List<String> ranges = new ArrayList<>();
+        int first = 0;
+        for (int i = 0; i < ascending.size(); i++) {
+            CibVersion last = ascending.get(i);
+            if (i + 1 == ascending.size()
+                    || ascending.get(i + 1).adminEpoch() != last.adminEpoch()
+                    || ascending.get(i + 1).epoch() != last.epoch() + 1) {
+                ranges.add(name(ascending.get(first)) + (first == i ? "" : " to " + name(last)));
+                first = i + 1;
+            }
+        }
+        return ranges;
     }
 }

@@ -1,5 +1,10 @@
 package org.systole.core.command.configuration;
 
+import org.systole.core.command.ConfigurationVersions;
+import org.systole.cib.CibVersion;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.util.Optional;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Collectors;
@@ -233,9 +238,31 @@ class ConfigurationHistoryTest {
     }
 
     @Test
+    void namesTheGapsInItsVersions() {
+        List.of("61s", "62s", "63s").forEach(value -> setOption("cluster-delay", value, "test"));
+        ConfigurationVersions complete = cluster.versions();
+        ConfigurationVersions skipping = new ConfigurationVersions() {
+            @Override
+            public List<Version> all() {
+                return complete.all().stream()
+                        .filter(version -> version.version().epoch() != 14)
+                        .toList();
+            }
+
+            @Override
+            public Optional<Element> configuration(CibVersion version) {
+                return complete.configuration(version);
+            }
+        };
+
+        assertThatThrownBy(() -> ConfigurationHistory.configuration(skipping, "0.14"))
+                .hasMessageContainingAll("it has versions 0.12 to 0.13, 0.15,", "alters nothing");
+    }
+
+    @Test
     void refusesWhatItDoesNotKnow() {
         assertThat(run("systole", "config", "rollback", "0.99")).isEqualTo(ExitCode.NO_SUCH_OBJECT);
-        assertThat(terminal.err()).contains("no version '0.99'", "0.12 to 0.12");
+        assertThat(terminal.err()).contains("no version '0.99'", "it has versions 0.12, see");
         assertThat(run("systole", "config", "rolback", "0.12")).isEqualTo(ExitCode.USAGE);
         assertThat(terminal.err()).contains("rollback");
         assertThat(run("systole", "config")).isEqualTo(ExitCode.USAGE);
