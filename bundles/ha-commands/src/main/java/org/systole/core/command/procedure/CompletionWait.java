@@ -1,5 +1,10 @@
 package org.systole.core.command.procedure;
 
+import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.Set;
+import org.systole.cib.Element;
+import org.systole.core.command.session.ResourceTree;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +56,7 @@ public record CompletionWait(Session session) {
             return code;
         }
         session.endWithCaller();
-        await(timeout);
+        await(timeout, pending -> isUnrelated(pending, before));
         List<Problem> outages = outages(session.snapshot()).toList();
         List<String> known =
                 outages.isEmpty() ? List.of() : outages(before).map(Problem::id).toList();
@@ -65,6 +70,24 @@ public record CompletionWait(Session session) {
                     "The change was made, but " + String.join("; ", caused) + ". See systole diagnose.");
         }
         return code;
+    }
+
+    /** Whether these actions were pending before this change of the configuration, which names none of them. */
+    private boolean isUnrelated(PendingActions pending, Snapshot before) {
+        Element cib = session.cib();
+        if (pending.other() || cib.child("configuration").equals(before.cib().child("configuration"))) {
+            return false;
+        }
+        ResourceTree tree = new ResourceTree(cib);
+        Set<String> named = session.words().operands().stream()
+                .flatMap(word -> tree.path(word).stream())
+                .flatMap(path -> ResourceTree.primitivesIn(path.getFirst()).stream())
+                .collect(Collectors.toSet());
+        return session.program().equals("systole")
+                && session.terminal().caller().administrator() // others get no plan of an earlier state
+                && pending.resources().stream().map(ResourceTree::primitiveId).noneMatch(named::contains)
+                && pending.isEmptyExceptFor(PendingActions.of(session.forecast().plan(before), List.of())
+                        .resources());
     }
 
     /** Pacemaker's commands only wait, and after a stop on request other resources are expected to stop too. */
@@ -81,6 +104,11 @@ public record CompletionWait(Session session) {
 
     /** Waits until no actions are pending, or until they need an operator. */
     public void await(Duration timeout) throws Refusal {
+        await(timeout, _ -> false);
+    }
+
+    /** @param unrelated whether actions that need an operator deserve only a warning */
+    private void await(Duration timeout, Predicate<PendingActions> unrelated) throws Refusal {
         long begun = session.nanoTime();
         long end = begun + timeout.toNanos();
         long idleSince = begun;
@@ -106,6 +134,10 @@ public record CompletionWait(Session session) {
             if (pending.stall().isEmpty()) {
                 stalledSince = time;
             } else if (rounds == 0 ? time - stalledSince >= STALL_TIME.toNanos() : rounds > firstRounds + 1) {
+                if (unrelated.test(pending)) {
+                    session.warn("Warning: " + pending.stall().get().reason());
+                    return;
+                }
                 throw new Refusal(
                         ExitCode.ERROR,
                         "The pending actions need an operator: "

@@ -1,5 +1,9 @@
 package org.systole.core.command.procedure;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.systole.core.model.Stall;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -41,6 +45,17 @@ class CompletionWaitTest {
 
         assertThat(run(busy, "systole", "wait", "--timeout=1")).isEqualTo(ExitCode.TIMEOUT);
         assertThat(run(idle, "systole", "wait", "--timeout=60")).isEqualTo(ExitCode.OK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"server0, server1_fs, OK", "server1, server1_fs, ERROR", "server0, server0_fs, ERROR"})
+    void aChangeDoesNotFailForAnEarlierStallOfAnotherResource(String changed, String stalled, ExitCode expected) {
+        FakeCluster cluster = FakeCluster.of(NodeStates.withNodeDown(HEALTHY, "node2"))
+                .withPending(new PendingActions(
+                        new TreeSet<>(List.of(stalled)), false, "", Optional.of(new Stall("its start is refused", 0))));
+
+        assertThat(run(cluster, "systole", "group", "update", changed, "meta", "priority=7", "--wait"))
+                .isEqualTo(expected);
     }
 
     @Test
