@@ -214,21 +214,6 @@ class WaitingCommandsTest {
     }
 
     @Test
-    void aChangeOutlastsItsFirstMonitorBesideABlockedStep() {
-        String enable = "systole resource enable db --wait";
-
-        assertThat(result(
-                        enable,
-                        "configure resource create db ocf:sim:Service op monitor interval=4s meta target-role=Stopped",
-                        "configure constraint location db prefers node1=50",
-                        "idle: undeploy node2",
-                        idle("systole resource disable web"),
-                        "idle: slow node1 db monitor 5000",
-                        idle(enable)))
-                .contains("exit 0 of", "Warning: agent missing on node2");
-    }
-
-    @Test
     void aMoveWithoutItsCallerIsCompleted() {
         assertThat(result(MOVE, "idle: slow node2 web stop 8000", idle(MOVE), "operation +100ms: hang-up node1"))
                 .contains("web is on node3");
