@@ -69,6 +69,7 @@ systole stonith list
 systole stonith level
 systole alert show
 systole alert list
+systole notify types
 systole property show
 systole property list
 systole config export

@@ -130,7 +130,7 @@ class Workload:
             (self.directory / file).write_text(text)
         shutil.copy(Path(Systole.home, "examples/pvfs2-fs.conf"), self.directory)
         self.sh("cibadmin -Q > cib.xml; systole config export > cluster.yaml; bzip2 < cib.xml > inputs/pe-input-1.bz2")
-        # A node skips the versions that it had no time to store.
+        # A change that alters nothing stores no version.
         version = re.findall(r"^ *(\d+\.\d+) ", self.sh("systole config history"), re.MULTILINE)[-2]
         plan = re.findall(r"\S+/pe-\S+", self.sh("systole history plans"))[-1]
         return f"cd {self.directory}; export CIB_shadow_dir=$PWD; SERVICE={self.service} VERSION={version} PLAN={plan}"
