@@ -28,6 +28,9 @@ import org.systole.policy.state.RestartPhase;
 public record ResourceRestart(Session session, Element resource, Optional<NodeId> node) {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
+    /** How often the coordinator is asked whether it still acts. A response passes over its whole plan. */
+    private static final Duration CHECK = Duration.ofSeconds(5);
+
     public static ExitCode restart(Session session, String id, Optional<String> nodeName) throws Refusal, UsageError {
         return new ResourceRestart(session, new ResourceTree(session.cib()).resource(id), session.node(nodeName)).run();
     }
@@ -73,16 +76,22 @@ public record ResourceRestart(Session session, Element resource, Optional<NodeId
     /** @param otherwise what to report if the cluster has done all that it will, and the condition does not hold */
     private boolean await(long end, String goal, Session.Condition condition, String otherwise) throws Refusal {
         Progress progress = new Progress(session);
-        return session.await(end, () -> {
+        Session.Condition reported = () -> {
             boolean holds = condition.holds();
             if (!holds) {
                 progress.waitingFor(resource.id() + " " + goal);
-                if (PendingWork.isDone(session) && !condition.holds()) {
-                    throw failure(ExitCode.ERROR, otherwise);
-                }
             }
             return holds;
-        });
+        };
+        while (!session.await(session.nanoTime() + Math.min(end - session.nanoTime(), CHECK.toNanos()), reported)) {
+            if (session.nanoTime() - end >= 0) {
+                return false;
+            }
+            if (PendingWork.isDone(session) && !condition.holds()) {
+                throw failure(ExitCode.ERROR, otherwise);
+            }
+        }
+        return true;
     }
 
     /** Returns whether this node shows the request by the deadline. */
