@@ -1,5 +1,6 @@
 package org.systole.cib.verify;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,11 +23,10 @@ public final class Renames {
     /** The new id for each old one. Takes two {@code <cib>} or {@code <configuration>} elements. */
     public static SortedMap<String, String> between(Element before, Element after) {
         SortedMap<String, String> renames = new TreeMap<>();
-        if (sections(before).equals(sections(after))) {
-            return renames;
-        }
-        Map<String, Element> old = byId(before);
-        Map<String, Element> next = byId(after);
+        List<Element> oldTops = tops(before);
+        List<Element> newTops = tops(after);
+        Map<String, Element> old = byId(withoutCommonEnds(oldTops, newTops));
+        Map<String, Element> next = byId(withoutCommonEnds(newTops, oldTops));
         renames.putAll(pairs(old, next, id -> !old.containsKey(id) || !next.containsKey(id)));
         SortedMap<String, String> moved = pairs(
                 old,
@@ -63,9 +63,26 @@ public final class Renames {
         return pairs;
     }
 
-    private static Map<String, Element> byId(Element document) {
+    /** An unchanged object takes no part in a rename, and most changes leave nearly all unchanged. */
+    private static List<Element> withoutCommonEnds(List<Element> tops, List<Element> others) {
+        int shorter = Math.min(tops.size(), others.size());
+        int start = 0;
+        while (start < shorter && tops.get(start).equals(others.get(start))) {
+            start++;
+        }
+        int end = 0;
+        while (start + end < shorter && tops.get(tops.size() - 1 - end).equals(others.get(others.size() - 1 - end))) {
+            end++;
+        }
+        return tops.subList(start, tops.size() - end);
+    }
+
+    private static Map<String, Element> byId(List<Element> tops) {
         Map<String, Element> objects = new TreeMap<>();
-        objects(document).forEach(object -> objects.put(object.id(), object));
+        tops.stream()
+                .flatMap(Element::descendants)
+                .filter(Renames::isObject)
+                .forEach(object -> objects.put(object.id(), object));
         return objects;
     }
 
@@ -75,7 +92,7 @@ public final class Renames {
         if (renames.isEmpty()) {
             return before;
         }
-        Map<String, Element> created = byId(after);
+        Map<String, Element> created = byId(tops(after));
         return renamed(before, id -> Optional.ofNullable(renames.get(id)).map(created::get));
     }
 
@@ -118,13 +135,12 @@ public final class Renames {
                         Renames::definition, TreeMap::new, Collectors.mapping(Element::id, Collectors.toList())));
     }
 
-    private static List<Element> sections(Element document) {
+    /** The top-level resources, and the alerts. */
+    private static List<Element> tops(Element document) {
         Element configuration = document.child("configuration").orElse(document);
-        return List.of(configuration.childOrEmpty("resources"), configuration.childOrEmpty("alerts"));
-    }
-
-    private static Stream<Element> objects(Element document) {
-        return sections(document).stream().flatMap(Element::descendants).filter(Renames::isObject);
+        List<Element> tops = new ArrayList<>(configuration.childOrEmpty("resources").children());
+        tops.addAll(configuration.childOrEmpty("alerts").children());
+        return tops;
     }
 
     /** The agent and parameters of a primitive or an alert. Secrets count as masked, as in an exported file. */

@@ -3,6 +3,7 @@ package org.systole.cib.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import org.systole.cib.Derived;
 import org.systole.cib.Element;
 
 /**
@@ -10,14 +11,21 @@ import org.systole.cib.Element;
  * where resolving thousands of other resources would take too long.
  */
 final class FencingExcerpt {
+    private static final Derived<Boolean> HAS_DEVICE = new Derived<>(top -> top.anyMatch(FencingExcerpt::isDevice));
+    private static final Derived<Boolean> MAY_REQUIRE_UNFENCING =
+            new Derived<>(top -> top.anyMatch(FencingExcerpt::mayRequireUnfencing));
+
     private FencingExcerpt() {}
 
     /** A {@code <configuration>} that resolves to the same fence devices and the same need for unfencing. */
     static Element of(Element configuration) {
         Element resources = configuration.childOrEmpty("resources");
         Element constraints = configuration.childOrEmpty("constraints");
-        boolean hasDevices = contains(resources, FencingExcerpt::isDevice);
-        if (hasDevices && contains(configuration, FencingExcerpt::mayRequireUnfencing)) {
+        boolean hasDevices = resources.children().stream().anyMatch(HAS_DEVICE::of);
+        if (hasDevices
+                && configuration.children().stream()
+                        .flatMap(section -> section.children().stream())
+                        .anyMatch(MAY_REQUIRE_UNFENCING::of)) {
             return configuration;
         }
         List<String> templates = resources
@@ -25,34 +33,23 @@ final class FencingExcerpt {
                 .filter(FencingExcerpt::isDevice)
                 .map(Element::id)
                 .toList();
-        Predicate<Element> device = e -> isDevice(e) || templates.contains(e.attribute("template", ""));
+        Predicate<Element> device = top -> HAS_DEVICE.of(top)
+                || (!templates.isEmpty() && top.anyMatch(e -> templates.contains(e.attribute("template", ""))));
         List<Element> kept = new ArrayList<>();
         List<Element> others = new ArrayList<>();
         for (Element resource : resources.children()) {
-            (resource.name().equals("template") || contains(resource, device) ? kept : others).add(resource);
+            (resource.name().equals("template") || device.test(resource) ? kept : others).add(resource);
         }
         List<Element> locations =
                 hasDevices ? constraints.children("rsc_location").toList() : List.of();
         Element excerpt =
                 configuration.replacing(resources.withChildren(kept)).replacing(constraints.withChildren(locations));
-        if (!contains(excerpt, e -> e.attribute("id-ref").isPresent())) {
+        if (!excerpt.anyMatch(e -> e.attribute("id-ref").isPresent())) {
             return excerpt;
         }
         // References are followed into any section, but no reader looks for resources in this one.
         others.addAll(constraints.children());
         return excerpt.and(Element.of("referenced").withChildren(others));
-    }
-
-    static boolean contains(Element element, Predicate<Element> wanted) {
-        if (wanted.test(element)) {
-            return true;
-        }
-        for (Element child : element.children()) {
-            if (contains(child, wanted)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static boolean isDevice(Element element) {

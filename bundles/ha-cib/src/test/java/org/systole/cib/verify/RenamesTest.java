@@ -32,6 +32,23 @@ class RenamesTest {
     }
 
     @Test
+    void findsARenameAtEveryPositionAmongUnchangedObjects() {
+        Element one = primitive("kept1", "one");
+        Element two = primitive("kept2", "one");
+        Element old = primitive("a", "one");
+        Element next = primitive("x", "one");
+        for (Element before : List.of(
+                configuration(old, one, two), configuration(one, old, two), configuration(one, two, old))) {
+            for (Element after : List.of(
+                    configuration(next, one, two), configuration(one, next, two), configuration(two, one, next))) {
+                assertThat(Renames.between(before, after)).isEqualTo(Map.of("a", "x"));
+            }
+            assertThat(Renames.between(before, configuration(one, two))).isEmpty();
+            assertThat(Renames.between(before, before)).isEmpty();
+        }
+    }
+
+    @Test
     void anotherServerOrAgentAndAnAmbiguityAreNoRename() {
         Element before = configuration(primitive("a", "one"));
         assertThat(Renames.between(before, configuration(primitive("x", "two"))))

@@ -75,9 +75,10 @@ final class DriverTraits implements NodeServices.Service {
 
     /** Includes disabled devices: a rule may enable them without a change of the configuration. */
     private List<String> types(Element now) {
-        if (now != typesOf) {
+        Element resources = now.childOrEmpty("resources");
+        if (resources != typesOf) {
             types = FenceDevices.of(Element.of("cib").and(now)).types();
-            typesOf = now;
+            typesOf = resources;
         }
         return types;
     }

@@ -2,16 +2,20 @@ package org.systole.core.node.validation;
 
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.InstanceIds;
 import org.systole.cib.view.resource.Bundle;
 import org.systole.cib.view.resource.Definition;
 import org.systole.cib.view.resource.Primitive;
@@ -23,9 +27,9 @@ import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.state.report.AllowedNodes;
 import org.systole.core.state.report.TargetCheckRequest;
 import org.systole.core.state.report.TargetChecks;
-import org.systole.core.state.report.TargetReport;
 import org.systole.core.state.report.TargetReport.Result;
 import org.systole.core.state.report.TargetReport.Status;
+import org.systole.core.state.report.TargetReport;
 
 /**
  * Which resources this node has to validate and when, and the report of the results. It has no clock and does no I/O;
@@ -45,16 +49,21 @@ final class TargetCheckSchedule {
     private static final Duration UNREPORTED = Duration.ofSeconds(3);
 
     private final NodeId self;
-    private SortedMap<ResourceId, Check> checks = new TreeMap<>();
+    private final SortedMap<ResourceId, Check> checks = new TreeMap<>();
     /** What an earlier process has published. It stays until each resource is checked again. */
     private Optional<TargetReport> inherited = Optional.empty();
 
     private String request = "";
     private String answered = "";
-    private boolean hasComparisons;
+    private Set<ResourceId> unconfirmed = Set.of();
+
+    /** This node in the last state; null before the first. */
+    private NodeRecord previous;
+
+    private Map<ResourceId, Configured> configured = new HashMap<>();
 
     /** The primitives that were active here in the last state. */
-    private Set<ResourceId> active = Set.of();
+    private final Set<ResourceId> active = new HashSet<>();
 
     /** A power of two, which falls only when the checks change, so that it is rarely published. */
     private long maxAgeMinutes = 1;
@@ -82,6 +91,10 @@ final class TargetCheckSchedule {
      * @param permitted false if the agent must not be called, although another node waits for this result
      */
     private record Subject(Definition revealed, boolean reference, boolean permitted) {}
+
+    /** All that decides about the check of a primitive, apart from its records and the results of other nodes. */
+    private record Configured(
+            Primitive primitive, boolean permitted, boolean allowed, SortedMap<String, String> revealed) {}
 
     /** The state of the check of one primitive. */
     static final class Check {
@@ -134,7 +147,7 @@ final class TargetCheckSchedule {
         this.self = self;
     }
 
-    /** Follows a new state. */
+    /** Follows a new state. Only the checks that it concerns are derived again. */
     void update(ClusterState state, AllowedNodes allowed, Duration now) {
         NodeRecord node = state.node(self);
         boolean first = inherited.isEmpty();
@@ -144,52 +157,85 @@ final class TargetCheckSchedule {
             answered = request;
         }
         TargetChecks cluster = new TargetChecks(state);
-        SortedSet<ResourceId> unconfirmed = cluster.unconfirmed();
-        hasComparisons = !unconfirmed.isEmpty();
-        boolean available = !state.options().maintenance() && allowed.takesResources(node);
-        SortedMap<ResourceId, Check> next = new TreeMap<>();
-        Set<ResourceId> nowActive = new TreeSet<>();
-        for (Primitive primitive : state.view().resources().stream()
-                .filter(resource -> !(resource instanceof Bundle))
-                .flatMap(Resource::primitives)
-                .toList()) {
-            ResourceId id = primitive.id();
-            boolean permitted = available && TargetChecks.isChecked(primitive, node);
-            boolean reference = unconfirmed.contains(id)
-                    && TargetChecks.runs(node, id)
-                    && cluster.referenceNode(id).equals(Optional.of(self));
-            boolean idle = isIdle(node, id);
-            if (!idle && (active.contains(id) || TargetChecks.runs(node, id))) {
-                nowActive.add(id);
+        unconfirmed = cluster.unconfirmed();
+        // These also depend on other nodes.
+        Set<ResourceId> compared = new HashSet<>(unconfirmed);
+        checks.forEach((id, check) -> {
+            if (check.isReference() || check.has(Status.UNCONFIRMED)) {
+                compared.add(id);
             }
-            if (reference || (permitted && idle && allowed.allows(primitive, node))) {
-                Definition revealed = new Definition(
-                        primitive.agent(), state.secrets().revealed(id, allowed.parameters(primitive, node)));
-                Check check = follow(primitive, new Subject(revealed, reference, permitted), first, now);
-                check.probed |= TargetChecks.records(node, id)
-                        .anyMatch(record -> !record.history().isEmpty());
-                next.put(id, check);
-                if (!permitted) {
-                    check.result = Optional.of(new Result(Status.REFERENCE_NOT_PASSED, ""));
-                    check.cause = Cause.TIME;
-                } else if (check.has(Status.UNCONFIRMED)
-                        && check.cause == Cause.TIME
-                        && cluster.reference(id).equals(Optional.of(Status.REFERENCE_PASSED))) {
-                    check.knownToPass = true;
-                    check.result = check.result.map(last -> new Result(Status.FAILED, last.reason()));
-                    check.due = now.plus(INTERVAL);
-                }
+        });
+        boolean available = !state.options().maintenance() && allowed.takesResources(node);
+        Set<String> changedRecords = node.changedSince(previous == null ? node : previous).stream()
+                .flatMap(id -> Stream.of(id.value(), InstanceIds.withoutNumber(id.value())))
+                .collect(Collectors.toSet());
+        previous = node;
+        Map<ResourceId, Configured> before = configured;
+        configured = HashMap.newHashMap(before.size());
+        for (Primitive primitive : primitives(state)) {
+            ResourceId id = primitive.id();
+            Configured current = new Configured(
+                    primitive,
+                    available && TargetChecks.isChecked(primitive, node),
+                    allowed.allows(primitive, node),
+                    state.secrets().revealed(id, allowed.parameters(primitive, node)));
+            configured.put(id, current);
+            if (!current.equals(before.remove(id)) || changedRecords.contains(id.value()) || compared.contains(id)) {
+                update(current, node, cluster, first, now);
             }
         }
-        maxAgeMinutes = next.keySet().equals(checks.keySet()) ? maxAgeMinutes : 1;
-        checks = next;
-        active = nowActive;
+        before.keySet().forEach(active::remove);
+        before.keySet().forEach(this::remove);
         accept(TargetCheckRequest.of(node), state);
+    }
+
+    private void update(Configured current, NodeRecord node, TargetChecks cluster, boolean first, Duration now) {
+        Primitive primitive = current.primitive();
+        ResourceId id = primitive.id();
+        boolean reference = unconfirmed.contains(id)
+                && TargetChecks.runs(node, id)
+                && cluster.referenceNode(id).equals(Optional.of(self));
+        boolean idle = isIdle(node, id);
+        if (reference || (current.permitted() && idle && current.allowed())) {
+            Definition revealed = new Definition(primitive.agent(), current.revealed());
+            Check check = follow(primitive, new Subject(revealed, reference, current.permitted()), first, now);
+            check.probed |= TargetChecks.records(node, id)
+                    .anyMatch(record -> !record.history().isEmpty());
+            maxAgeMinutes = checks.put(id, check) == null ? 1 : maxAgeMinutes;
+            if (!current.permitted()) {
+                check.result = Optional.of(new Result(Status.REFERENCE_NOT_PASSED, ""));
+                check.cause = Cause.TIME;
+            } else if (check.has(Status.UNCONFIRMED)
+                    && check.cause == Cause.TIME
+                    && cluster.reference(id).equals(Optional.of(Status.REFERENCE_PASSED))) {
+                check.knownToPass = true;
+                check.result = check.result.map(last -> new Result(Status.FAILED, last.reason()));
+                check.due = now.plus(INTERVAL);
+            }
+        } else {
+            remove(id);
+        }
+        if (idle) {
+            active.remove(id);
+        } else if (TargetChecks.runs(node, id)) {
+            active.add(id);
+        }
+    }
+
+    private static List<Primitive> primitives(ClusterState state) {
+        return state.view().resources().stream()
+                .filter(resource -> !(resource instanceof Bundle))
+                .flatMap(Resource::primitives)
+                .toList();
+    }
+
+    private void remove(ResourceId id) {
+        maxAgeMinutes = checks.remove(id) == null ? maxAgeMinutes : 1;
     }
 
     /** Whether some node has reported a failure that is not confirmed. */
     boolean hasComparisons() {
-        return hasComparisons;
+        return !unconfirmed.isEmpty();
     }
 
     /** Whether the resource is stopped here, or is only being probed. */
@@ -264,10 +310,11 @@ final class TargetCheckSchedule {
     Optional<Duration> nextDeadline(Duration now) {
         Duration tooOld = Duration.ofMinutes(maxAgeMinutes).plusMillis(1);
         return checks.values().stream()
-                .flatMap(check -> Stream.of(
-                        check.due,
-                        check.reportedFrom,
-                        check.verified.map(time -> time.plus(tooOld)).orElse(now)))
+                .<Duration>mapMulti((check, deadlines) -> {
+                    deadlines.accept(check.due);
+                    deadlines.accept(check.reportedFrom);
+                    check.verified.ifPresent(time -> deadlines.accept(time.plus(tooOld)));
+                })
                 .filter(deadline -> deadline.compareTo(now) > 0)
                 .min(Comparator.naturalOrder());
     }

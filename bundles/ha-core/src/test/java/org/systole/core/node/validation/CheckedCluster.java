@@ -177,6 +177,10 @@ final class CheckedCluster implements AutoCloseable {
         advanceTo(state.assuming(xml("<configuration>" + configuration + "</configuration>")));
     }
 
+    void configure(Element... sections) {
+        advanceTo(state.assuming(Element.of("configuration").withChildren(List.of(sections))));
+    }
+
     void intend(String operation, String resource, NodeId node) {
         Intent intent = new Intent(operation, new ResourceId(resource), node, LIFE, 20_000, 0, "", 100);
         apply(new Entry.Intents(1, List.of(intent), 100));

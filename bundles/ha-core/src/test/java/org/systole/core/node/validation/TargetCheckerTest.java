@@ -27,6 +27,7 @@ import org.systole.api.agent.ResourceAgent.Request;
 import org.systole.api.agent.ResourceAgent.Result;
 import org.systole.api.agent.ResourceAgent.Status;
 import org.systole.api.model.ResourceId;
+import org.systole.cib.Element;
 import org.systole.core.executor.OperationRunner;
 import org.systole.core.model.ProblemCode;
 import org.systole.core.node.snapshot.NodeSnapshot;
@@ -410,6 +411,29 @@ class TargetCheckerTest {
         assertThat(cluster.takeCalls())
                 .contains("n1 r999", "n2 r999", "n3 r999")
                 .hasSizeLessThanOrEqualTo(6);
+    }
+
+    @Test
+    void followsABanOfAnUnchangedResourceAndItsDeletion() {
+        webOnN1(resources(WEB));
+        fails("n3 web", "no image");
+        cluster.advance(10);
+        Element unchanged = cluster.state.configuration().childOrEmpty("resources");
+        assertThat(cluster.findings()).containsExactly("failed n3 web: no image");
+
+        Element ban = Element.of("rsc_location", "id", "b", "rsc", "web", "node", "n3", "score", "-INFINITY");
+        cluster.configure(unchanged, Element.of("constraints").and(ban));
+        cluster.advance(20);
+        assertThat(cluster.findings()).isEmpty();
+
+        cluster.configure(unchanged, Element.of("constraints"));
+        cluster.advance(20);
+        assertThat(cluster.findings()).containsExactly("failed n3 web: no image");
+
+        cluster.takeCalls();
+        cluster.configure(resources(""));
+        cluster.advance(2 * HOUR);
+        assertThat(cluster.takeCalls()).isEmpty();
     }
 
     @Test

@@ -78,6 +78,9 @@ public final class AllowedNodes {
 
     private boolean allows(Resource resource, NodeRecord node, Set<ResourceId> visited) {
         Resource top = top(resource);
+        if (top instanceof Primitive && !locations.containsKey(top.id()) && !colocations.containsKey(top.id())) {
+            return configuration.options().symmetric();
+        }
         if (!visited.add(top.id())) {
             return true;
         }
