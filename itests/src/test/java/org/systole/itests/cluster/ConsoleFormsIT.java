@@ -221,7 +221,7 @@ class ConsoleFormsIT {
         Files.writeString(work.resolve("nginx.conf"), """
                 daemon off; master_process off; pid nginx.pid; events {}
                 http {
-                  log_format hook '$uri $http_authorization';
+                  log_format hook '$uri';
                   server { listen 8080; access_log hooks hook; return 204; }
                 }
                 """);
@@ -232,22 +232,20 @@ class ConsoleFormsIT {
             user.fill("Recipient", "ops@example.org").fill("smtp_host", client).fill("smtp_port", "2525");
             user.click("Preview").execute().sees("email to ops@example.org");
             user.click("Add alert").fill("Name", "hook").fill("Notifier", "webhook");
-            user.fill("Recipient", "http://" + client + ":8080/first").fill("token", "XYZZY-1");
-            assertThat(user.click("Preview").sees("token=***").text()).doesNotContain("XYZZY");
+            user.fill("Recipient", "chat").fill("secret_url", "http://" + client + ":8080/XYZZY-1");
+            assertThat(user.click("Preview").sees("secret_url=***").text()).doesNotContain("XYZZY");
             user.execute().click("Send test alert").execute();
-            assertThat(servers.printed("hooks")).contains("/first Bearer XYZZY-1");
+            assertThat(servers.printed("hooks")).contains("/XYZZY-1");
             assertThat(servers.printed("mails")).contains("ops@example.org", "This is a test message");
 
-            user.click("Edit hook").fill("Recipient", "http://" + client + ":8080/second");
-            user.click("Replace token")
-                    .fill("token", "XYZZY-2")
+            user.click("Edit hook").fill("Recipient", "team");
+            user.click("Replace secret_url")
+                    .fill("secret_url", "http://" + client + ":8080/XYZZY-2")
                     .click("Preview")
                     .execute();
-            user.click("Send test alert").execute().inspect("alerts");
+            user.sees("webhook to team").click("Send test alert").execute().inspect("alerts");
 
-            assertThat(servers.printed("hooks"))
-                    .contains("/second Bearer XYZZY-2")
-                    .doesNotContain("/first Bearer XYZZY-2");
+            assertThat(servers.printed("hooks")).containsOnlyOnce("/XYZZY-2");
             assertThat(user.text() + steps.run("node1", "cibadmin -Q; systole history audit"))
                     .doesNotContain("XYZZY");
             user.click("Remove hook").execute().click("Remove mail").execute().goTo("Overview");

@@ -23,8 +23,8 @@ import org.systole.itests.fixture.TestCluster;
 import org.systole.testbed.story.PowerUnit;
 
 /**
- * Two administrators work on two nodes at once. Every screen follows the cluster and keeps their input, a result belongs
- * to what was asked, and forms come from declarations.
+ * Two administrators work on two nodes at once. Every screen follows the cluster and keeps their input, a result
+ * belongs to what was asked, and forms come from declarations.
  */
 @Tag("cluster")
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
@@ -308,7 +308,7 @@ class ConsoleModelIT {
                 .sees("start server1_daemon")
                 .reload();
         ana.hasValue("Failing service", "server1").sees("start server1_daemon");
-        run("systole resource disable app --wait");
+        run("systole resource disable app --wait && systole property set no-quorum-policy=stop");
         ana.fill("Failing service", "app")
                 .noLongerSees("server1_daemon on")
                 .until("return scope.querySelector('#answer .problem') !== null");

@@ -138,7 +138,8 @@ public final class Renames {
     /** The top-level resources, and the alerts. */
     private static List<Element> tops(Element document) {
         Element configuration = document.child("configuration").orElse(document);
-        List<Element> tops = new ArrayList<>(configuration.childOrEmpty("resources").children());
+        List<Element> tops =
+                new ArrayList<>(configuration.childOrEmpty("resources").children());
         tops.addAll(configuration.childOrEmpty("alerts").children());
         return tops;
     }

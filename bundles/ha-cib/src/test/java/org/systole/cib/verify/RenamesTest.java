@@ -37,8 +37,8 @@ class RenamesTest {
         Element two = primitive("kept2", "one");
         Element old = primitive("a", "one");
         Element next = primitive("x", "one");
-        for (Element before : List.of(
-                configuration(old, one, two), configuration(one, old, two), configuration(one, two, old))) {
+        for (Element before :
+                List.of(configuration(old, one, two), configuration(one, old, two), configuration(one, two, old))) {
             for (Element after : List.of(
                     configuration(next, one, two), configuration(one, next, two), configuration(two, one, next))) {
                 assertThat(Renames.between(before, after)).isEqualTo(Map.of("a", "x"));

@@ -170,11 +170,7 @@ class WaitingCommandsTest {
     void aMoveOfAGroupNamesTheEarlierMoveOfAMember() {
         String move = "systole move shop node3";
 
-        assertThat(result(
-                        move,
-                        "configure group create shop web",
-                        idle("systole resource move web node1"),
-                        idle(move)))
+        assertThat(result(move, "configure group create shop web", idle("systole resource move web node1"), idle(move)))
                 .contains("exit 107 of", "systole resource clear web");
     }
 

@@ -1,19 +1,19 @@
 package org.systole.core.command.check;
 
-import org.systole.cib.view.TicketLease;
-import org.systole.support.Booleans;
-import java.util.stream.Stream;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.systole.api.model.NodeId;
 import org.systole.cib.Element;
 import org.systole.cib.view.Configuration;
+import org.systole.cib.view.TicketLease;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.controller.forecast.Forecast;
 import org.systole.core.controller.forecast.Incident;
 import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.request.Verb;
+import org.systole.support.Booleans;
 
 /**
  * The nodes that the cluster would fence after a change, and does not fence without it.
@@ -33,7 +33,8 @@ public record CausedFencings(List<NodeId> nodes, boolean unknown) {
         Element changed = change.configuration().map(now.cib()::replacing).orElse(now.cib());
         boolean bringsCause = change.incidents(Incident.Request.class).anyMatch(request -> switch (request.verb()) {
             case Verb.SetTransientAttribute attribute -> attribute.name().matches("terminate|fail-count-.*");
-            case Verb.ChangeTicket _ -> mayFence(now) && fencingTickets(changed).findAny().isPresent();
+            case Verb.ChangeTicket _ ->
+                mayFence(now) && fencingTickets(changed).findAny().isPresent();
             default -> false;
         });
         if (!bringsCause && !arePossible(now, changed)) {

@@ -1,15 +1,15 @@
 package org.systole.core.command.check;
 
-import java.util.regex.Pattern;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.systole.api.model.NodeId;
 import org.systole.policy.Action;
 import org.systole.policy.Plan;
@@ -37,7 +37,8 @@ public record Outage(String resource, String where, String then) {
         after.placement()
                 .forEach((id, places) -> places.forEach(node -> placed.add(primitive(id.value()) + " " + node)));
         Map<String, Set<NodeId>> stopped = new HashMap<>();
-        out.forEach(o -> stopped.computeIfAbsent(o.resource, _ -> new HashSet<>()).add(new NodeId(o.where)));
+        out.forEach(
+                o -> stopped.computeIfAbsent(o.resource, _ -> new HashSet<>()).add(new NodeId(o.where)));
         before.placement().forEach((id, places) -> {
             boolean lost = after.placement().getOrDefault(id, new TreeSet<>()).isEmpty() // with its node
                     && places.stream().noneMatch(node -> placed.contains(primitive(id.value()) + " " + node));

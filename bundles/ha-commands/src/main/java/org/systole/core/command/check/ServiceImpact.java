@@ -1,10 +1,5 @@
 package org.systole.core.command.check;
 
-import org.systole.policy.SnapshotInput;
-import org.systole.policy.Scheduler;
-import org.systole.policy.ClusterSnapshot;
-import org.systole.cib.view.rule.EvaluationTime;
-import org.systole.core.status.NodeStates;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,13 +24,18 @@ import org.systole.cib.view.Configuration;
 import org.systole.cib.view.WorkerDeclarations;
 import org.systole.cib.view.resource.Primitive;
 import org.systole.cib.view.resource.Resource;
+import org.systole.cib.view.rule.EvaluationTime;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.controller.FailoverReadiness;
 import org.systole.core.controller.forecast.Forecast;
 import org.systole.core.controller.forecast.Scenario;
 import org.systole.core.model.ProblemCode;
+import org.systole.core.status.NodeStates;
 import org.systole.policy.Action;
+import org.systole.policy.ClusterSnapshot;
 import org.systole.policy.Plan;
+import org.systole.policy.Scheduler;
+import org.systole.policy.SnapshotInput;
 
 /**
  * What a change does to running services and to their failover. A plan is made only where the change can have the
@@ -339,8 +339,8 @@ public final class ServiceImpact {
                 nodes.addAll(places);
             }
         });
-        Losses planned = new Losses(
-                node -> planWithout(node, change.before()), node -> planWithout(node, change.after()));
+        Losses planned =
+                new Losses(node -> planWithout(node, change.before()), node -> planWithout(node, change.after()));
         Losses played = new Losses(
                 node -> forecasts.apply(Scenario.NOTHING.losing(node)).plan(),
                 node -> forecasts.apply(scenario.losing(node)).plan());

@@ -213,9 +213,11 @@ public final class PlannedMove {
     /** Otherwise the command would wait without a word for a start that the scheduler does not plan. */
     private void requirePlanned() throws Refusal {
         String ban = ResourceMoves.banId(id, node);
-        Plan plan = planWith(session.cib(), constraints -> constraints
-                .mapChildren(c -> c.id().equals(constraint) || c.id().equals(ban) ? null : c)
-                .and(preference(id, node)));
+        Plan plan = planWith(
+                session.cib(),
+                constraints -> constraints
+                        .mapChildren(c -> c.id().equals(constraint) || c.id().equals(ban) ? null : c)
+                        .and(preference(id, node)));
         SortedSet<String> places = places(plan);
         Optional<String> unfit = whyUnfit(plan);
         if (unfit.isPresent()) {
@@ -231,7 +233,11 @@ public final class PlannedMove {
 
     /** Whether the plan stays as it is until somebody acts. A target that is offline may be about to join. */
     private boolean isFinal() {
-        return session.snapshot().report().node(node).filter(line -> line.online()).isPresent()
+        return session.snapshot()
+                        .report()
+                        .node(node)
+                        .filter(line -> line.online())
+                        .isPresent()
                 && PendingWork.isDone(session);
     }
 
@@ -391,8 +397,7 @@ public final class PlannedMove {
     private Optional<String> effectOfRemoval() throws Refusal {
         boolean held = ResourceMoves.instances(session, id).stream().anyMatch(instance -> !instance.managed());
         Element cib = held ? managed(session.cib()) : session.cib();
-        Plan without =
-                planWith(cib, constraints -> constraints.mapChildren(c -> c.id().equals(constraint) ? null : c));
+        Plan without = planWith(cib, constraints -> constraints.mapChildren(c -> c.id().equals(constraint) ? null : c));
         SortedSet<String> places = places(without);
         places.remove(node);
         if (!places.isEmpty()) {

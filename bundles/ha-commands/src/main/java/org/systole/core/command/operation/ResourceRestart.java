@@ -1,6 +1,5 @@
 package org.systole.core.command.operation;
 
-import org.systole.core.command.session.PendingWork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import org.systole.api.model.ResourceId;
 import org.systole.cib.Element;
 import org.systole.cib.report.ClusterReport.Instance;
 import org.systole.core.command.ExitCode;
+import org.systole.core.command.session.PendingWork;
 import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
 import org.systole.core.command.session.ResourceTree;

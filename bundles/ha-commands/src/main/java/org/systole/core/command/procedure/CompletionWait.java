@@ -1,15 +1,14 @@
 package org.systole.core.command.procedure;
 
-import java.util.stream.Collectors;
-import java.util.function.Predicate;
-import java.util.Set;
-import org.systole.cib.Element;
-import org.systole.core.command.session.ResourceTree;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.systole.cib.Element;
 import org.systole.core.command.ClusterAccess.Snapshot;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.PendingActions;
@@ -17,6 +16,7 @@ import org.systole.core.command.session.Command;
 import org.systole.core.command.session.PendingWork;
 import org.systole.core.command.session.Progress;
 import org.systole.core.command.session.Refusal;
+import org.systole.core.command.session.ResourceTree;
 import org.systole.core.command.session.Session;
 import org.systole.core.command.words.Parsed;
 import org.systole.core.command.words.UsageError;

@@ -1,20 +1,20 @@
 package org.systole.core.command.configuration;
 
-import org.systole.core.command.ConfigurationVersions;
-import org.systole.cib.CibVersion;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.Optional;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.systole.cib.CibVersion;
 import org.systole.cib.Element;
 import org.systole.cib.Xml;
 import org.systole.cib.patch.CibPatch;
+import org.systole.core.command.ConfigurationVersions;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.program.Typed;
 import org.systole.core.command.session.FakeCluster;

@@ -1,14 +1,13 @@
 package org.systole.core.command.procedure;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.systole.core.model.Stall;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.systole.cib.Element;
 import org.systole.core.command.ExitCode;
 import org.systole.core.command.PendingActions;
@@ -17,6 +16,7 @@ import org.systole.core.command.program.Commands;
 import org.systole.core.command.session.FakeCluster;
 import org.systole.core.command.session.FakeTerminal;
 import org.systole.core.command.session.Session;
+import org.systole.core.model.Stall;
 import org.systole.core.status.NodeStates;
 import org.systole.policy.Plan;
 

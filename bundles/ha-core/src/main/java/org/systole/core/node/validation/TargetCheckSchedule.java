@@ -27,9 +27,9 @@ import org.systole.core.state.operation.ResourceRecord;
 import org.systole.core.state.report.AllowedNodes;
 import org.systole.core.state.report.TargetCheckRequest;
 import org.systole.core.state.report.TargetChecks;
+import org.systole.core.state.report.TargetReport;
 import org.systole.core.state.report.TargetReport.Result;
 import org.systole.core.state.report.TargetReport.Status;
-import org.systole.core.state.report.TargetReport;
 
 /**
  * Which resources this node has to validate and when, and the report of the results. It has no clock and does no I/O;
