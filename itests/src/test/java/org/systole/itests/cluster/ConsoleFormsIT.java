@@ -236,7 +236,7 @@ class ConsoleFormsIT {
             assertThat(user.click("Preview").sees("secret_url=***").text()).doesNotContain("XYZZY");
             user.execute().click("Send test alert").execute();
             assertThat(servers.printed("hooks")).contains("/XYZZY-1");
-            assertThat(servers.printed("mails")).contains("ops@example.org", "This is a test message");
+            assertThat(servers.printed("mails")).contains("ops@example.org").containsOnlyOnce("This is a test message");
 
             user.click("Edit hook").fill("Recipient", "team");
             user.click("Replace secret_url")
@@ -245,7 +245,7 @@ class ConsoleFormsIT {
                     .execute();
             user.sees("webhook to team").click("Send test alert").execute().inspect("alerts");
 
-            assertThat(servers.printed("hooks")).containsOnlyOnce("/XYZZY-2");
+            assertThat(servers.printed("hooks")).endsWith("/XYZZY-2\n");
             assertThat(user.text() + steps.run("node1", "cibadmin -Q; systole history audit"))
                     .doesNotContain("XYZZY");
             user.click("Remove hook").execute().click("Remove mail").execute().goTo("Overview");
