@@ -204,6 +204,10 @@ class ConsoleIT {
         order("Unmanage", records + "unmanaged");
         order("Start", records + "-v disabled");
         order("Manage", records + "Started");
+        cluster.require(
+                "node2",
+                "crm_resource --wait && crm_resource --fail -r records_server"
+                        + " -N $(crm_resource --locate --quiet -r records_server) && crm_resource --wait");
         order("Clean up", "systole history audit | grep 'web.*resource cleanup'");
         user.closeDialog();
         order("Start maintenance: node3", "crm_attribute -N node3 -n maintenance -G | grep true");
