@@ -35,6 +35,7 @@ class RemedyCommandsTest {
     /(Crm\\w+|Cibadmin|Cibsecret|StonithAdmin|AttrdUpdater|Corosync\\w+|Simulate(Batch|Options)|Masking).java; .*; describe themselves
     /cli/migrate/\\w+.java; .*; runs while Pacemaker manages the cluster
     /(Cluster|Node)MXBean.java; .*crm_mon.*; names the format of a result
+    /cli/ArchiveTraining.java; .*; runs them to record their classes
     /cli/Main.java; .*crm_shadow --create.*; only for a user of crm_shadow
     .*; .*/opt/systole/bin/(crm_resource --force-|cibadmin -Q|crm_attribute).*; has its path; there is no equivalent, or none in that version
     /(FenceDeviceChecks.java|fencing.md); .*corosync-cmapctl.*; fence_scsi calls it
