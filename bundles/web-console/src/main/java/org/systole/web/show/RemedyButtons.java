@@ -3,6 +3,7 @@ package org.systole.web.show;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.systole.core.model.Role;
@@ -49,6 +50,9 @@ final class RemedyButtons {
             new Known("property set", 1, "Set the option", Role.ADMINISTRATOR, true),
             new Known("resource update", 2, "Change the parameter", Role.ADMINISTRATOR, true));
 
+    /** These take nodes out of the cluster, and the console cannot bring them back. */
+    private static final Set<String> GRAVE = Set.of("drain", "fence confirm", "fence release");
+
     private RemedyButtons() {}
 
     /** Each with its label, its arguments and the role that it needs. */
@@ -89,7 +93,7 @@ final class RemedyButtons {
                             "changes",
                             known.changes(),
                             "grave",
-                            confirms,
+                            GRAVE.contains(known.subcommand()),
                             "needsReason",
                             !line.equals(command));
                 });

@@ -29,6 +29,12 @@ class RemedyButtonsTest {
                 .hasToString(commands);
     }
 
+    @ParameterizedTest
+    @CsvSource({"fence confirm n1, true", "fence release --reason TEXT, true", "drain n1, true", "online n1, false"})
+    void aRemedyThatTakesANodeAwayIsGrave(String command, boolean grave) {
+        assertThat(RemedyButtons.in("Run: systole " + command).getFirst()).containsEntry("grave", grave);
+    }
+
     @Test
     void aReasonIsAskedFor() {
         Map<String, Object> button = RemedyButtons.in(
