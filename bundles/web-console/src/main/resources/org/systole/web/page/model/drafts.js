@@ -32,7 +32,8 @@ export const draft = (key) => ({ ...own().stored.get(key), ...own().secret.get(k
 
 /** Sets fields of a draft. One that is undefined is removed. */
 export function setDraft(key, values, { secret = false } = {}) {
-  const drafts = secret ? own().secret : own().stored;
+  const [drafts, others] = secret ? [own().secret, own().stored] : [own().stored, own().secret];
+  for (const name of Object.keys(values)) delete others.get(key)?.[name];
   drafts.set(key, Object.fromEntries(Object.entries({ ...drafts.get(key), ...values }).filter(([, value]) => value !== undefined)));
   save();
 }

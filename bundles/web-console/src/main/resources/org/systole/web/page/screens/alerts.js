@@ -62,7 +62,8 @@ function editForm(title, alert, notifier) {
   const { fields, changes } = settings(notifier, alert);
   // A recipient with settings of its own would lose them.
   const recipients = children(alert, "recipient").filter((recipient) => children(recipient).length === 0).map(({ id, value }, index) =>
-    ({ ...RECIPIENT, id, value, name: `recipient ${id}`, label: `Recipient${index ? ` ${index + 1}` : ""}`, description: "Clear it to remove it." }));
+    ({ ...RECIPIENT, id, value, name: `recipient ${id}`, label: `Recipient${index ? ` ${index + 1}` : ""}`,
+      description: `${id}. Clear it to remove it.${value.includes("***") ? " To change it, type the whole address." : ""}` }));
   const request = (values) => {
     const { words, secrets, option } = changes(values);
     const replaced = recipients.filter(({ name, value }) => values[name] !== value);

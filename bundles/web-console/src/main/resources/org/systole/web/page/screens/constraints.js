@@ -5,7 +5,7 @@ import { assignments, attributesOf, children } from "../model/objects.js";
 import { kindOf } from "./sentences.js";
 
 const SCORE = { name: "score", label: "Score", required: true, description: "INFINITY makes it mandatory; a number is a preference." };
-const SIGNED_SCORE = { ...SCORE, value: "INFINITY", description: `${SCORE.help} A negative score keeps them apart.` };
+const SIGNED_SCORE = { ...SCORE, value: "INFINITY", description: `${SCORE.description} A negative score keeps them apart.` };
 const RELATION = { name: "relation", label: "Relation", options: ["prefers", "avoids"] };
 const LOCATION_SCORE = {
   ...SCORE,

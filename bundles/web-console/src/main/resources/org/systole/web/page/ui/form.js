@@ -19,6 +19,9 @@ import { html, live, nothing, repeat } from "./html.js";
 const REMOVED = null; // the draft of a secret that is to be removed
 const HIDDEN = ["***", "lrm://"];
 
+// An agent's parameter may hold a password in a URL or among options, so the browser stores only a plain word or path.
+const PLAIN = /^[\w./-]*$/;
+
 const checkOf = (key) => `check of ${key}`;
 const isSecret = (field) => field.secret || HIDDEN.includes(field.value);
 const hasStoredSecret = (field) => isSecret(field) && Boolean(field.value);
@@ -59,7 +62,8 @@ export function parameterChanges(fields, values) {
 function control(key, field, id, invalid) {
   const typed = draft(key)[field.name];
   const set = (value) => {
-    setDraft(key, { [field.name]: value }, { secret: isSecret(field) || field.sensitive });
+    const secret = isSecret(field) || field.sensitive || (field.parameter && !PLAIN.test(value));
+    setDraft(key, { [field.name]: value }, { secret });
     discardDraft(checkOf(key));
   };
   const oninput = (event) => set(event.target.value);
@@ -127,6 +131,7 @@ export function form({ key, fields, request, editing = false, role = "administra
   const typed = draft(key);
   const onsubmit = (event) => {
     event.preventDefault();
+    if (busy) return; // a disabled button would lose the focus
     const wanted = request(valuesOf(key, fields));
     if (wanted) submit(key, wanted);
     else setDraft(checkOf(key), { error: "Nothing has been changed." }, { secret: true });
@@ -143,7 +148,8 @@ export function form({ key, fields, request, editing = false, role = "administra
         <summary>Other parameters (${folded.length})</summary>${group(folded)}</details>` : nothing}
       ${problem(placed ? "Correct the marked fields." : error)}
       <div class="buttons left">
-        <button class="main" ?disabled=${busy || !permits(role)} title=${permits(role) ? nothing : `Requires the role ${role}`}>Preview</button>
+        <button class="main" ?disabled=${!permits(role)} aria-disabled=${busy ?? nothing}
+          title=${permits(role) ? nothing : `Requires the role ${role}`}>Preview</button>
         <button type="button" @click=${discard}>${cancel ? "Cancel" : "Clear"}</button>
       </div>
     </form>`;
