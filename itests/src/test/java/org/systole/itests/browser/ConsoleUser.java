@@ -82,7 +82,8 @@ public record ConsoleUser(Browser browser) implements AutoCloseable {
     }
 
     public ConsoleUser click(String label) {
-        return until("const e = find('button:enabled, a, summary', `" + label + "`); e?.click(); return Boolean(e)");
+        return until("const e = find('button:enabled:not([aria-disabled=true]), a, summary', `" + label + "`);"
+                + " e?.click(); return Boolean(e)");
     }
 
     /** Shows a screen, and waits until the previous one is gone. */

@@ -236,7 +236,9 @@ class ConsoleFormsIT {
             assertThat(user.click("Preview").sees("secret_url=***").text()).doesNotContain("XYZZY");
             user.execute().click("Send test alert").execute();
             assertThat(servers.printed("hooks")).contains("/XYZZY-1");
-            assertThat(servers.printed("mails")).contains("ops@example.org").containsOnlyOnce("] This is a test message");
+            assertThat(servers.printed("mails"))
+                    .contains("ops@example.org")
+                    .containsOnlyOnce("] This is a test message");
 
             user.click("Edit hook").fill("Recipient", "team");
             user.click("Replace secret_url")

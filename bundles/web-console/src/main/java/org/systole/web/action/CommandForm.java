@@ -48,7 +48,8 @@ public record CommandForm(List<String> arguments, String input, String shown) {
         String suffix = options.stream().map(" "::concat).collect(Collectors.joining());
         String shown = masked.size() == 1
                 ? "systole " + masked.getFirst() + suffix
-                : String.join(" ", "systole batch", (suffix + " <<'END'").strip()) + "\n" + String.join("\n", masked) + "\nEND";
+                : String.join(" ", "systole batch", (suffix + " <<'END'").strip()) + "\n" + String.join("\n", masked)
+                        + "\nEND";
 
         for (String name : List.of("reason", "expect")) {
             if (!form.getOrDefault(name, "").isBlank()) {

@@ -85,6 +85,7 @@ public final class SupportReport {
         NodeReports reports = session.cluster().reports();
         session.data("file", session.terminal().place(file));
         if (session.isDryRun()) {
+            session.data("missing", List.of());
             session.println("Dry run, nothing was changed. The report would be written to " + file + ".");
             return ExitCode.OK;
         }

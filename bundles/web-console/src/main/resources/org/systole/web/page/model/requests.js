@@ -29,5 +29,5 @@ export async function post(path, values = {}, { upload, timeout } = {}) {
 export const commandFields = (...lines) =>
   Object.fromEntries(lines.flatMap((line, row) => line.map((argument, column) => [`${row}.${column}`, argument])));
 
-/** Why a command has failed, without the name of the program. */
-export const errorsOf = ({ status }) => (status.errors ?? [status.message]).join("\n").replaceAll(/^systole: /gm, "");
+/** Why a command has failed, without the name of the program and the line of the batch, which the user has not typed. */
+export const errorsOf = ({ status }) => (status.errors ?? [status.message]).join("\n").replaceAll(/^(systole: )?(Line \d+: )?/gm, "");

@@ -1,7 +1,7 @@
 // One service in full: what can be done with it, and what is known of it.
 
 import { choice } from "../model/drafts.js";
-import { nodes, resource, session } from "../model/live.js";
+import { nodes, resource, session, stream } from "../model/live.js";
 import { objects } from "../model/objects.js";
 import { query } from "../model/queries.js";
 import { orderButton } from "../ui/buttons.js";
@@ -72,7 +72,7 @@ function story({ evidence, causes, constraints, operations }) {
 export function serviceDetails(id) {
   const service = resource(id);
   if (!service && !session.token) return loginPrompt("The details");
-  if (!service) return quiet(nodes().length ? `There is no resource ${id}.` : "Loading…");
+  if (!service) return quiet(nodes().length ? `There is no resource ${id}.` : stream.current ? "The ACLs do not permit you to see it." : "Loading…");
   if (!session.token) return html`${summary(service)}${loginPrompt("Operations, scores and constraints")}`;
   const told = query("api/resource", { id });
   return html`${summary(service)}${told.value?.drill ? lastDrill(told.value.drill) : nothing}
