@@ -119,7 +119,7 @@ def outages(nodes: list[Node], commands: list[str]) -> tuple[float, float]:
     if len(times) != 2 * len(commands):
         sys.exit("%d commands caused %d stops and starts" % (len(commands), len(times)))
     report = json.loads(client.sh(Systole.tools + "systole availability r3 --output-as=json"))
-    recorded = sorted(report["data"]["outages"], key=lambda outage: outage["began_ms"])[-len(commands):]
+    recorded = sorted(report["data"]["outages"], key=lambda outage: int(outage["began_ms"]))[-len(commands):]
     return (1000 * statistics.median(start - stop for stop, start in zip(times[::2], times[1::2])),
             statistics.median(outage["duration_ms"] for outage in recorded))
 
@@ -210,8 +210,8 @@ def kind_of(frames: list[str]) -> str:
 
 def measure_start(nodes: list[Node]) -> list[Sample]:
     """The CPU samples of the Java threads of all nodes, from the change until "systole wait" returns."""
-    for node in nodes:
-        until("the metrics", lambda n=node: "Serving metrics" in n.sh("cat /var/log/cluster.log"), nodes, pause=1)
+    until("the metrics", lambda: all("Serving metrics" in n.sh("cat /var/log/cluster.log") for n in nodes),
+          nodes, pause=1)
     for node in nodes:
         flight_recorder(node, "JFR.configure stackdepth=512")
         flight_recorder(node, "JFR.start name=start settings=none +jdk.CPUTimeSample#enabled=true"

@@ -70,7 +70,7 @@ public final class ArchiveTraining {
                     .map(word -> word.equals("FILE") ? file.toString() : word)
                     .toList();
             // With 1, a command reports a finding.
-            int code = new Main(environment, terminal, System.console() != null).run(line);
+            int code = new Main(environment, terminal, false).run(line);
             if (code > ExitCode.ERROR.number()) {
                 failures.add(command + " exited with " + code + "\n" + errors.toString(StandardCharsets.UTF_8));
             }

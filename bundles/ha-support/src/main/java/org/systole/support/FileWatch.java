@@ -83,7 +83,7 @@ public final class FileWatch implements AutoCloseable {
                 try {
                     callAndWait(service);
                 } catch (InterruptedException e) {
-                    continue; // only close ends the watch
+                    // Only close ends the watch.
                 }
             }
         } finally {

@@ -45,7 +45,7 @@ public final class Ticks {
         if (by != null && !coming.get() && reason.getAsBoolean() && coming.compareAndSet(false, true)) {
             long period = TimeUnit.MILLISECONDS.toNanos(millis);
             long delay = onTimerThread ? ProtocolTimer.untilMultiple(period, 0) : period;
-            by.schedule(this::tick, delay, TimeUnit.NANOSECONDS, !onTimerThread);
+            var _ = by.schedule(this::tick, delay, TimeUnit.NANOSECONDS, !onTimerThread);
         }
     }
 

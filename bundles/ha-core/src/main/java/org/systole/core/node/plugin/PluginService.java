@@ -54,7 +54,10 @@ public final class PluginService implements NodeServices.Service, PluginJars, Au
     private final PluginInspector inspector;
     private final StartupDelay startupDelay = new StartupDelay(Processors.local()::isBusy);
     private final BackgroundTask task = new BackgroundTask(NodeTimer.SYSTEM, "systole-plugins", INTERVAL, this::run);
+
+    @SuppressWarnings("UnnecessaryLambda") // the launcher removes its listeners by identity
     private final Runnable wake = () -> task.requestWithin(Duration.ZERO);
+
     private volatile boolean closed;
 
     /** Used only by the task. */

@@ -95,6 +95,7 @@ public final class NodeServices implements AutoCloseable {
     }
 
     /** The same for a large, immutable part of the state, which is compared by identity. */
+    @SuppressWarnings("ReferenceEquality") // an unchanged part of the state is the same object
     public void onReplaced(Supplier<?> value, Runnable listener) {
         follow(value, (before, now) -> before == now, listener);
     }
