@@ -83,7 +83,9 @@ public final class FileWatch implements AutoCloseable {
                 try {
                     callAndWait(service);
                 } catch (InterruptedException e) {
-                    // Only close ends the watch.
+                    if (closed) {
+                        return; // any other interrupt must not end the watch
+                    }
                 }
             }
         } finally {

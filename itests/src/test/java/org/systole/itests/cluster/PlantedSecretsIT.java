@@ -101,11 +101,7 @@ class PlantedSecretsIT {
                     "echo \"resource create $ID ocf:test:Recorder %s --disabled\" | systole batch",
                     " '%s=%s'"),
             new Way("jmx", "jmx admin " + CREATE + " %s --disabled", " '%s=%s'"),
-            new Way(
-                    "console",
-                    "post admin batch -d run=yes --data-urlencode \"text=resource create $ID ocf:test:Recorder %s"
-                            + " --disabled\"",
-                    " '%s=%s'"),
+            new Way("console", "form admin resource create $ID ocf:test:Recorder %s --disabled", " '%s=%s'"),
             new Way("attribute", "%s", "crm_attribute -N node1 -n %s --update='%s'\n"),
             new Way("transient", "%s", "attrd_updater -N node2 -n %s --update='%s'\n"),
             new Way("alert", "systole alert create $ID /bin/true %s", " '%s=%s'"),
@@ -154,6 +150,11 @@ class PlantedSecretsIT {
             post() {
                 local token=$(curl -sS -b $1.jar $C/api/session | grep -oP '"token": ?"\\K[^"]*')
                 curl -sS -m 60 -b $1.jar -H "Origin: $C" -H "X-Systole-Token: $token" $C/api/$2 "${@:3}"
+            }
+            form() {
+                local fields=(-d batch=yes) i=0 word
+                for word in "${@:2}"; do fields+=(--data-urlencode "0.$((i++))=$word"); done
+                post $1 command "${fields[@]}"
             }
             nobody() { setpriv --reuid 65534 --regid 65534 --clear-groups "$@"; }
             version() { cibadmin -Q | grep -m 1 -oP ' epoch="\\K\\d+' | sed 's/^/0./'; }

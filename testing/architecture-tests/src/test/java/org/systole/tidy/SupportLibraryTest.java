@@ -62,6 +62,8 @@ class SupportLibraryTest {
                 .as("use Booleans.parse; list a foreign syntax here")
                 .containsExactlyInAnyOrder(
                         "Booleans.java",
+                        // The values that a form offers.
+                        "Station.java",
                         // The type boolean of XML Schema.
                         "Values.java",
                         // The literals of JSON.
